@@ -24,6 +24,7 @@
     <module>ha-fencing</module>
     <module>ha-api</module>
     <module>ha-setup</module>
+    <module>ha-console</module>
     <module>ha-daemon</module>
     <module>ha-pacemaker</module>
     <module>ha-cli</module>
@@ -51,6 +52,7 @@
     <logback.version>1.6.6</logback.version>
     <jetty.version>12.1.12</jetty.version>
     <java-diff-utils.version>4.16</java-diff-utils.version>
+    <preact.version>10.27.2</preact.version>
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -79,6 +81,7 @@
       <dependency><groupId>ha</groupId><artifactId>ha-fencing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-setup</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>ha</groupId><artifactId>ha-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-daemon</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-pacemaker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-cli</artifactId><version>${project.version}</version></dependency>
