@@ -24,6 +24,7 @@ import ha.membership.ledger.LedgerStore;
 import ha.membership.links.KeyRing;
 import ha.membership.links.LinksConfig;
 import ha.membership.links.LinksException;
+import ha.membership.links.PrivateNodeKey;
 import ha.model.MonoTime;
 import ha.model.Term;
 import ha.model.definition.Definitions;
@@ -34,6 +35,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -219,14 +221,16 @@ public final class Daemon implements AutoCloseable {
     }
   }
 
-  private LinksConfig linksConfig(Definitions definitions, KeyRing keys) {
+  private LinksConfig linksConfig(Definitions definitions, KeyRing keys) throws LinksException {
     return new LinksConfig(
         definitions.cluster().name(),
         config.node(),
         store.incarnation(),
         addresses.own(),
         addresses.peers(),
-        keys);
+        keys,
+        PrivateNodeKey.readOrMake(config.stateDirectory().resolve("node-key")),
+        Map.of());
   }
 
   private void rekey(KeyRing keys) {

@@ -13,6 +13,7 @@ import ha.membership.links.LinksConfig;
 import ha.membership.links.LinksException;
 import ha.membership.links.LinksListener;
 import ha.membership.links.PeerHint;
+import ha.membership.links.PrivateNodeKey;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import java.net.InetAddress;
@@ -20,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -72,7 +74,9 @@ final class MessageEdgeTest {
         new Incarnation(1),
         List.of(addresses.get(self)),
         new TreeMap<>(Map.of(peer, List.of(addresses.get(peer)))),
-        KeyRing.of(key()));
+        KeyRing.of(key()),
+        PrivateNodeKey.of(Arrays.copyOf(self.value().getBytes(StandardCharsets.UTF_8), 32)),
+        Map.of());
   }
 
   /** Leaves out what an edge tells of its links. */

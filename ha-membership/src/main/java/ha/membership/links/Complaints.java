@@ -21,7 +21,8 @@ final class Complaints {
     VERSION,
     WRONG_CLUSTER,
     UNKNOWN_NODE,
-    DUPLICATE_NAME
+    DUPLICATE_NAME,
+    NODE_KEY
   }
 
   /** {@code peer} is null for all that are no peers: of them there may be any number. */

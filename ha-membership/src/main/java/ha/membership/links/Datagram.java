@@ -1,14 +1,17 @@
 package ha.membership.links;
 
+import ha.model.NodeName;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Layout of a datagram. In clear, but covered by the tag: magic (2 bytes), version (1), zero (1),
- * key id (4), cluster tag (4), salt of the session (16), counter (8). Then, encrypted, the type (1)
- * and the body; then the tag (16).
+ * Layout of a datagram. In clear, but covered by the tag: magic (2 bytes), version (1), how it is
+ * sealed (1), key id (4), tag of the cluster's name or, if sealed for a pair, of the sender's (4),
+ * salt of the session (16), counter (8). Then, encrypted, the type (1) and the body; then the tag
+ * (16).
  */
 final class Datagram {
+  static final int SEAL = 3;
   static final int KEY_ID = 4;
   static final int CLUSTER = 8;
   static final int SALT = 12;
@@ -26,6 +29,15 @@ final class Datagram {
   private static final byte MAGIC_0 = 'H';
   private static final byte MAGIC_1 = 'A';
 
+  /** Sealed with the cluster's key, by an older daemon that has no other. */
+  static final byte BY_KEYLESS = 0;
+
+  /** Sealed with the cluster's key, by a daemon that has its own. Older ones see no difference. */
+  static final byte FOR_ALL = 1;
+
+  /** Sealed with the cluster's key and the secret of a {@link Pair}. */
+  static final byte FOR_PAIR = 2;
+
   static final byte HELLO = 1;
   static final byte BEAT = 2;
   static final byte STACK = 3;
@@ -38,15 +50,18 @@ final class Datagram {
   /** See {@link Pieces}; only for peers that send receipts. */
   static final byte PIECE = 7;
 
+  /** See {@link Card}; older daemons overlook it. */
+  static final byte CARD = 8;
+
   private Datagram() {}
 
-  static void putHeader(byte[] to, int keyId, int clusterTag, Salt salt, long counter) {
+  static void putHeader(byte[] to, byte seal, int keyId, int nameTag, Salt salt, long counter) {
     to[0] = MAGIC_0;
     to[1] = MAGIC_1;
     to[2] = VERSION;
-    to[3] = 0;
+    to[SEAL] = seal;
     NetworkOrder.putInt(to, KEY_ID, keyId);
-    NetworkOrder.putInt(to, CLUSTER, clusterTag);
+    NetworkOrder.putInt(to, CLUSTER, nameTag);
     salt.put(to, SALT);
     NetworkOrder.putLong(to, COUNTER, counter);
   }
@@ -60,9 +75,17 @@ final class Datagram {
 
   /** First bytes of the name's digest; only tells early that a datagram is not meant for us. */
   static int clusterTag(String cluster) {
+    return NetworkOrder.intAt(digest(cluster), 0);
+  }
+
+  /** Tells whose key to try. */
+  static int nodeTag(NodeName node) {
+    return NetworkOrder.intAt(digest(node.value()), 0);
+  }
+
+  static byte[] digest(String name) {
     try {
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(NetworkOrder.utf8(cluster));
-      return NetworkOrder.intAt(digest, 0);
+      return MessageDigest.getInstance("SHA-256").digest(NetworkOrder.utf8(name));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java has SHA-256", e);
     }

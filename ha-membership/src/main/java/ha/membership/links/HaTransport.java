@@ -6,11 +6,15 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import org.jgroups.Address;
+import org.jgroups.Message;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.protocols.TP;
 import org.jgroups.protocols.TransferQueueBundler;
 import org.jgroups.stack.IpAddress;
 import org.jgroups.util.DefaultThreadFactory;
+import org.jgroups.util.MaxOneThreadPerSender;
+import org.jgroups.util.MessageBatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * JGroups' transport over the wire. Where a member is to be found is asked of the wire, which
@@ -24,6 +28,9 @@ final class HaTransport extends TP {
   private final Wire wire;
   private final CountDownLatch ready = new CountDownLatch(1);
   private volatile boolean running;
+
+  /** Whose datagram is being read; of the wire's thread. */
+  private @Nullable Address speaker;
 
   HaTransport(Wire wire, InetSocketAddress own, int bundleBytes) {
     this.wire = wire;
@@ -44,6 +51,13 @@ final class HaTransport extends TP {
   /** Opens when every protocol of the stack was started. */
   CountDownLatch ready() {
     return ready;
+  }
+
+  @Override
+  public void init() throws Exception {
+    super.init();
+    msg_processing_policy = new OfSpeakerOnly();
+    msg_processing_policy.init(this);
   }
 
   @Override
@@ -70,8 +84,29 @@ final class HaTransport extends TP {
 
   /** A datagram of the message layer came from a proven session. On the wire's thread. */
   void incoming(Peer from, byte[] data, int offset, int length) {
-    if (running) {
+    PeerIdentity process = from.identity();
+    if (running && process != null) {
+      speaker = toJGroups(process.address());
       receive(physical(from), data, offset, length);
+    }
+  }
+
+  /** JGroups believes the sender that a message names; it has to be the one that sealed it. */
+  private final class OfSpeakerOnly extends MaxOneThreadPerSender {
+    @Override
+    public boolean process(Message message, boolean outOfBand) {
+      return isSpeaker(message.getSrc()) && super.process(message, outOfBand);
+    }
+
+    @Override
+    public boolean process(MessageBatch batch, boolean outOfBand) {
+      return isSpeaker(batch.sender())
+          && !batch.anyMatch(message -> !isSpeaker(message.getSrc()))
+          && super.process(batch, outOfBand);
+    }
+
+    private boolean isSpeaker(@Nullable Address named) {
+      return named != null && named.equals(speaker);
     }
   }
 

@@ -11,6 +11,15 @@ import org.jspecify.annotations.Nullable;
  * our challenge, whose it is and which counters came. Owned by the wire's thread.
  */
 final class IncomingSession {
+  /**
+   * Names a session. Whoever has the cluster's key can use another's salt, but not with its pair.
+   *
+   * @param seal as its datagrams say
+   * @param pair null if they are sealed with the cluster's key alone
+   */
+  record Id(Salt salt, byte seal, @Nullable Pair pair) {}
+
+  final Id id;
   final Salt salt;
   final Pieces pieces = new Pieces();
   private final SecretKey key;
@@ -24,9 +33,10 @@ final class IncomingSession {
   /** When we last answered a hello of this session, while it was not proven. */
   long answeredNanos;
 
-  IncomingSession(Salt salt, SecretKey key, Cipher cipher) {
-    this.salt = salt;
-    this.key = key;
+  IncomingSession(Id id, KeyRing.Key root, Cipher cipher) {
+    this.id = id;
+    this.salt = id.salt;
+    this.key = id.pair == null ? root.session(salt) : id.pair.opening(root, salt);
     this.cipher = cipher;
   }
 

@@ -101,6 +101,12 @@ public final class KeyRing {
       return derive(secret, salt.bytes(), SESSION_INFO, 32);
     }
 
+    /** The key with which that session seals for one peer; it takes both secrets. */
+    SecretKey session(Salt salt, SecretKey pair, NodeKey from, NodeKey to) {
+      byte[] info = NetworkOrder.utf8("ha links v1 pair " + from + " " + to);
+      return derive(pair, session(salt).getEncoded(), info, 32);
+    }
+
     private static SecretKey derive(SecretKey secret, byte[] salt, byte[] info, int length) {
       try {
         return KDF.getInstance("HKDF-SHA256")

@@ -41,7 +41,7 @@ public final class Links implements AutoCloseable {
       throws LinksException {
     this.config = config;
     this.listener = listener;
-    this.self = new PeerIdentity(config.self(), config.incarnation(), UUID.randomUUID());
+    this.self = PeerIdentity.draw(config.self(), config.incarnation());
     this.wire = Wire.open(config, self, threads, new FromWire());
     try {
       this.stack = new Stack(config, wire, self, new FromStack());
@@ -134,6 +134,24 @@ public final class Links implements AutoCloseable {
   /** Changes the keys: seals with the first of the new ring from now on, opens with all of it. */
   public void rekey(KeyRing keys) {
     wire.rekey(keys);
+  }
+
+  /** From now on these peers are heard with these keys only. */
+  public void know(Map<NodeName, NodeKey> keys) {
+    Map<NodeName, NodeKey> copy = Map.copyOf(keys);
+    wire.execute(() -> wire.reception().introductions.know(copy));
+  }
+
+  /** The keys with which peers have proved their names; of older daemons there is none. */
+  public SortedMap<NodeName, NodeKey> provenKeys() {
+    SortedMap<NodeName, NodeKey> keys = new TreeMap<>();
+    wire.peers().forEach((name, peer) -> peer.provenKey().ifPresent(key -> keys.put(name, key)));
+    return keys;
+  }
+
+  /** Where a node's own key stands in the way at present, by peer. */
+  public SortedMap<NodeName, KeyTrouble> keyTroubles() {
+    return wire.reception().introductions.troubles(System.nanoTime());
   }
 
   /** How every link to every configured peer does, by name and link. */

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -18,6 +19,8 @@ import java.util.TreeMap;
  * @param ownLinks our address on each link, 1 to 8, literal addresses with the port
  * @param peers the others' addresses, in the same order of links; must not hold {@code self}
  * @param keys the cluster's keys
+ * @param nodeKey this node's own
+ * @param known the keys without which these peers are not heard
  */
 public record LinksConfig(
     String cluster,
@@ -26,6 +29,8 @@ public record LinksConfig(
     List<InetSocketAddress> ownLinks,
     SortedMap<NodeName, List<InetSocketAddress>> peers,
     KeyRing keys,
+    PrivateNodeKey nodeKey,
+    Map<NodeName, NodeKey> known,
     LinksTuning tuning) {
   /** Most links between two nodes. */
   public static final int MOST_LINKS = 8;
@@ -36,6 +41,7 @@ public record LinksConfig(
       throw new IllegalArgumentException(
           "cluster name '" + cluster + "' must have 1 to " + Hello.LONGEST_NAME + " bytes");
     }
+    known = Map.copyOf(known);
     ownLinks = List.copyOf(ownLinks);
     requireLinks(self, ownLinks);
     TreeMap<NodeName, List<InetSocketAddress>> copy = new TreeMap<>();
@@ -50,8 +56,10 @@ public record LinksConfig(
       Incarnation incarnation,
       List<InetSocketAddress> ownLinks,
       SortedMap<NodeName, List<InetSocketAddress>> peers,
-      KeyRing keys) {
-    this(cluster, self, incarnation, ownLinks, peers, keys, LinksTuning.DEFAULT);
+      KeyRing keys,
+      PrivateNodeKey nodeKey,
+      Map<NodeName, NodeKey> known) {
+    this(cluster, self, incarnation, ownLinks, peers, keys, nodeKey, known, LinksTuning.DEFAULT);
   }
 
   static List<InetSocketAddress> checkPeer(

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Seals our datagrams. A pair of salt and counter is never used twice: after a pause or a jump of
@@ -17,6 +18,7 @@ final class OutgoingSession {
   private static final int REMEMBERED = 8;
 
   private final int clusterTag;
+  private final int nodeTag;
   private final Cipher cipher;
   private final byte[] nonce = new byte[12];
   private final ArrayDeque<Salt> earlier = new ArrayDeque<>();
@@ -27,7 +29,8 @@ final class OutgoingSession {
   private long lastNanos;
   private long lastMillis;
 
-  OutgoingSession(KeyRing.Key root, int clusterTag, Cipher cipher) {
+  OutgoingSession(KeyRing.Key root, int clusterTag, int nodeTag, Cipher cipher) {
+    this.nodeTag = nodeTag;
     this.clusterTag = clusterTag;
     this.cipher = cipher;
     this.root = root;
@@ -72,18 +75,23 @@ final class OutgoingSession {
   }
 
   /**
-   * Seals type and body into {@code out}.
+   * Seals type and body into {@code out}; for all that have the cluster's key if there is no pair.
    *
    * @return length of the datagram
    */
-  int seal(byte type, byte[] body, int offset, int length, byte[] out) {
+  int seal(@Nullable Pair pair, byte type, byte[] body, int offset, int length, byte[] out) {
     renewAfterPause(System.nanoTime(), System.currentTimeMillis());
     long number = counter++;
-    Datagram.putHeader(out, root.id, clusterTag, salt, number);
+    if (pair == null) {
+      Datagram.putHeader(out, Datagram.FOR_ALL, root.id, clusterTag, salt, number);
+    } else {
+      Datagram.putHeader(out, Datagram.FOR_PAIR, root.id, nodeTag, salt, number);
+    }
+    SecretKey with = pair == null ? key : pair.sealing(root, salt);
     NetworkOrder.putLong(nonce, 4, number);
     out[Datagram.HEADER] = type;
     try {
-      cipher.init(Cipher.ENCRYPT_MODE, key, new GCMParameterSpec(Datagram.TAG * Byte.SIZE, nonce));
+      cipher.init(Cipher.ENCRYPT_MODE, with, new GCMParameterSpec(Datagram.TAG * Byte.SIZE, nonce));
       cipher.updateAAD(out, 0, Datagram.HEADER);
       int done = cipher.update(out, Datagram.HEADER, 1, out, Datagram.HEADER);
       int at = Datagram.HEADER + done;

@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A configured peer: its lanes, its proven session if there is one, our challenge to it. */
@@ -13,10 +14,12 @@ final class Peer {
   private static final long CHALLENGE_NANOS = 10_000_000_000L;
 
   final NodeName name;
+  final int tag;
   final List<InetSocketAddress> links;
   final List<PeerLink> lanes;
   final GoneDetector gone = new GoneDetector();
   private volatile @Nullable PeerIdentity identity;
+  private volatile @Nullable Pair pair;
   private volatile long heardNanos = System.nanoTime();
   private @Nullable IncomingSession session;
   private Salt challenge = Salt.NONE;
@@ -36,6 +39,7 @@ final class Peer {
   /** {@code longest} is that of the datagrams that the wire sends in one piece. */
   Peer(NodeName name, List<InetSocketAddress> own, List<InetSocketAddress> links, int longest) {
     this.name = name;
+    this.tag = Datagram.nodeTag(name);
     this.links = links;
     long now = System.nanoTime();
     List<PeerLink> made = new ArrayList<>();
@@ -48,6 +52,30 @@ final class Peer {
   /** The process that is alive behind the name, as far as we know; null before the first one. */
   @Nullable PeerIdentity identity() {
     return identity;
+  }
+
+  /** What seals between it and us; null while it has shown no key of its own. */
+  @Nullable Pair pair() {
+    return pair;
+  }
+
+  Optional<NodeKey> key() {
+    return Optional.ofNullable(pair).map(with -> with.theirs);
+  }
+
+  /** The key with which a process has proved this name. */
+  Optional<NodeKey> provenKey() {
+    Pair with = pair;
+    // The identity goes before another pair comes, so this one is not that of a former pair.
+    return identity == null ? Optional.empty() : Optional.ofNullable(with).map(p -> p.theirs);
+  }
+
+  /** Another key stands for the name: nothing counts that was proven before. */
+  void pairedBy(@Nullable Pair next) {
+    identity = null;
+    session = null;
+    knownToPeer = Salt.NONE;
+    pair = next;
   }
 
   /** When something came last; before that, since when we listen. */

@@ -8,8 +8,10 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import javax.crypto.Cipher;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Judges every datagram that comes in. The order is: size and magic, key, cluster, tag, session
@@ -21,6 +23,8 @@ final class Reception {
 
   /** A life that is not newer may only follow one that was silent for so long. */
   private static final long SILENT_NANOS = Duration.ofSeconds(5).toNanos();
+
+  final Introductions introductions;
 
   private final Wire wire;
   private final WireEvents events;
@@ -39,11 +43,11 @@ final class Reception {
   /** Two namesakes would answer each other for ever at full speed. */
   private final Budget namesakeAnswers = new Budget(10);
 
-  private final Map<Salt, IncomingSession> proven = new HashMap<>();
-  private final Map<Salt, IncomingSession> unproven =
+  private final Map<IncomingSession.Id, IncomingSession> proven = new HashMap<>();
+  private final Map<IncomingSession.Id, IncomingSession> unproven =
       new LinkedHashMap<>(32, 0.75f, true) {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Salt, IncomingSession> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<IncomingSession.Id, IncomingSession> eldest) {
           return size() > MOST_UNPROVEN;
         }
       };
@@ -67,6 +71,7 @@ final class Reception {
     this.clusterTag = Datagram.clusterTag(config.cluster());
     this.keys = config.keys();
     this.self = self;
+    this.introductions = new Introductions(wire, config);
   }
 
   void keys(KeyRing ring) {
@@ -120,29 +125,36 @@ final class Reception {
       copies.increment();
       return;
     }
-    IncomingSession session = proven.get(salt);
-    if (session == null) {
-      session = unproven.get(salt);
+    int tag = NetworkOrder.intAt(data, Datagram.CLUSTER);
+    boolean paired = data[Datagram.SEAL] == Datagram.FOR_PAIR;
+    Pair pair = paired ? introductions.pairOf(tag) : null;
+    if (paired && pair == null) {
+      unprovenCount.increment();
+      return;
     }
+    IncomingSession.Id id = new IncomingSession.Id(salt, data[Datagram.SEAL], pair);
+    IncomingSession session = proven.getOrDefault(id, unproven.get(id));
     boolean unknown = session == null;
     if (session == null) {
       if (!budget(source).take(now)) {
         shed.increment();
         return;
       }
-      session = new IncomingSession(salt, key.session(salt), cipher);
+      session = new IncomingSession(id, key, cipher);
     }
     int opened = session.open(data, length, plain);
     if (opened < 1) {
       forged.increment();
-      forged(source, now);
+      if (!paired || !unknown) { // Else it is for or by another key, and the cards say so.
+        forged(source, now);
+      }
       return;
     }
     if (unknown) {
-      unproven.put(salt, session);
+      unproven.put(id, session);
     }
     long counter = NetworkOrder.longAt(data, Datagram.COUNTER);
-    boolean ownCluster = NetworkOrder.intAt(data, Datagram.CLUSTER) == clusterTag;
+    boolean ownCluster = paired || tag == clusterTag;
     dispatch(new Opened(origin, length, session, counter, opened, now), ownCluster);
   }
 
@@ -185,6 +197,9 @@ final class Reception {
       if (type == Datagram.HELLO) {
         Hello.decode(plain, 1, datagram.length - 1)
             .ifPresentOrElse(hello -> stranger(datagram, hello), malformed::increment);
+      } else if (type == Datagram.CARD) {
+        Card.decode(plain, 1, datagram.length - 1)
+            .ifPresentOrElse(card -> introduced(datagram, card), malformed::increment);
       } else if (ownCluster) {
         unprovenCount.increment();
       } else {
@@ -259,31 +274,68 @@ final class Reception {
     }
   }
 
-  /** A hello in a session that is not proven. */
-  private void stranger(Opened datagram, Hello hello) {
+  /** The peer whose name a hello gives; if it is none, that is said. */
+  private @Nullable Peer named(Opened datagram, Hello hello) {
     if (!hello.cluster().equals(cluster)) {
       foreign.increment();
       wrongCluster(datagram, hello);
       answerForeigner(datagram, hello);
-      return;
+      return null;
     }
     if (hello.sender().name().equals(self.name())) {
       namesake(datagram, hello);
-      return;
+      return null;
     }
     Peer peer = wire.peers().get(hello.sender().name());
     if (peer == null) {
       foreign.increment();
       unknownNode(datagram, hello);
-      return;
+      return null;
     }
     unprovenCount.increment();
+    return peer;
+  }
+
+  private void introduced(Opened datagram, Card card) {
+    Peer peer = named(datagram, card.hello());
+    if (peer == null) {
+      return;
+    }
+    boolean news = !peer.key().equals(Optional.of(card.key()));
+    if (introductions.takes(peer, Optional.of(card.key()), datagram.source(), datagram.now)
+        && (!introductions.isWelcome(peer, card, datagram.now) || news)) {
+      if (!introductions.isHeard(peer, datagram.now)) {
+        datagram.cameFrom(peer);
+      }
+      greetBack(peer, datagram);
+    }
+  }
+
+  /** Whether a hello is sealed as only that peer can, or as an older daemon does that may be it. */
+  private boolean isOf(Peer peer, Opened datagram, Hello hello) {
+    IncomingSession.Id id = datagram.session.id;
+    return id.pair() == null
+        ? id.seal() == Datagram.BY_KEYLESS
+            && introductions.takes(peer, Optional.empty(), datagram.source(), datagram.now)
+        : id.pair() == peer.pair() && hello.sender().hasOwnAddress();
+  }
+
+  /** A hello in a session that is not proven. */
+  private void stranger(Opened datagram, Hello hello) {
+    Peer peer = named(datagram, hello);
+    if (peer == null || !isOf(peer, datagram, hello)) {
+      return;
+    }
     datagram.cameFrom(peer);
     peer.challengedBy(hello, datagram.session.salt);
     if (peer.answers(hello, wire.sender().salt(), datagram.now)) {
       prove(peer, datagram, hello);
-      return;
+    } else {
+      greetBack(peer, datagram);
     }
+  }
+
+  private void greetBack(Peer peer, Opened datagram) {
     if (datagram.now - datagram.session.answeredNanos >= ANSWER_PAUSE_NANOS) {
       datagram.session.answeredNanos = datagram.now;
       wire.hello(peer, datagram.now);
@@ -316,12 +368,13 @@ final class Reception {
     }
     IncomingSession old = peer.session();
     if (old != null) {
-      proven.remove(old.salt);
+      proven.remove(old.id);
     }
-    unproven.remove(datagram.session.salt);
-    proven.put(datagram.session.salt, datagram.session);
+    unproven.remove(datagram.session.id);
+    proven.put(datagram.session.id, datagram.session);
     datagram.session.prove(peer, datagram.counter);
     peer.begin(datagram.session, hello.sender(), datagram.now);
+    introductions.proven(peer);
     events.proven(hello.sender());
     if (!datagram.origin.answer) {
       wire.heard(peer, datagram.link().index, datagram.now);
@@ -359,7 +412,7 @@ final class Reception {
         new Hello(
             cluster, self, answer, challenge, hello.challenge(), datagram.session.salt, Salt.NONE);
     wire.sender()
-        .send(Datagram.HELLO, reply.encode(), datagram.link().channel(), datagram.source());
+        .send(null, Datagram.HELLO, reply.encode(), datagram.link().channel(), datagram.source());
   }
 
   private void duplicateName(Opened datagram, Hello hello) {
@@ -437,29 +490,5 @@ final class Reception {
             + " of the links, this node speaks version "
             + Datagram.VERSION
             + "; run the same release on both");
-  }
-
-  /** Allows so many a second, and as many at once. */
-  private static final class Budget {
-    private final int perSecond;
-    private double left;
-    private long lastNanos;
-
-    Budget(int perSecond) {
-      this.perSecond = perSecond;
-      this.left = perSecond;
-    }
-
-    boolean take(long now) {
-      if (lastNanos != 0) {
-        left = Math.min(perSecond, left + (now - lastNanos) * 1e-9 * perSecond);
-      }
-      lastNanos = now;
-      if (left < 1) {
-        return false;
-      }
-      left--;
-      return true;
-    }
   }
 }

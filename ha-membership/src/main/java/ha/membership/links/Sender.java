@@ -13,7 +13,7 @@ import javax.crypto.Cipher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals a datagram once and sends the same bytes over every lane of every addressee. Any thread may
+ * Seals a datagram for each addressee and sends the same bytes over all its lanes. Any thread may
  * call; one at a time is served, and none waits for the network.
  */
 final class Sender {
@@ -25,8 +25,13 @@ final class Sender {
   private final Runnable portClosed;
 
   /** {@code portClosed} is called when a peer's host said that the peer's port is closed. */
-  Sender(KeyRing keys, int clusterTag, Runnable portClosed) {
-    this.session = new OutgoingSession(keys.sealing(), clusterTag, newCipher());
+  Sender(LinksConfig config, Runnable portClosed) {
+    this.session =
+        new OutgoingSession(
+            config.keys().sealing(),
+            Datagram.clusterTag(config.cluster()),
+            Datagram.nodeTag(config.self()),
+            newCipher());
     this.portClosed = portClosed;
   }
 
@@ -61,20 +66,23 @@ final class Sender {
     boolean closed = false;
     lock.lock();
     try {
-      seal(type, body, offset, length);
-      long counter = session.lastCounter();
-      List<PeerLink> narrow = new ArrayList<>();
       for (Peer peer : peers) {
+        Pair pair = peer.pair();
+        seal(pair, type, body, offset, length);
+        long counter = session.lastCounter();
+        List<PeerLink> narrow = new ArrayList<>();
         for (PeerLink lane : peer.lanes) {
-          if (packet.limit() <= lane.passage.carries() || type == Datagram.HELLO) {
+          if (packet.limit() <= lane.passage.carries()
+              || type == Datagram.HELLO
+              || type == Datagram.CARD) {
             closed |= sendOn(peer, lane);
           } else {
             narrow.add(lane);
           }
         }
-      }
-      for (PeerLink lane : narrow) {
-        sendPieces(counter, type, ByteBuffer.wrap(body, offset, length), lane);
+        for (PeerLink lane : narrow) {
+          sendPieces(pair, counter, type, ByteBuffer.wrap(body, offset, length), lane);
+        }
       }
     } finally {
       lock.unlock();
@@ -84,11 +92,12 @@ final class Sender {
     }
   }
 
-  private void sendPieces(long counter, byte type, ByteBuffer body, PeerLink lane) {
+  private void sendPieces(
+      @Nullable Pair pair, long counter, byte type, ByteBuffer body, PeerLink lane) {
     int room = lane.passage.carries() - Datagram.SHORTEST;
     for (int begin = 0; begin <= body.remaining(); begin += room - Pieces.HEADER) {
       int length = Pieces.cut(counter, type, body, begin, room, piece);
-      seal(Datagram.PIECE, piece, 0, length);
+      seal(pair, Datagram.PIECE, piece, 0, length);
       lane.send(packet);
     }
   }
@@ -102,7 +111,7 @@ final class Sender {
     boolean closed;
     lock.lock();
     try {
-      seal(type, body, 0, body.length);
+      seal(peer.pair(), type, body, 0, body.length);
       closed = sendOn(peer, lane);
     } finally {
       lock.unlock();
@@ -113,13 +122,18 @@ final class Sender {
   }
 
   /** Sends to an address that is no configured peer's. */
-  void send(byte type, byte[] body, @Nullable DatagramChannel from, InetSocketAddress to) {
+  void send(
+      @Nullable Pair pair,
+      byte type,
+      byte[] body,
+      @Nullable DatagramChannel from,
+      InetSocketAddress to) {
     if (from == null) {
       return;
     }
     lock.lock();
     try {
-      seal(type, body, 0, body.length);
+      seal(pair, type, body, 0, body.length);
       packet.rewind();
       from.send(packet, to);
     } catch (IOException e) {
@@ -129,8 +143,9 @@ final class Sender {
     }
   }
 
-  private void seal(byte type, byte[] body, int offset, int length) {
-    int sealedLength = session.seal(type, body, offset, length, sealed);
+  private void seal(@Nullable Pair pair, byte type, byte[] body, int offset, int length) {
+    int sealedLength =
+        session.seal(type == Datagram.CARD ? null : pair, type, body, offset, length, sealed);
     packet.clear();
     packet.put(sealed, 0, sealedLength).flip();
   }

@@ -61,7 +61,7 @@ final class Wire implements AutoCloseable {
     } catch (IOException e) {
       throw new LinksException("cannot open a selector: " + e.getMessage(), e);
     }
-    sender = new Sender(config.keys(), Datagram.clusterTag(config.cluster()), selector::wakeup);
+    sender = new Sender(config, selector::wakeup);
     reception = new Reception(this, events, config, self);
     thread = threads.newThread(this::run);
   }
@@ -172,6 +172,7 @@ final class Wire implements AutoCloseable {
 
   /** Tells the peer who we are, with its challenge and ours. On the wire's thread. */
   void hello(Peer peer, long now) {
+    sender.send(Datagram.CARD, cardTo(peer), peer);
     sender.send(Datagram.HELLO, helloTo(peer, now), peer);
   }
 
@@ -179,8 +180,13 @@ final class Wire implements AutoCloseable {
   void helloBack(Peer peer, int link, long now) {
     PeerLink lane = peer.lane(link);
     if (lane != null && lane.passage.way(now) == LinkStatus.Way.ONLY_THEIRS) {
-      answer(lane, Datagram.HELLO, helloTo(peer, now));
+      answer(peer, lane, Datagram.CARD, cardTo(peer));
+      answer(peer, lane, Datagram.HELLO, helloTo(peer, now));
     }
+  }
+
+  private byte[] cardTo(Peer peer) {
+    return reception.introductions.cardFor(peer, config.cluster(), self).encode();
   }
 
   private byte[] helloTo(Peer peer, long now) {
@@ -208,6 +214,7 @@ final class Wire implements AutoCloseable {
               ? peer
               : new Peer(name, config.ownLinks(), links, config.tuning().longestDatagram()));
     });
+    now.values().forEach(reception.introductions::recognise);
     peers = Collections.unmodifiableSortedMap(now);
     for (Peer peer : old.values()) {
       if (now.get(peer.name) != peer) {
@@ -385,16 +392,16 @@ final class Wire implements AutoCloseable {
         sender.send(Datagram.RECEIPT, receipt.encode(length), peer, lane);
       }
       if (passage.way(now) == LinkStatus.Way.ONLY_THEIRS) {
-        answer(lane, Datagram.RECEIPT, receipt.encode(0));
+        answer(peer, lane, Datagram.RECEIPT, receipt.encode(0));
       }
     }
   }
 
   /** Sends to where the peer's datagrams over this link come from. */
-  void answer(PeerLink lane, byte type, byte[] body) {
+  void answer(Peer peer, PeerLink lane, byte type, byte[] body) {
     InetSocketAddress source = lane.passage.source();
     if (source != null) {
-      sender.send(type, body, ownLinks.get(lane.link).channel(), source);
+      sender.send(peer.pair(), type, body, ownLinks.get(lane.link).channel(), source);
     }
   }
 

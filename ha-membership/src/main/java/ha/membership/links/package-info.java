@@ -14,6 +14,10 @@
  * proven session each counter counts once, which drops the other links' copies together with
  * replays.
  *
+ * <p>That alone would let anybody who has the cluster's key speak for any node. So each node has a
+ * key of its own as well, and between two that have, the key of a session also takes the secret of
+ * their {@code Pair}. {@code Introductions} says which key a name stands for.
+ *
  * <p>Three datagrams make two processes known to each other: a hello with A's challenge, a hello
  * with its echo and B's challenge, and one with the echo of that. Until then, and after a restart,
  * a change of the key or a pause, and to whoever is not heard, hellos go out five times a second.

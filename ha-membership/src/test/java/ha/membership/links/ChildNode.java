@@ -5,6 +5,7 @@ import ha.model.NodeName;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -26,7 +27,9 @@ final class ChildNode {
             new Incarnation(System.currentTimeMillis()),
             List.of(new InetSocketAddress(args[0], Integer.parseInt(args[1]))),
             peers,
-            TestNode.keys(1));
+            TestNode.keys(1),
+            TestNode.nodeKey("child"),
+            Map.of());
     try (ScheduledExecutorService beater = Executors.newSingleThreadScheduledExecutor();
         Links links = Links.open(config, TestNode.THREADS, new Silent())) {
       byte[] beat = "beat".getBytes(StandardCharsets.UTF_8);

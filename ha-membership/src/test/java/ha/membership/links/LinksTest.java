@@ -301,6 +301,8 @@ class LinksTest {
         config.ownLinks(),
         config.peers(),
         config.keys(),
+        config.nodeKey(),
+        config.known(),
         tuning);
   }
 

@@ -9,7 +9,7 @@ class OutgoingSessionTest {
   private static final long SECOND = 1_000_000_000L;
 
   private final OutgoingSession session =
-      new OutgoingSession(TestNode.keys(1).sealing(), 7, Sender.newCipher());
+      new OutgoingSession(TestNode.keys(1).sealing(), 7, 8, Sender.newCipher());
   private final Salt first = session.salt();
   private long nanos = System.nanoTime();
   private long millis = System.currentTimeMillis();
@@ -50,8 +50,8 @@ class OutgoingSessionTest {
     byte[] body = new byte[100];
     byte[] one = new byte[200];
     byte[] two = new byte[200];
-    int length = session.seal(Datagram.BEAT, body, 0, body.length, one);
-    assertThat(session.seal(Datagram.BEAT, body, 0, body.length, two)).isEqualTo(length);
+    int length = session.seal(null, Datagram.BEAT, body, 0, body.length, one);
+    assertThat(session.seal(null, Datagram.BEAT, body, 0, body.length, two)).isEqualTo(length);
     assertThat(length).isEqualTo(Datagram.SHORTEST + body.length);
     assertThat(Arrays.copyOfRange(one, Datagram.HEADER, length))
         .isNotEqualTo(Arrays.copyOfRange(two, Datagram.HEADER, length));

@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,14 +31,13 @@ class ReceptionTest implements WireEvents {
   private final KeyRing keys = TestNode.keys(1);
   private final PeerIdentity self =
       new PeerIdentity(new NodeName("a"), new Incarnation(1), UUID.randomUUID());
-  private final PeerIdentity peer =
-      new PeerIdentity(new NodeName("b"), new Incarnation(2), UUID.randomUUID());
-  private final OutgoingSession session =
-      new OutgoingSession(keys.sealing(), Datagram.clusterTag("test"), Sender.newCipher());
+  private final PeerIdentity peer = PeerIdentity.draw(new NodeName("b"), new Incarnation(2));
+  private final OutgoingSession session = sessionOf("b");
   private final byte[] sealed = new byte[Datagram.LONGEST];
   private final InetSocketAddress source = new InetSocketAddress("127.0.0.9", 9);
   private final OwnLink link = new OwnLink(0, source);
   private @Nullable Wire opened;
+  private final Map<String, Pair> pairs = new TreeMap<>();
   private long now = System.nanoTime();
 
   @BeforeEach
@@ -42,7 +45,19 @@ class ReceptionTest implements WireEvents {
     Map<String, List<InetSocketAddress>> nodes = new TreeMap<>();
     nodes.put("a", TestNode.addresses(1, 1));
     nodes.put("b", TestNode.addresses(2, 1));
-    opened = Wire.open(TestNode.config("test", "a", nodes, keys), self, TestNode.THREADS, this);
+    nodes.put("w", TestNode.addresses(3, 1));
+    Map<NodeName, NodeKey> known =
+        Map.of(
+            peer.name(),
+            TestNode.nodeKey("b").shown(),
+            new NodeName("w"),
+            TestNode.nodeKey("w").shown());
+    opened =
+        Wire.open(
+            TestNode.config("test", "a", nodes, keys, TestNode.nodeKey("a"), known),
+            self,
+            TestNode.THREADS,
+            this);
     // the wire's thread does not run; what it was told at opening is done at once
   }
 
@@ -59,12 +74,24 @@ class ReceptionTest implements WireEvents {
     return Objects.requireNonNull(wire().peers().get(peer.name()));
   }
 
+  private OutgoingSession sessionOf(String name) {
+    int tag = Datagram.nodeTag(new NodeName(name));
+    return new OutgoingSession(
+        keys.sealing(), Datagram.clusterTag("test"), tag, Sender.newCipher());
+  }
+
+  /** What that node seals with for this one. */
+  private Pair pairOf(String name) {
+    return pairs.computeIfAbsent(
+        name, n -> Pair.of(TestNode.nodeKey(n), TestNode.nodeKey("a").shown()).orElseThrow());
+  }
+
   private void take(byte[] datagram, int length) {
     wire().reception().take(new Reception.Origin(link, source, false), datagram, length, now);
   }
 
   private int seal(byte type, byte[] body) {
-    return session.seal(type, body, 0, body.length, sealed);
+    return session.seal(pairOf("b"), type, body, 0, body.length, sealed);
   }
 
   private void prove() {
@@ -99,21 +126,86 @@ class ReceptionTest implements WireEvents {
   void aRivalOfALivingPeerIsRefusedAndASuccessorTaken() {
     prove();
     for (long incarnation = 1; incarnation <= 3; incarnation++) {
-      PeerIdentity other =
-          new PeerIdentity(peer.name(), new Incarnation(incarnation), UUID.randomUUID());
-      OutgoingSession rival =
-          new OutgoingSession(keys.sealing(), Datagram.clusterTag("test"), Sender.newCipher());
+      PeerIdentity other = PeerIdentity.draw(peer.name(), new Incarnation(incarnation));
+      OutgoingSession rival = sessionOf("b");
       Salt challenge = peerB().challenge(now);
       byte[] hello =
           new Hello("test", other, false, Salt.draw(), challenge, wire().sender().salt(), Salt.NONE)
               .encode();
-      take(sealed, rival.seal(Datagram.HELLO, hello, 0, hello.length, sealed));
+      take(sealed, rival.seal(pairOf("b"), Datagram.HELLO, hello, 0, hello.length, sealed));
       boolean taken = other.equals(peerB().identity());
       assertThat(taken).isEqualTo(incarnation > peer.incarnation().number());
     }
     assertThat(duplicates).hasValue(1);
     take(sealed, seal(Datagram.BEAT, new byte[5]));
     assertThat(delivered).as("the session before counts no more").hasValue(0);
+  }
+
+  @Test
+  void aProvenSessionTakesNothingThatAnotherHasSealed() {
+    prove();
+    take(sealed, session.seal(null, Datagram.BEAT, new byte[5], 0, 5, sealed));
+    Pair ofWitness = Pair.of(TestNode.nodeKey("w"), TestNode.nodeKey("a").shown()).orElseThrow();
+    take(sealed, session.seal(ofWitness, Datagram.BEAT, new byte[5], 0, 5, sealed));
+    assertThat(delivered).hasValue(0);
+    take(sealed, seal(Datagram.BEAT, new byte[5]));
+    assertThat(delivered).hasValue(1);
+  }
+
+  @Test
+  void aNodeProvesNeitherAnothersNameNorAnothersAddress() {
+    Peer witness = Objects.requireNonNull(wire().peers().get(new NodeName("w")));
+    OutgoingSession its = sessionOf("w");
+    PeerIdentity own = PeerIdentity.draw(witness.name, peer.incarnation());
+    for (PeerIdentity claimed :
+        List.of(peer, new PeerIdentity(witness.name, peer.incarnation(), peer.address()), own)) {
+      Peer named = claimed.equals(peer) ? peerB() : witness;
+      byte[] hello =
+          new Hello(
+                  "test",
+                  claimed,
+                  false,
+                  Salt.draw(),
+                  named.challenge(now),
+                  wire().sender().salt(),
+                  Salt.NONE)
+              .encode();
+      take(sealed, its.seal(pairOf("w"), Datagram.HELLO, hello, 0, hello.length, sealed));
+      assertThat(named.identity()).isEqualTo(claimed.equals(own) ? own : null);
+    }
+  }
+
+  @Test
+  void anOlderDaemonIsHeardOnlyWhereNoKeyIsKnown() throws Exception {
+    keylessHello();
+    assertThat(peerB().identity()).isNull();
+    assertThat(wire().reception().introductions.troubles(now))
+        .containsEntry(peer.name(), new KeyTrouble.Refused(source, Optional.empty(), false));
+    wire().reception().introductions.know(Map.of());
+    keylessHello();
+    assertThat(peerB().identity()).isEqualTo(peer);
+  }
+
+  /** As a daemon seals it that is from before there were keys of nodes. */
+  private void keylessHello() throws Exception {
+    byte[] hello =
+        new Hello(
+                "test",
+                peer,
+                false,
+                Salt.draw(),
+                peerB().challenge(now),
+                wire().sender().salt(),
+                Salt.NONE)
+            .encode();
+    Salt salt = Salt.draw();
+    Datagram.putHeader(sealed, (byte) 0, keys.sealing().id, Datagram.clusterTag("test"), salt, 0);
+    Cipher cipher = Sender.newCipher();
+    cipher.init(
+        Cipher.ENCRYPT_MODE, keys.sealing().session(salt), new GCMParameterSpec(128, new byte[12]));
+    cipher.updateAAD(sealed, 0, Datagram.HEADER);
+    byte[] plain = ByteBuffer.allocate(1 + hello.length).put(Datagram.HELLO).put(hello).array();
+    take(sealed, Datagram.HEADER + cipher.doFinal(plain, 0, plain.length, sealed, Datagram.HEADER));
   }
 
   @Test
@@ -203,7 +295,13 @@ class ReceptionTest implements WireEvents {
     int sent = 5000;
     for (int i = 0; i < sent; i++) {
       byte[] datagram = new byte[100];
-      Datagram.putHeader(datagram, keys.sealing().id, Datagram.clusterTag("test"), Salt.draw(), i);
+      Datagram.putHeader(
+          datagram,
+          Datagram.FOR_ALL,
+          keys.sealing().id,
+          Datagram.clusterTag("test"),
+          Salt.draw(),
+          i);
       take(datagram, datagram.length);
     }
     assertThat(wire().counters().shed()).isGreaterThan(sent - 1000);
@@ -213,7 +311,13 @@ class ReceptionTest implements WireEvents {
     prove();
     for (int i = 0; i < sent; i++) {
       byte[] datagram = new byte[100];
-      Datagram.putHeader(datagram, keys.sealing().id, Datagram.clusterTag("test"), Salt.draw(), i);
+      Datagram.putHeader(
+          datagram,
+          Datagram.FOR_ALL,
+          keys.sealing().id,
+          Datagram.clusterTag("test"),
+          Salt.draw(),
+          i);
       take(datagram, datagram.length);
     }
     take(sealed, seal(Datagram.BEAT, new byte[5]));

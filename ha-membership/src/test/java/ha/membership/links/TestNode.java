@@ -141,12 +141,27 @@ final class TestNode implements AutoCloseable, LinksListener {
     return secret;
   }
 
-  /** Configuration of {@code self} in a cluster of these nodes. */
+  static PrivateNodeKey nodeKey(String owner) {
+    return PrivateNodeKey.of(Datagram.digest(owner));
+  }
+
+  /** Configuration of {@code self} in a cluster of these nodes, of which it knows no key. */
   static LinksConfig config(
       String cluster, String self, Map<String, List<InetSocketAddress>> all, KeyRing keys) {
+    return config(cluster, self, all, keys, nodeKey(self), Map.of());
+  }
+
+  static LinksConfig config(
+      String cluster,
+      String self,
+      Map<String, List<InetSocketAddress>> all,
+      KeyRing keys,
+      PrivateNodeKey nodeKey,
+      Map<NodeName, NodeKey> known) {
     SortedMap<NodeName, List<InetSocketAddress>> peers = new TreeMap<>();
     all.forEach((name, links) -> peers.put(new NodeName(name), links));
     List<InetSocketAddress> own = Objects.requireNonNull(peers.remove(new NodeName(self)));
-    return new LinksConfig(cluster, new NodeName(self), nextIncarnation(), own, peers, keys);
+    return new LinksConfig(
+        cluster, new NodeName(self), nextIncarnation(), own, peers, keys, nodeKey, known);
   }
 }

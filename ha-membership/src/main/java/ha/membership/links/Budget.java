@@ -1,0 +1,25 @@
+package ha.membership.links;
+
+/** Allows so many a second, and as many at once. */
+final class Budget {
+  private final int perSecond;
+  private double left;
+  private long lastNanos;
+
+  Budget(int perSecond) {
+    this.perSecond = perSecond;
+    this.left = perSecond;
+  }
+
+  boolean take(long now) {
+    if (lastNanos != 0) {
+      left = Math.min(perSecond, left + (now - lastNanos) * 1e-9 * perSecond);
+    }
+    lastNanos = now;
+    if (left < 1) {
+      return false;
+    }
+    left--;
+    return true;
+  }
+}

@@ -1,0 +1,136 @@
+package ha.membership.links;
+
+import ha.membership.links.Complaints.Cause;
+import ha.model.NodeName;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which key a peer's name stands for. One that is <em>known</em> stands, whatever anybody says. Of
+ * any other peer the key is taken that it shows, or none from an older daemon, unless another
+ * process is heard under that name. Owned by the wire's thread.
+ */
+final class Introductions {
+  /** Cards come five times a second while two do not talk. */
+  private static final long LASTS_NANOS = Duration.ofSeconds(5).toNanos();
+
+  private final Wire wire;
+  private final PrivateNodeKey own;
+  private final long silenceNanos;
+  private final Complaints complaints = new Complaints();
+  private final Map<NodeName, Seen> troubles = new ConcurrentHashMap<>();
+  private Map<NodeName, NodeKey> known;
+
+  private record Seen(KeyTrouble trouble, long nanos) {}
+
+  Introductions(Wire wire, LinksConfig config) {
+    this.wire = wire;
+    this.own = config.nodeKey();
+    this.known = config.known();
+    this.silenceNanos = config.tuning().linkTimeout().toNanos();
+  }
+
+  /** From now on these peers are heard with these keys only. */
+  void know(Map<NodeName, NodeKey> keys) {
+    known = keys;
+    wire.peers().values().forEach(this::recognise);
+  }
+
+  /** Gives a peer the key that it is known by, if there is one. */
+  void recognise(Peer peer) {
+    NodeKey key = known.get(peer.name);
+    if (key != null && !peer.key().equals(Optional.of(key))) {
+      use(peer, Pair.of(own, key).orElse(null));
+    }
+  }
+
+  private void use(Peer peer, @Nullable Pair pair) {
+    wire.reception().forget(peer);
+    peer.pairedBy(pair);
+    troubles.remove(peer.name);
+  }
+
+  /** Of the peer whose name has this tag. */
+  @Nullable Pair pairOf(int tag) {
+    for (Peer peer : wire.peers().values()) {
+      if (peer.tag == tag) {
+        return peer.pair();
+      }
+    }
+    return null;
+  }
+
+  /** What goes before a hello to the peer. */
+  Card cardFor(Peer peer, String cluster, PeerIdentity self) {
+    Salt none = Salt.NONE;
+    return new Card(
+        own.shown(), peer.key(), new Hello(cluster, self, true, none, none, none, none));
+  }
+
+  /**
+   * Somebody gives the peer's name and shows this key, or none.
+   *
+   * @return whether that is the peer's key now
+   */
+  boolean takes(Peer peer, Optional<NodeKey> shown, InetSocketAddress from, long now) {
+    boolean isKnown = known.containsKey(peer.name);
+    if (shown.equals(peer.key()) && (shown.isPresent() || !isKnown)) {
+      return true;
+    }
+    boolean heard = isHeard(peer, now);
+    if (!isKnown && !heard) {
+      use(peer, shown.flatMap(key -> Pair.of(own, key)).orElse(null));
+      return shown.equals(peer.key());
+    }
+    if (isKnown) {
+      troubles.put(peer.name, new Seen(new KeyTrouble.Refused(from, shown, heard), now));
+      complaints.say(
+          Cause.NODE_KEY,
+          peer.links.getFirst().getAddress(),
+          now,
+          "%s has the cluster's key and says that it is %s, but %s; it is not heard: hactl status"
+              .formatted(
+                  from,
+                  peer.name,
+                  shown
+                      .map(key -> "its own key " + key + " is not the one of that node")
+                      .orElse("shows no key of its own, as that node did")));
+    }
+    return false;
+  }
+
+  /** Whether the card's sender seals for this node's key. */
+  boolean isWelcome(Peer peer, Card card, long now) {
+    boolean welcome = card.expected().equals(Optional.of(own.shown()));
+    if (!welcome && card.expected().isPresent() && !isHeard(peer, now)) {
+      troubles.put(peer.name, new Seen(new KeyTrouble.Unwelcome(own.shown()), now));
+    }
+    return welcome;
+  }
+
+  boolean isHeard(Peer peer, long now) {
+    return peer.session() != null && !peer.isSilent(now, silenceNanos);
+  }
+
+  /** The peer has proved itself. */
+  void proven(Peer peer) {
+    troubles.remove(peer.name);
+  }
+
+  /** What is wrong at present, by peer. Any thread may ask. */
+  SortedMap<NodeName, KeyTrouble> troubles(long now) {
+    SortedMap<NodeName, KeyTrouble> present = new TreeMap<>();
+    troubles.forEach((name, seen) -> {
+      if (now - seen.nanos < LASTS_NANOS) {
+        present.put(name, seen.trouble);
+      }
+    });
+    return present;
+  }
+}

@@ -1,0 +1,19 @@
+package ha.membership.links;
+
+import java.net.InetSocketAddress;
+import java.util.Optional;
+
+/** Why one who has the cluster's key, and gives a peer's name, and this node do not talk. */
+public sealed interface KeyTrouble {
+  /**
+   * It is not heard, for the peer is known by another key.
+   *
+   * @param shown the key that it has; empty if it shows none, as an older daemon does
+   * @param peerIsHeard whether the peer itself is there, with its key
+   */
+  record Refused(InetSocketAddress from, Optional<NodeKey> shown, boolean peerIsHeard)
+      implements KeyTrouble {}
+
+  /** The peer knows this node by another key than {@code own}. */
+  record Unwelcome(NodeKey own) implements KeyTrouble {}
+}

@@ -1,0 +1,32 @@
+package ha.membership.links;
+
+import java.util.Base64;
+
+/**
+ * The public half of a node's own key (X25519, RFC 7748). No secret: people compare it.
+ *
+ * @param text 32 bytes in Base64 without padding
+ */
+public record NodeKey(String text) {
+  static final int BYTES = 32;
+
+  public NodeKey {
+    if (!text.matches("[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]")) {
+      throw new IllegalArgumentException(
+          "'" + text + "' is no node's key: that has 43 characters, as hactl key show prints it");
+    }
+  }
+
+  static NodeKey of(byte[] bytes) {
+    return new NodeKey(Base64.getEncoder().withoutPadding().encodeToString(bytes));
+  }
+
+  byte[] bytes() {
+    return Base64.getDecoder().decode(text);
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}

@@ -1,0 +1,120 @@
+package ha.membership.links;
+
+import ha.model.file.PrivateFiles;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.spec.NamedParameterSpec;
+import java.security.spec.XECPrivateKeySpec;
+import java.security.spec.XECPublicKeySpec;
+import java.util.Base64;
+import java.util.Optional;
+import javax.crypto.KeyAgreement;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.SecretKeySpec;
+
+/** A node's own key, which never leaves it. With another's public half it gives their secret. */
+public final class PrivateNodeKey {
+  private static final String CURVE = "X25519";
+
+  /** The base point of RFC 7748, section 4.1. */
+  private static final BigInteger BASE = BigInteger.valueOf(9);
+
+  private final PrivateKey secret;
+  private final NodeKey shown;
+
+  private PrivateNodeKey(byte[] scalar) {
+    try {
+      secret =
+          KeyFactory.getInstance(CURVE)
+              .generatePrivate(new XECPrivateKeySpec(NamedParameterSpec.X25519, scalar));
+      shown = NodeKey.of(times(secret, BASE));
+    } catch (GeneralSecurityException e) {
+      throw lacking(e);
+    }
+  }
+
+  /**
+   * Of 32 random bytes.
+   *
+   * @throws IllegalArgumentException if it has another length
+   */
+  public static PrivateNodeKey of(byte[] scalar) {
+    if (scalar.length != NodeKey.BYTES) {
+      throw new IllegalArgumentException(scalar.length + " bytes, not " + NodeKey.BYTES);
+    }
+    return new PrivateNodeKey(scalar);
+  }
+
+  /**
+   * The key in a file; if there is none, a new one is written there, mode 0600.
+   *
+   * @throws LinksException if the file is too open or damaged, or cannot be written
+   */
+  public static PrivateNodeKey readOrMake(Path file) throws LinksException {
+    try {
+      if (!Files.exists(file)) {
+        PrivateFiles.replaceForGood(file, KeyFile.line(KeyRing.draw()));
+      }
+      return of(Base64.getDecoder().decode(KeyFile.read(file)));
+    } catch (IOException e) {
+      throw new LinksException("cannot write key file " + file + ": " + e.getMessage(), e);
+    } catch (IllegalArgumentException e) {
+      throw new LinksException(
+          "key file "
+              + file
+              + " is damaged; delete it and start had: hactl status on another node then says how"
+              + " the new key is accepted",
+          e);
+    }
+  }
+
+  /** What others know this node by. */
+  public NodeKey shown() {
+    return shown;
+  }
+
+  /**
+   * What only this node and the owner of {@code other} can compute; it takes about a millisecond.
+   * Empty for a point of small order, with which anybody could.
+   */
+  public Optional<SecretKey> with(NodeKey other) {
+    byte[] little = other.bytes();
+    byte[] big = new byte[little.length];
+    for (int i = 0; i < big.length; i++) {
+      big[i] = little[big.length - 1 - i];
+    }
+    big[0] &= 0x7f;
+    try {
+      return Optional.of(new SecretKeySpec(times(secret, new BigInteger(1, big)), "Generic"));
+    } catch (InvalidKeyException e) {
+      return Optional.empty();
+    } catch (GeneralSecurityException e) {
+      throw lacking(e);
+    }
+  }
+
+  private static byte[] times(PrivateKey scalar, BigInteger point) throws GeneralSecurityException {
+    KeyAgreement agreement = KeyAgreement.getInstance(CURVE);
+    agreement.init(scalar);
+    agreement.doPhase(
+        KeyFactory.getInstance(CURVE)
+            .generatePublic(new XECPublicKeySpec(NamedParameterSpec.X25519, point)),
+        true);
+    return agreement.generateSecret();
+  }
+
+  private static IllegalStateException lacking(GeneralSecurityException e) {
+    return new IllegalStateException("this Java lacks " + CURVE + ", which Java 25 has", e);
+  }
+
+  @Override
+  public String toString() {
+    return "private half of " + shown;
+  }
+}

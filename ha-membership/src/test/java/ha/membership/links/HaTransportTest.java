@@ -1,0 +1,92 @@
+package ha.membership.links;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jgroups.BytesMessage;
+import org.jgroups.Message;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.TP;
+import org.jgroups.protocols.TpHeader;
+import org.jgroups.util.ByteArrayDataOutputStream;
+import org.jgroups.util.Util;
+import org.junit.jupiter.api.Test;
+
+/** What JGroups is handed of a peer's datagrams. */
+class HaTransportTest implements WireEvents, Stack.Events {
+  private final PeerIdentity self = identity("a");
+  private final List<String> received = new CopyOnWriteArrayList<>();
+
+  private static PeerIdentity identity(String name) {
+    return PeerIdentity.draw(new NodeName(name), new Incarnation(1));
+  }
+
+  @Test
+  void aMessageThatNamesAnotherSenderIsDropped() throws Exception {
+    Map<String, List<InetSocketAddress>> nodes =
+        Map.of("a", TestNode.addresses(1, 1), "w", TestNode.addresses(2, 1));
+    LinksConfig config = TestNode.config("test", "a", nodes, TestNode.keys(1));
+    PeerIdentity witness = identity("w");
+    try (Wire wire = Wire.open(config, self, TestNode.THREADS, this);
+        Stack stack = new Stack(config, wire, self, this)) {
+      stack.start();
+      Peer peer = Objects.requireNonNull(wire.peers().get(witness.name()));
+      IncomingSession.Id id = new IncomingSession.Id(Salt.draw(), Datagram.BY_KEYLESS, null);
+      peer.begin(new IncomingSession(id, config.keys().sealing(), Sender.newCipher()), witness, 0);
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .until(() -> {
+            hand(stack, peer, identity("b"), "as b");
+            hand(stack, peer, witness, "as itself");
+            return received.size() > 3;
+          });
+      assertThat(received).containsOnly("as itself");
+    }
+  }
+
+  private void hand(Stack stack, Peer by, PeerIdentity named, String text) throws Exception {
+    Message message =
+        new BytesMessage(HaTransport.toJGroups(self.address()), NetworkOrder.utf8(text))
+            .setSrc(HaTransport.toJGroups(named.address()))
+            .putHeader(ClassConfigurator.getProtocolId(TP.class), new TpHeader("ha"));
+    ByteArrayDataOutputStream out = new ByteArrayDataOutputStream(256);
+    Util.writeMessage(message, out, false);
+    stack.incoming(by, out.buffer(), 0, out.position());
+  }
+
+  @Override
+  public void received(UUID from, byte[] array, int offset, int length) {
+    received.add(new String(array, offset, length, StandardCharsets.UTF_8));
+  }
+
+  @Override
+  public void view(List<UUID> members) {}
+
+  @Override
+  public void suspected(UUID member) {}
+
+  @Override
+  public void beat(PeerIdentity from, byte[] payload) {}
+
+  @Override
+  public void stack(Peer from, byte[] data, int offset, int length) {}
+
+  @Override
+  public void proven(PeerIdentity process) {}
+
+  @Override
+  public void hint(PeerHint hint) {}
+
+  @Override
+  public void tick(long nowNanos) {}
+}
