@@ -3,7 +3,7 @@ package ha.agents.command;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** The first and the last part of an output of any length. Thread-safe. */
+/** The first and the last part of an output of any length. */
 final class CapturedOutput {
   static final int LIMIT_BYTES = 64 * 1024;
   private static final String CUT = "[... ";
@@ -18,7 +18,7 @@ final class CapturedOutput {
     return line.startsWith(CUT) && line.endsWith(" bytes left out ...]");
   }
 
-  synchronized void append(byte[] bytes, int length) {
+  void append(byte[] bytes, int length) {
     int toHead = Math.min(length, head.length - headLength);
     System.arraycopy(bytes, 0, head, headLength, toHead);
     headLength += toHead;
@@ -28,7 +28,7 @@ final class CapturedOutput {
   }
 
   /** All of it, or both ends with a line between them that says how much is left out. */
-  synchronized String text() {
+  String text() {
     String first = new String(head, 0, headLength, StandardCharsets.UTF_8);
     if (tailWritten <= tail.length) {
       return first.isEmpty() || tailWritten == 0

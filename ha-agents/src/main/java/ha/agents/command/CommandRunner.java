@@ -2,7 +2,6 @@ package ha.agents.command;
 
 import ha.model.MonoTime;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,11 +16,10 @@ public final class CommandRunner implements Commands {
   private static final Logger LOG = LoggerFactory.getLogger(CommandRunner.class);
   private static final Duration KILL_PATIENCE = Duration.ofSeconds(2);
 
-  /** For more output of a program that has ended: a daemon of its may hold it open for ever. */
-  private static final Duration OUTPUT_PATIENCE = Duration.ofMillis(200);
+  /** Between two looks at the output: a program that has filled its pipe waits so long. */
+  private static final Duration WHILE_SILENT = Duration.ofMillis(20);
 
-  /** Where nothing came yet: whoever reads it may have to wait for a processor. */
-  private static final Duration FIRST_OUTPUT_PATIENCE = Duration.ofSeconds(1);
+  private static final Duration WHILE_WRITING = Duration.ofMillis(1);
 
   /** Exit codes of {@code setsid} that found, or could run, no program. */
   private static final int CANNOT_EXECUTE = 126;
@@ -75,22 +73,31 @@ public final class CommandRunner implements Commands {
 
   private CommandOutcome await(Command command, Process process, MonoTime began, MonoTime deadline)
       throws InterruptedException {
-    CapturedOutput output = new CapturedOutput();
-    Thread reader = Thread.ofPlatform().daemon().name("output").start(() -> read(process, output));
-    try {
-      Duration left = deadline.since(clock.now());
-      if (!process.waitFor(Math.max(0, left.toNanos()), TimeUnit.NANOSECONDS)) {
-        return expire(process, output, reader);
+    try (OutputTap output = new OutputTap(process.getInputStream())) {
+      try {
+        if (!endsBy(deadline, process, output)) {
+          return expire(process, output);
+        }
+      } catch (InterruptedException e) {
+        expire(process, output);
+        throw e;
       }
-    } catch (InterruptedException e) {
-      expire(process, output, reader);
-      throw e;
+      return ended(command, process.exitValue(), output.text(), clock.now().since(began));
     }
-    reader.join(OUTPUT_PATIENCE);
-    if (output.text().isEmpty()) {
-      reader.join(FIRST_OUTPUT_PATIENCE);
+  }
+
+  private boolean endsBy(MonoTime deadline, Process process, OutputTap output)
+      throws InterruptedException {
+    long leftNanos = deadline.since(clock.now()).toNanos();
+    long endNanos = System.nanoTime() + leftNanos;
+    while (leftNanos > 0) {
+      Duration pause = output.take() ? WHILE_WRITING : WHILE_SILENT;
+      if (process.waitFor(Math.min(leftNanos, pause.toNanos()), TimeUnit.NANOSECONDS)) {
+        return true;
+      }
+      leftNanos = endNanos - System.nanoTime();
     }
-    return ended(command, process.exitValue(), output.text(), clock.now().since(began));
+    return !process.isAlive();
   }
 
   /**
@@ -136,8 +143,7 @@ public final class CommandRunner implements Commands {
         : new CommandOutcome.Exited(code, output, took);
   }
 
-  private CommandOutcome expire(Process process, CapturedOutput output, Thread reader)
-      throws InterruptedException {
+  private CommandOutcome expire(Process process, OutputTap output) {
     ProcessSession session = new ProcessSession(processes, process.pid());
     List<ProcessView> running;
     List<ProcessView> left;
@@ -150,29 +156,11 @@ public final class CommandRunner implements Commands {
       return new CommandOutcome.Expired(
           output.text(), List.of(), List.of("perhaps its children: " + e.getMessage()));
     }
-    boolean interrupted = Thread.interrupted();
-    reader.join(OUTPUT_PATIENCE);
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+
     return new CommandOutcome.Expired(output.text(), words(running), words(left));
   }
 
   private static List<String> words(List<ProcessView> processes) {
     return processes.stream().map(ProcessView::toString).toList();
-  }
-
-  private static void read(Process process, CapturedOutput output) {
-    byte[] buffer = new byte[8192];
-    try (InputStream in = process.getInputStream()) {
-      int n = in.read(buffer);
-      while (n >= 0) {
-        output.append(buffer, n);
-        n = in.read(buffer);
-      }
-    } catch (IOException e) {
-      // The program ended; what it wrote before is there.
-      return;
-    }
   }
 }

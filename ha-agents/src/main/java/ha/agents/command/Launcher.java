@@ -1,5 +1,6 @@
 package ha.agents.command;
 
+import ha.model.system.Spawn;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -77,7 +78,7 @@ public final class Launcher {
     command.directory().ifPresent(d -> builder.directory(d.toFile()));
     builder.redirectInput(NOTHING.toFile());
     streams.accept(builder);
-    Process process = builder.start();
+    Process process = Spawn.start(builder);
     if (SHELTERED) {
       makeOrdinary(process);
     }

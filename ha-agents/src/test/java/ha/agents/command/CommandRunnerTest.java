@@ -140,6 +140,19 @@ class CommandRunnerTest {
   }
 
   @Test
+  void whatGoesOnInTheBackgroundMayStillWrite() throws Exception {
+    Path go = directory.resolve("go");
+    Path done = directory.resolve("done");
+    String wait = "until [ -e " + go + " ]; do sleep 0.05; done";
+
+    assertThat(shell("(" + wait + "; echo a; sleep 0.1; echo b; : > " + done + ") &").output())
+        .isEmpty();
+    Files.createFile(go);
+
+    await().atMost(Duration.ofSeconds(30)).until(() -> Files.exists(done));
+  }
+
+  @Test
   void endsAreToldApart() throws Exception {
     assertThat(shell("exit 7"))
         .isInstanceOfSatisfying(

@@ -1,6 +1,7 @@
 package ha.fencing.agent;
 
 import ha.fencing.device.Deadline;
+import ha.model.system.Spawn;
 import ha.model.system.SystemCall;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -40,13 +41,13 @@ final class AgentProcess {
     builder.directory(Path.of("/").toFile());
     Process process;
     try {
-      process = builder.start();
+      process = Spawn.start(builder);
     } catch (IOException e) {
       return new AgentRun(OptionalInt.empty(), "", "cannot be started: " + e.getMessage());
     }
     Drain output = new Drain(process.getInputStream());
     Drain errors = new Drain(process.getErrorStream());
-    Thread.ofVirtual().start(() -> feed(process, input));
+    Thread.ofPlatform().daemon().start(() -> feed(process, input));
     boolean ended = false;
     try {
       ended = process.waitFor(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
@@ -65,7 +66,7 @@ final class AgentProcess {
   }
 
   private static void kill(Process process) {
-    List<ProcessHandle> strays = process.descendants().toList();
+    List<ProcessHandle> strays = process.isAlive() ? process.descendants().toList() : List.of();
     KILL.call(-Math.toIntExact(process.pid()), SIGKILL);
     // It may not have come to lead a group yet. Not by Process, which would drop unread output.
     process.toHandle().destroyForcibly();
@@ -86,7 +87,7 @@ final class AgentProcess {
     private final Thread thread;
 
     Drain(InputStream in) {
-      thread = Thread.ofVirtual().start(() -> read(in));
+      thread = Thread.ofPlatform().daemon().start(() -> read(in));
     }
 
     private void read(InputStream in) {

@@ -45,6 +45,11 @@ public final class SystemCall {
     return link(name, FunctionDescriptor.of(ValueLayout.JAVA_INT, parameters));
   }
 
+  /** Whether the C library of this machine has that function. */
+  public static boolean exists(String name) {
+    return Linker.nativeLinker().defaultLookup().find(name).isPresent();
+  }
+
   /** A function that returns a number of bytes. */
   public static SystemCall ofBytes(String name, MemoryLayout... parameters) {
     return link(name, FunctionDescriptor.of(ValueLayout.JAVA_LONG, parameters));
