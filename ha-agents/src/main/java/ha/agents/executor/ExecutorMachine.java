@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Which operation runs on this node, and when. Deterministic; knows no clock, thread or agent but
@@ -47,8 +46,13 @@ import java.util.stream.Stream;
  * </pre>
  */
 public final class ExecutorMachine {
-  private final int limit;
+  private final ResourceTurns turns;
+  private final Agenda agenda = new Agenda();
   private final Map<ResourceId, ResourceLane> lanes = new TreeMap<>();
+
+  /** Lanes that the present step concerns. No other is looked at, however many there are. */
+  private final Map<ResourceId, ResourceLane> stirred = new TreeMap<>();
+
   private final List<ExecutorEffect> effects = new ArrayList<>();
   private Term newestTerm = Term.NONE;
   private Optional<MonoTime> alarm = Optional.empty();
@@ -64,12 +68,13 @@ public final class ExecutorMachine {
    * @param limit most agents that run at once
    */
   public ExecutorMachine(int limit) {
-    this.limit = limit;
+    this.turns = new ResourceTurns(limit);
   }
 
   /** Whether an operation recurs. */
   public boolean recurs(OperationKey key) {
-    return lanes.containsKey(key.resource()) && lane(key.resource()).recurring(key).isPresent();
+    ResourceLane lane = lanes.get(key.resource());
+    return lane != null && lane.recurring(key).isPresent();
   }
 
   /** The newest term that was heard of. */
@@ -100,16 +105,22 @@ public final class ExecutorMachine {
           lane(resource).closestMonitor().ifPresent(m -> lookSoon(lane(resource), m));
       case ExecutorEvent.Woken ignored -> {}
     }
-    lanes.values().forEach(this::giveUpWaiting);
-    lanes.values().forEach(this::repeat);
+    agenda.due(now).forEach(this::lane);
+    stirred.values().forEach(this::giveUpWaiting);
+    stirred.values().forEach(this::repeat);
+    stirred.values().forEach(turns::changed);
     dispatch();
-    lanes.values().removeIf(ResourceLane::unused);
+    stirred.values().forEach(this::putAway);
+    stirred.clear();
     wake();
     return List.copyOf(effects);
   }
 
+  /** To be changed in this step. */
   private ResourceLane lane(ResourceId resource) {
-    return lanes.computeIfAbsent(resource, ResourceLane::new);
+    ResourceLane lane = lanes.computeIfAbsent(resource, ResourceLane::new);
+    stirred.put(resource, lane);
+    return lane;
   }
 
   private ResourceLane lane(Job job) {
@@ -148,6 +159,7 @@ public final class ExecutorMachine {
 
   /** Recurring operations that have run before go on: they only look. */
   private void cancelQueued(String reason) {
+    stirred.putAll(lanes);
     for (ResourceLane lane : lanes.values()) {
       for (Job job : List.copyOf(lane.queue)) {
         if (!job.repeat()) {
@@ -203,13 +215,14 @@ public final class ExecutorMachine {
 
   /** Begins what can begin. */
   private void dispatch() {
-    Optional<Job> next = ResourceTurns.next(lanes.values(), limit);
+    Optional<Job> next = turns.next();
     while (next.isPresent()) {
       Job job = next.get();
       lane(job).queue.remove(job);
       lane(job).running = next;
       effects.add(new ExecutorEffect.Run(job));
-      next = ResourceTurns.next(lanes.values(), limit);
+      turns.changed(lane(job));
+      next = turns.next();
     }
   }
 
@@ -254,14 +267,15 @@ public final class ExecutorMachine {
     job.recurring().filter(r -> !r.cancelled() && !closed).ifPresent(r -> r.schedule(now));
   }
 
+  private void putAway(ResourceLane lane) {
+    agenda.set(lane.resource, lane.nextMomentAfter(now));
+    if (lane.unused()) {
+      lanes.remove(lane.resource);
+    }
+  }
+
   private void wake() {
-    Stream<MonoTime> repeats =
-        lanes.values().stream().flatMap(l -> l.recurring.stream()).flatMap(r -> r.next().stream());
-    Stream<MonoTime> ends =
-        lanes.values().stream()
-            .flatMap(l -> l.hanging.stream().flatMap(h -> l.queue.stream().map(h::end)));
-    Optional<MonoTime> next =
-        Stream.concat(repeats, ends).filter(now::before).min(MonoTime::compareTo);
+    Optional<MonoTime> next = agenda.soonest();
     if (next.isPresent() && !next.equals(alarm.filter(now::before))) {
       effects.add(new ExecutorEffect.WakeAt(next.get()));
       alarm = next;

@@ -62,6 +62,14 @@ final class ResourceLane {
         .min(Comparator.comparing(r -> r.key().interval()));
   }
 
+  /** When something recurs, or an order has waited long enough behind an agent that hangs. */
+  Optional<MonoTime> nextMomentAfter(MonoTime now) {
+    List<MonoTime> moments = new ArrayList<>();
+    recurring.forEach(r -> r.next().ifPresent(moments::add));
+    hanging.ifPresent(h -> queue.forEach(job -> moments.add(h.end(job))));
+    return moments.stream().filter(now::before).min(MonoTime::compareTo);
+  }
+
   boolean unused() {
     return free() && queue.isEmpty() && recurring.isEmpty();
   }

@@ -1,40 +1,55 @@
 package ha.agents.executor;
 
-import java.util.Collection;
+import ha.model.ResourceId;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
-/** Whose turn it is. */
+/** Whose turn it is; found without looking at the lanes that have not changed. */
 final class ResourceTurns {
-  private ResourceTurns() {}
+  private final int limit;
+  private final Map<ResourceId, Job> running = new TreeMap<>();
+
+  /** Of each free lane what it would run next. */
+  private final Map<ResourceId, Job> offered = new HashMap<>();
+
+  /** The same jobs: changes before looks, then in order of arrival. */
+  private final TreeSet<Job> inOrder =
+      new TreeSet<>(Comparator.comparing(Job::looks).thenComparingLong(Job::number));
 
   /**
-   * What to run next: changes before looks, then in order of arrival. Looks leave a quarter of the
-   * places free, so that monitors that hang never keep a stop from running.
-   *
    * @param limit most that may run at once
    */
-  static Optional<Job> next(Collection<ResourceLane> lanes, int limit) {
-    long running = lanes.stream().filter(lane -> lane.running.isPresent()).count();
-    long looking =
-        lanes.stream().filter(lane -> lane.running.filter(Job::looks).isPresent()).count();
-    if (running >= limit) {
-      return Optional.empty();
-    }
-    int lookLimit = limit - Math.max(1, limit / 4);
-    Optional<Job> best = Optional.empty();
-    for (ResourceLane lane : lanes) {
-      Optional<Job> next = lane.free() ? lane.next() : Optional.empty();
-      if (next.isEmpty() || (next.get().looks() && looking >= lookLimit)) {
-        continue;
-      }
-      if (best.isEmpty() || before(next.get(), best.get())) {
-        best = next;
-      }
-    }
-    return best;
+  ResourceTurns(int limit) {
+    this.limit = limit;
   }
 
-  private static boolean before(Job one, Job other) {
-    return one.looks() == other.looks() ? one.number() < other.number() : other.looks();
+  /** Takes note of how a lane is now. */
+  void changed(ResourceLane lane) {
+    running.remove(lane.resource);
+    lane.running.ifPresent(job -> running.put(lane.resource, job));
+    Optional.ofNullable(offered.remove(lane.resource)).ifPresent(inOrder::remove);
+    lane.next()
+        .filter(_ -> lane.free())
+        .ifPresent(job -> {
+          offered.put(lane.resource, job);
+          inOrder.add(job);
+        });
+  }
+
+  /**
+   * What to run next. Looks leave a quarter of the places free, so that monitors that hang never
+   * keep a stop from running.
+   */
+  Optional<Job> next() {
+    if (inOrder.isEmpty() || running.size() >= limit) {
+      return Optional.empty();
+    }
+    long looking = running.values().stream().filter(Job::looks).count();
+    int lookLimit = limit - Math.max(1, limit / 4);
+    return Optional.of(inOrder.first()).filter(job -> !job.looks() || looking < lookLimit);
   }
 }

@@ -1,0 +1,46 @@
+package ha.agents.executor;
+
+import ha.model.MonoTime;
+import ha.model.ResourceId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** When time alone gives each resource something to do next. */
+final class Agenda {
+  private final Map<ResourceId, Due> byResource = new HashMap<>();
+  private final TreeSet<Due> inOrder =
+      new TreeSet<>(Comparator.comparing(Due::moment).thenComparing(Due::resource));
+
+  private record Due(MonoTime moment, ResourceId resource) {}
+
+  /** Replaces what was noted of the resource; empty for never. */
+  void set(ResourceId resource, Optional<MonoTime> moment) {
+    Optional.ofNullable(byResource.remove(resource)).ifPresent(inOrder::remove);
+    if (moment.isPresent()) {
+      Due due = new Due(moment.get(), resource);
+      byResource.put(resource, due);
+      inOrder.add(due);
+    }
+  }
+
+  /** Those whose moment has come. */
+  List<ResourceId> due(MonoTime now) {
+    List<ResourceId> resources = new ArrayList<>();
+    for (Due due : inOrder) {
+      if (now.before(due.moment())) {
+        break;
+      }
+      resources.add(due.resource());
+    }
+    return resources;
+  }
+
+  Optional<MonoTime> soonest() {
+    return inOrder.isEmpty() ? Optional.empty() : Optional.of(inOrder.first().moment());
+  }
+}
