@@ -168,6 +168,24 @@ public final class Endpoints {
           VIEWER,
           "what agents say of their nodes: replicas, connectivity, health");
 
+  public static final Endpoint<Queries.All, ReplicatedVolumes> VOLUMES =
+      new Endpoint<>(
+          GET,
+          "/v1/volumes",
+          Queries.All.class,
+          ReplicatedVolumes.class,
+          VIEWER,
+          "which members have all the data of each replicated volume");
+
+  public static final Endpoint<Queries.All, Dependencies> DEPENDENCIES =
+      new Endpoint<>(
+          GET,
+          "/v1/dependencies",
+          Queries.All.class,
+          Dependencies.class,
+          VIEWER,
+          "what stands on what, pair by pair");
+
   public static final Endpoint<Queries.OfRevision, Revision> CONFIG =
       new Endpoint<>(
           GET,
@@ -242,6 +260,8 @@ public final class Endpoints {
           FENCE_PASSWORD,
           METRIC_FACTS,
           ATTRIBUTES,
+          VOLUMES,
+          DEPENDENCIES,
           CONFIG,
           CONFIG_REVISIONS,
           APPLY,

@@ -157,7 +157,8 @@ class AnswersTest extends CommandTest {
         text,
         Optional.empty(),
         Optional.empty(),
-        author);
+        author,
+        Optional.empty());
   }
 
   @Test

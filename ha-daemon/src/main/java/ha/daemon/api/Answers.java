@@ -133,6 +133,10 @@ final class Answers {
       return Considered.answered(new MetricFactsBuilder(s).build());
     } else if (endpoint.equals(Endpoints.ATTRIBUTES)) {
       return Considered.answered(new NodeAttributes(s.record().attributes()));
+    } else if (endpoint.equals(Endpoints.VOLUMES)) {
+      return Considered.answered(new CurrentReplicas(s).all());
+    } else if (endpoint.equals(Endpoints.DEPENDENCIES)) {
+      return Considered.answered(DependencyPairs.of(s.definitions()));
     } else if (endpoint.equals(Endpoints.CONFIG)) {
       return config(QueryString.read(query, Queries.OfRevision.class), s);
     } else if (endpoint.equals(Endpoints.CONFIG_REVISIONS)) {

@@ -5,11 +5,26 @@ import ha.model.ResourceId;
 import java.time.Instant;
 import java.util.Optional;
 
-/** One line of the history that people read. */
+/**
+ * One line of the history that people read.
+ *
+ * @param gravity absent in what an older daemon wrote
+ */
 public record HistoryEvent(
     Position position,
     Instant at,
     String text,
     Optional<ResourceId> resource,
     Optional<NodeName> node,
-    String author) {}
+    String author,
+    Optional<Gravity> gravity) {
+  /** How much it matters to who looks back on a night. */
+  public enum Gravity {
+    /** The cluster did its work. */
+    ROUTINE,
+    /** Members, definitions or orders changed. */
+    CHANGE,
+    /** Something broke. */
+    TROUBLE
+  }
+}

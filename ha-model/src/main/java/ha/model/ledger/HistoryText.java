@@ -26,7 +26,21 @@ final class HistoryText {
                 text(entry),
                 resource(entry).or(() -> ordered(before, entry).flatMap(HistoryText::resource)),
                 node(entry).or(() -> ordered(before, entry).flatMap(HistoryText::node)),
-                author(entry)));
+                author(entry),
+                Optional.of(gravity(entry))));
+  }
+
+  private static HistoryEvent.Gravity gravity(LedgerEntry entry) {
+    return switch (entry) {
+      case LedgerEntry.NodeLost _,
+          LedgerEntry.FenceFailed _,
+          LedgerEntry.OperationFailed _,
+          LedgerEntry.MonitorTimedOut _ ->
+          HistoryEvent.Gravity.TROUBLE;
+      case LedgerEntry.Noted _, LedgerEntry.FormatRaised _, LedgerEntry.NodeWatched _ ->
+          HistoryEvent.Gravity.ROUTINE;
+      case LedgerEntry _ -> HistoryEvent.Gravity.CHANGE;
+    };
   }
 
   /** The operator's order of which the entry tells. */
