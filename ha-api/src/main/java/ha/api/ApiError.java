@@ -14,6 +14,8 @@ public record ApiError(Kind kind, String message, String where, String expected,
   public enum Kind {
     /** The request cannot be understood. */
     USAGE(400, 2),
+    /** A browser has no session; said by the console only. */
+    NO_SESSION(401, 1),
     /** The caller may not do this. */
     DENIED(403, 1),
     /** No such node, resource, device or revision. */

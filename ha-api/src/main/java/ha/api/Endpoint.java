@@ -10,6 +10,7 @@ import ha.model.definition.AccessRole;
  * @param answer record that comes back with status 200; any other status comes with {@link
  *     ApiError}
  * @param role what somebody must be who is not root
+ * @param reach by which doors it can be called, whatever the role
  * @param purpose one line for the documentation
  */
 public record Endpoint<Q extends Record, A>(
@@ -18,11 +19,19 @@ public record Endpoint<Q extends Record, A>(
     Class<Q> request,
     Class<A> answer,
     AccessRole role,
+    Reach reach,
     String purpose) {
 
   /** GET asks, POST may change something. */
   public enum Method {
     GET,
     POST
+  }
+
+  /** Where a call may come in. */
+  public enum Reach {
+    ANY_DOOR,
+    /** Not through the console: it carries a secret, or is for daemons and agents. */
+    SOCKET_ONLY
   }
 }

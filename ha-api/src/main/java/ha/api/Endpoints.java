@@ -2,6 +2,8 @@ package ha.api;
 
 import static ha.api.Endpoint.Method.GET;
 import static ha.api.Endpoint.Method.POST;
+import static ha.api.Endpoint.Reach.ANY_DOOR;
+import static ha.api.Endpoint.Reach.SOCKET_ONLY;
 import static ha.model.definition.AccessRole.ADMIN;
 import static ha.model.definition.AccessRole.OPERATOR;
 import static ha.model.definition.AccessRole.VIEWER;
@@ -19,6 +21,7 @@ public final class Endpoints {
           Queries.All.class,
           Here.class,
           VIEWER,
+          ANY_DOOR,
           "which node is asked; any daemon knows");
 
   public static final Endpoint<Queries.All, ClusterStatus> STATUS =
@@ -28,6 +31,7 @@ public final class Endpoints {
           Queries.All.class,
           ClusterStatus.class,
           VIEWER,
+          ANY_DOOR,
           "the cluster at this moment");
 
   public static final Endpoint<Queries.OfProgress, ProgressPage> PROGRESS =
@@ -37,6 +41,7 @@ public final class Endpoints {
           Queries.OfProgress.class,
           ProgressPage.class,
           VIEWER,
+          ANY_DOOR,
           "what happened since a cursor; waits for news");
 
   public static final Endpoint<Queries.OfResource, Explanation> EXPLAIN =
@@ -46,6 +51,7 @@ public final class Endpoints {
           Queries.OfResource.class,
           Explanation.class,
           VIEWER,
+          ANY_DOOR,
           "why a resource is, or is not, where it is, or a node as it is");
 
   public static final Endpoint<Queries.All, SituationAnswer> SITUATION =
@@ -55,6 +61,7 @@ public final class Endpoints {
           Queries.All.class,
           SituationAnswer.class,
           OPERATOR,
+          ANY_DOOR,
           "what decisions are made from: definitions, orders in force, facts");
 
   public static final Endpoint<Queries.OfHistory, HistoryPage> HISTORY =
@@ -64,6 +71,7 @@ public final class Endpoints {
           Queries.OfHistory.class,
           HistoryPage.class,
           VIEWER,
+          ANY_DOOR,
           "what was done, when, by whom and why");
 
   public static final Endpoint<Queries.All, FenceHistory> FENCE_HISTORY =
@@ -73,6 +81,7 @@ public final class Endpoints {
           Queries.All.class,
           FenceHistory.class,
           VIEWER,
+          ANY_DOOR,
           "every attempt to fence a node");
 
   public static final Endpoint<Queries.OfNode, FenceChecks> FENCE_CHECKS =
@@ -82,6 +91,7 @@ public final class Endpoints {
           Queries.OfNode.class,
           FenceChecks.class,
           VIEWER,
+          ANY_DOOR,
           "whether a node could be fenced, as every other member found last");
 
   public static final Endpoint<Queries.OfNode, LastEnd> WHY_REBOOTED =
@@ -91,6 +101,7 @@ public final class Endpoints {
           Queries.OfNode.class,
           LastEnd.class,
           VIEWER,
+          ANY_DOOR,
           "why a node, or its daemon, ended last");
 
   public static final Endpoint<Queries.OfNode, NodeFacts> NODE_FACTS =
@@ -100,6 +111,7 @@ public final class Endpoints {
           Queries.OfNode.class,
           NodeFacts.class,
           OPERATOR,
+          ANY_DOOR,
           "what only a node itself knows: its program, machine, newest log lines and black box");
 
   /** The node stands in the URL, {@code ?node=bob}. */
@@ -110,6 +122,7 @@ public final class Endpoints {
           NodeNeeds.class,
           NodeLacks.class,
           OPERATOR,
+          SOCKET_ONLY,
           "what a node itself lacks of what resources need there, such as a program or a user");
 
   /** The node stands in the URL, {@code ?node=bob}. */
@@ -120,6 +133,7 @@ public final class Endpoints {
           Queries.OfNode.class,
           Here.class,
           ADMIN,
+          ANY_DOOR,
           "has systemd restart a node's daemon, under what runs there; only in maintenance");
 
   /** The node stands in the URL, {@code ?node=bob}. */
@@ -130,6 +144,7 @@ public final class Endpoints {
           SecretRequest.class,
           NodeSecrets.class,
           ADMIN,
+          SOCKET_ONLY,
           "one node's step in the change of a secret; asked by the node that changes it for all");
 
   public static final Endpoint<KeyRenewal, KeyRenewed> RENEW_KEY =
@@ -139,6 +154,7 @@ public final class Endpoints {
           KeyRenewal.class,
           KeyRenewed.class,
           ADMIN,
+          SOCKET_ONLY,
           "another key of the cluster for all nodes; answered once all have it");
 
   public static final Endpoint<FencePasswordChange, FencePasswordChanged> FENCE_PASSWORD =
@@ -148,6 +164,7 @@ public final class Endpoints {
           FencePasswordChange.class,
           FencePasswordChanged.class,
           ADMIN,
+          SOCKET_ONLY,
           "another password of a fence device for all nodes, which try it first");
 
   public static final Endpoint<Queries.All, MetricFacts> METRIC_FACTS =
@@ -157,6 +174,7 @@ public final class Endpoints {
           Queries.All.class,
           MetricFacts.class,
           VIEWER,
+          ANY_DOOR,
           "what metrics tell beside the status, as the asked node knows it");
 
   public static final Endpoint<Queries.All, NodeAttributes> ATTRIBUTES =
@@ -166,6 +184,7 @@ public final class Endpoints {
           Queries.All.class,
           NodeAttributes.class,
           VIEWER,
+          ANY_DOOR,
           "what agents say of their nodes: replicas, connectivity, health");
 
   public static final Endpoint<Queries.All, ReplicatedVolumes> VOLUMES =
@@ -175,6 +194,7 @@ public final class Endpoints {
           Queries.All.class,
           ReplicatedVolumes.class,
           VIEWER,
+          ANY_DOOR,
           "which members have all the data of each replicated volume");
 
   public static final Endpoint<Queries.All, Dependencies> DEPENDENCIES =
@@ -184,6 +204,7 @@ public final class Endpoints {
           Queries.All.class,
           Dependencies.class,
           VIEWER,
+          ANY_DOOR,
           "what stands on what, pair by pair");
 
   public static final Endpoint<Queries.OfRevision, Revision> CONFIG =
@@ -193,6 +214,7 @@ public final class Endpoints {
           Queries.OfRevision.class,
           Revision.class,
           OPERATOR,
+          ANY_DOOR,
           "the definitions as they were applied");
 
   public static final Endpoint<Queries.All, ConfigRevisions> CONFIG_REVISIONS =
@@ -202,6 +224,7 @@ public final class Endpoints {
           Queries.All.class,
           ConfigRevisions.class,
           VIEWER,
+          ANY_DOOR,
           "who applied which revision, when and why");
 
   public static final Endpoint<ApplyRequest, ApplyAnswer> APPLY =
@@ -211,6 +234,7 @@ public final class Endpoints {
           ApplyRequest.class,
           ApplyAnswer.class,
           OPERATOR,
+          ANY_DOOR,
           "new definitions: checked, compared, planned and, unless dry, committed");
 
   public static final Endpoint<OrderRequest, PlanSummary> PREVIEW =
@@ -220,6 +244,7 @@ public final class Endpoints {
           OrderRequest.class,
           PlanSummary.class,
           OPERATOR,
+          ANY_DOOR,
           "what an order would cause; changes nothing");
 
   public static final Endpoint<OrderRequest, OrderAccepted> ORDER =
@@ -229,6 +254,7 @@ public final class Endpoints {
           OrderRequest.class,
           OrderAccepted.class,
           OPERATOR,
+          ANY_DOOR,
           "an operator's order; answered once it is recorded");
 
   public static final Endpoint<FencePeerRequest, FencePeerAnswer> FENCE_PEER =
@@ -238,7 +264,49 @@ public final class Endpoints {
           FencePeerRequest.class,
           FencePeerAnswer.class,
           ADMIN,
+          SOCKET_ONLY,
           "asked by a replicating device or a lock manager that lost its peer: may it go on?");
+
+  public static final Endpoint<WhatIfRequest, WhatIfAnswer> WHAT_IF =
+      new Endpoint<>(
+          POST,
+          "/v1/what-if",
+          WhatIfRequest.class,
+          WhatIfAnswer.class,
+          VIEWER,
+          ANY_DOOR,
+          "what would happen if these nodes died now; changes nothing");
+
+  public static final Endpoint<Queries.OfAudit, AuditPage> AUDIT =
+      new Endpoint<>(
+          GET,
+          "/v1/audit",
+          Queries.OfAudit.class,
+          AuditPage.class,
+          ADMIN,
+          ANY_DOOR,
+          "who changed something through a node's doors, and who was refused there");
+
+  /** Not through the console, or a session would never end. */
+  public static final Endpoint<ConsoleRequest, ConsoleLink> CONSOLE =
+      new Endpoint<>(
+          POST,
+          "/v1/console",
+          ConsoleRequest.class,
+          ConsoleLink.class,
+          VIEWER,
+          SOCKET_ONLY,
+          "opens the asked node's console; a link into it, for the caller");
+
+  public static final Endpoint<Queries.All, ConsoleClosed> CLOSE_CONSOLE =
+      new Endpoint<>(
+          POST,
+          "/v1/console/close",
+          Queries.All.class,
+          ConsoleClosed.class,
+          OPERATOR,
+          SOCKET_ONLY,
+          "ends all links and sessions of the asked node's console, and closes it");
 
   /** All of them, in the order of the documentation. */
   public static final List<Endpoint<?, ?>> ALL =
@@ -267,7 +335,11 @@ public final class Endpoints {
           APPLY,
           PREVIEW,
           ORDER,
-          FENCE_PEER);
+          FENCE_PEER,
+          WHAT_IF,
+          AUDIT,
+          CONSOLE,
+          CLOSE_CONSOLE);
 
   private Endpoints() {}
 

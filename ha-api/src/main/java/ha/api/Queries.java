@@ -44,6 +44,14 @@ public final class Queries {
       Optional<Integer> limit) {}
 
   /**
+   * Asks for a part of one node's audit.
+   *
+   * @param since not older (UTC)
+   * @param limit the newest this many; absent: 200
+   */
+  public record OfAudit(NodeName node, Optional<Instant> since, Optional<Integer> limit) {}
+
+  /**
    * Asks for what happened after a point.
    *
    * @param since cursor of an earlier answer; absent: from now on

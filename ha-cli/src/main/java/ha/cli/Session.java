@@ -23,6 +23,7 @@ public final class Session {
           Endpoints.PREVIEW,
           Endpoints.EXPLAIN,
           Endpoints.SITUATION,
+          Endpoints.CONSOLE,
           Endpoints.RENEW_KEY,
           Endpoints.FENCE_PASSWORD);
 

@@ -49,6 +49,7 @@ final class Workspace {
           run-directory: run
           key-file: ../key
           cluster-file: ../cluster.yaml
+          console-address: 127.0.0.1:0
           """
               .formatted(node));
     }

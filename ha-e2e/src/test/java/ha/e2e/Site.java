@@ -133,6 +133,7 @@ record Site(
         run-directory: run
         key-file: %s
         cluster-file: %s
+        console-address: 127.0.0.1:0
         """
                 .formatted(name, key, clusterFile)
             + fencing

@@ -23,7 +23,9 @@ public final class BuiltInCommands implements CommandCatalog {
           "status",
           "explain",
           "history",
+          "audit",
           "why-rebooted",
+          "console",
           "metrics",
           "report",
           "check",
@@ -71,6 +73,8 @@ public final class BuiltInCommands implements CommandCatalog {
       case "explain" -> new ExplainCommand(context).spec();
       case "history" -> new HistoryCommand(context);
       case "why-rebooted" -> new WhyRebootedCommand(context);
+      case "audit" -> new AuditCommand(context);
+      case "console" -> new ConsoleCommand(context);
       case "metrics" -> new MetricsCommand(context);
       case "report" -> new ReportCommand(context);
       case "check" -> new CheckCommand(context);

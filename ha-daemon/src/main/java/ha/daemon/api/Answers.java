@@ -19,6 +19,7 @@ import ha.api.PlanSummary;
 import ha.api.ProgressPage.ProgressEvent;
 import ha.api.Queries;
 import ha.api.QueryString;
+import ha.api.WhatIfRequest;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.ApiReply;
@@ -93,6 +94,11 @@ final class Answers {
           .orElseGet(() -> apply(request, call.author(), s));
     } else if (endpoint.equals(Endpoints.FENCE_PEER)) {
       return fencePeer(read(call, FencePeerRequest.class), call, s);
+    } else if (endpoint.equals(Endpoints.WHAT_IF)) {
+      WhatIfRequest request = read(call, WhatIfRequest.class);
+      return s.leading().isEmpty() || s.definitions().isEmpty()
+          ? noLeader(s)
+          : WhatIfHandler.answer(request, s, s.definitions().get(), decider);
     } else if (endpoint.equals(Endpoints.ORDER) || endpoint.equals(Endpoints.PREVIEW)) {
       Order order = read(call, OrderRequest.class).order();
       return Rights.refusal(call, Rights.of(order), s.definitions())
@@ -127,7 +133,7 @@ final class Answers {
       return lastEnd(QueryString.read(query, Queries.OfNode.class), s);
     } else if (ApiHandler.ONE_NODES_OWN.contains(endpoint)) {
       // Whichever node there is has been asked itself.
-      NodeName node = QueryString.read(query, Queries.OfNode.class).node();
+      NodeName node = ApiHandler.nodeNamed(endpoint, query);
       return Considered.refused(Kind.NOT_FOUND, "no node '" + node + "'", "hactl status");
     } else if (endpoint.equals(Endpoints.METRIC_FACTS)) {
       return Considered.answered(new MetricFactsBuilder(s).build());

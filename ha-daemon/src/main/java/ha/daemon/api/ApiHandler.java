@@ -51,11 +51,16 @@ public final class ApiHandler {
           Endpoints.NODE_FACTS,
           Endpoints.NODE_LACKS,
           Endpoints.RESTART_DAEMON,
-          Endpoints.NODE_SECRETS);
+          Endpoints.NODE_SECRETS,
+          Endpoints.AUDIT);
 
   /** What takes long, and is seen to by whichever node was asked, beside its core. */
   private static final List<Endpoint<?, ?>> AT_THE_NODE_ASKED =
-      List.of(Endpoints.RENEW_KEY, Endpoints.FENCE_PASSWORD);
+      List.of(
+          Endpoints.RENEW_KEY,
+          Endpoints.FENCE_PASSWORD,
+          Endpoints.CONSOLE,
+          Endpoints.CLOSE_CONSOLE);
 
   private final ProgressFeed feed = new ProgressFeed();
   private final CallQueue turns = new CallQueue();
@@ -93,12 +98,17 @@ public final class ApiHandler {
       if (endpoint.filter(AT_THE_NODE_ASKED::contains).isPresent()) {
         return Optional.of(call.askedAt());
       }
-      return endpoint
-          .filter(ONE_NODES_OWN::contains)
-          .map(e -> QueryString.read(call.query(), Queries.OfNode.class).node());
+      return endpoint.filter(ONE_NODES_OWN::contains).map(e -> nodeNamed(e, call.query()));
     } catch (IllegalArgumentException e) {
       return Optional.empty(); // The handler says what is wrong with it.
     }
+  }
+
+  /** Of one of {@link #ONE_NODES_OWN}. */
+  static NodeName nodeNamed(Endpoint<?, ?> endpoint, String query) {
+    return endpoint.equals(Endpoints.AUDIT)
+        ? QueryString.read(query, Queries.OfAudit.class).node()
+        : QueryString.read(query, Queries.OfNode.class).node();
   }
 
   /**

@@ -21,18 +21,31 @@ public final class Rights {
   /** Why the caller may not call this endpoint at all; empty if it may, or there is no such. */
   public static Optional<ApiError> refusal(ApiCall call, Optional<Definitions> definitions) {
     return Endpoints.find(call.method(), call.path())
-        .map(Endpoint::role)
-        .flatMap(needed -> refusal(call, needed, definitions));
+        .flatMap(e -> wrongDoor(call, e).or(() -> refusal(call, e.role(), definitions)));
+  }
+
+  private static Optional<ApiError> wrongDoor(ApiCall call, Endpoint<?, ?> endpoint) {
+    return switch (endpoint.reach()) {
+      case ANY_DOOR -> Optional.empty();
+      case SOCKET_ONLY ->
+          call.browser()
+              .map(_ ->
+                  ApiError.of(
+                      Kind.DENIED, "this is not done through the console", "use hactl on a node"));
+    };
+  }
+
+  /** What the caller is; empty: nothing. */
+  public static Optional<AccessRole> role(ApiCall call, Optional<Definitions> definitions) {
+    return call.groups().isEmpty()
+        ? Optional.of(AccessRole.ADMIN)
+        : definitions.flatMap(d -> AccessRole.of(d.access(), call.user(), call.groups().get()));
   }
 
   /** Why the caller may not do what takes that role. */
   static Optional<ApiError> refusal(
       ApiCall call, AccessRole needed, Optional<Definitions> definitions) {
-    if (call.groups().isEmpty()) {
-      return Optional.empty();
-    }
-    Optional<AccessRole> has =
-        definitions.flatMap(d -> AccessRole.of(d.access(), call.user(), call.groups().get()));
+    Optional<AccessRole> has = role(call, definitions);
     if (has.isPresent() && has.get().includes(needed)) {
       return Optional.empty();
     }

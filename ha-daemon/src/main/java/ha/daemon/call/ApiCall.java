@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param body JSON, empty for none
  * @param author {@code user@node}: from the socket's peer credentials, never from the request
  * @param groups of a user who may do only what the definitions say; absent: root's, or a daemon's
+ * @param browser its address, if the call came through the console
  */
 public record ApiCall(
     String method,
@@ -18,7 +19,19 @@ public record ApiCall(
     String query,
     String body,
     String author,
-    Optional<List<String>> groups) {
+    Optional<List<String>> groups,
+    Optional<String> browser) {
+  /** Of somebody at the socket. */
+  public ApiCall(
+      String method,
+      String path,
+      String query,
+      String body,
+      String author,
+      Optional<List<String>> groups) {
+    this(method, path, query, body, author, groups, Optional.empty());
+  }
+
   /** Of somebody who may do everything. */
   public ApiCall(String method, String path, String query, String body, String author) {
     this(method, path, query, body, author, Optional.empty());

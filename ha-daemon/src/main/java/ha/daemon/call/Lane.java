@@ -21,7 +21,7 @@ public enum Lane {
   LONG;
 
   private static final List<Endpoint<?, ?>> LONG_ONES =
-      List.of(Endpoints.PREVIEW, Endpoints.SITUATION, Endpoints.EXPLAIN);
+      List.of(Endpoints.PREVIEW, Endpoints.SITUATION, Endpoints.EXPLAIN, Endpoints.WHAT_IF);
 
   /** Where a call of that kind is considered. */
   public static Lane of(Endpoint<?, ?> endpoint) {

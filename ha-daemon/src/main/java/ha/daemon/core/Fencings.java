@@ -1,5 +1,6 @@
 package ha.daemon.core;
 
+import ha.daemon.api.PeerFencing;
 import ha.daemon.controller.ControllerEvent;
 import ha.daemon.controller.ControllerEvent.FenceProgress;
 import ha.daemon.controller.ControllerEvent.FenceProgress.OnEnded;

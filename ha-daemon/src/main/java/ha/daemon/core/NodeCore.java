@@ -6,6 +6,7 @@ import ha.daemon.api.ApiHandler;
 import ha.daemon.api.ApiView;
 import ha.daemon.api.Contacts;
 import ha.daemon.api.Ground;
+import ha.daemon.api.PeerFencing;
 import ha.daemon.api.Rights;
 import ha.daemon.blackbox.Note;
 import ha.daemon.call.ApiCall;

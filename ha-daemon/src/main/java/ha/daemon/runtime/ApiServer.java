@@ -1,14 +1,13 @@
 package ha.daemon.runtime;
 
-import ha.api.ApiError;
 import ha.api.ApiSocket;
 import ha.api.WhyEnded;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.daemon.door.ApiDoor;
+import ha.daemon.door.Callers;
 import ha.fencing.watchdog.Urgency;
-import ha.model.yaml.YamlReader;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,13 +15,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
@@ -32,7 +25,6 @@ import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.handler.GracefulHandler;
 import org.eclipse.jetty.unixdomain.server.UnixDomainServerConnector;
 import org.eclipse.jetty.util.Callback;
-import org.eclipse.jetty.util.Promise;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,12 +36,8 @@ import org.slf4j.LoggerFactory;
 public final class ApiServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
 
-  /** The longest file of definitions fits in, written as JSON. */
-  private static final int LONGEST_BODY_BYTES = 2 * YamlReader.LONGEST;
-
   private static final int THREADS = 8;
   private static final Duration STOPPING = Duration.ofSeconds(2);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final Server server;
   private final Path socket;
@@ -70,7 +58,7 @@ public final class ApiServer implements AutoCloseable {
   public static ApiServer start(
       Path socket, String node, Function<ApiCall, CompletableFuture<ApiReply>> loop)
       throws IOException {
-    return start(socket, node, loop, PATIENCE);
+    return start(socket, node, loop, ApiDoor.PATIENCE);
   }
 
   /** As {@link #start(Path, String, Function)}, with another patience with the loop. */
@@ -86,7 +74,7 @@ public final class ApiServer implements AutoCloseable {
         new QueuedThreadPool(
             THREADS,
             2,
-            Math.toIntExact(PATIENCE.toMillis()),
+            Math.toIntExact(ApiDoor.PATIENCE.toMillis()),
             -1,
             null,
             null,
@@ -98,10 +86,11 @@ public final class ApiServer implements AutoCloseable {
     UnixDomainServerConnector connector =
         new UnixDomainServerConnector(server, 1, 1, new HttpConnectionFactory(http));
     connector.setUnixDomainPath(socket);
-    connector.setIdleTimeout(PATIENCE.multipliedBy(2).toMillis());
+    connector.setIdleTimeout(ApiDoor.PATIENCE.multipliedBy(2).toMillis());
     server.addConnector(connector);
     // Who waits when the daemon ends is told so.
-    server.setHandler(new GracefulHandler(new Door(node, loop, patience, threads)));
+    server.setHandler(
+        new GracefulHandler(new SocketDoor(node, new ApiDoor(loop, patience, threads))));
     server.setStopTimeout(STOPPING.toMillis());
     try {
       server.start();
@@ -153,113 +142,20 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /** Takes requests in. */
-  private static final class Door extends Handler.Abstract.NonBlocking {
+  private static final class SocketDoor extends Handler.Abstract.NonBlocking {
     private final String node;
-    private final Function<ApiCall, CompletableFuture<ApiReply>> loop;
-    private final Duration patience;
-    private final Executor threads;
+    private final ApiDoor door;
     private final Callers callers = new Callers();
-    private final RequestMemory room = new RequestMemory(LONGEST_BODY_BYTES);
 
-    Door(
-        String node,
-        Function<ApiCall, CompletableFuture<ApiReply>> loop,
-        Duration patience,
-        Executor threads) {
+    SocketDoor(String node, ApiDoor door) {
       this.node = node;
-      this.loop = loop;
-      this.patience = patience;
-      this.threads = threads;
+      this.door = door;
     }
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
-      boolean unknown = request.getHeaders().contains(HttpHeader.TRANSFER_ENCODING);
-      long length = unknown ? LONGEST_BODY_BYTES : Math.max(0, request.getLength());
-      if (length > LONGEST_BODY_BYTES) {
-        // A client that is still writing would not read why it was refused.
-        Content.Source.consumeAll(
-            request, Callback.from(() -> send(failed(unreadable()), response, callback)));
-        return true;
-      }
-      // Until there is room, what it sends stays with the kernel.
-      room.enter(
-          length,
-          () -> {
-            var _ =
-                body(request)
-                    .thenComposeAsync(body -> ask(request, body), threads)
-                    .whenCompleteAsync(
-                        (reply, failure) -> {
-                          room.leave(length);
-                          send(failure == null ? reply : failed(failure), response, callback);
-                        },
-                        threads);
-          });
+      door.take(request, callers.of(request, node), response, callback);
       return true;
-    }
-
-    private static CompletableFuture<byte[]> body(Request request) {
-      CompletableFuture<byte[]> body = new CompletableFuture<>();
-      Content.Source.asByteArrayAsync(
-          request, LONGEST_BODY_BYTES, Promise.Invocable.toPromise(body));
-      return body.exceptionallyCompose(e -> CompletableFuture.failedFuture(unreadable()));
-    }
-
-    private static IOException unreadable() {
-      return new IOException(
-          "the request breaks off, or is longer than " + LONGEST_BODY_BYTES + " bytes");
-    }
-
-    private static void send(ApiReply reply, Response response, Callback callback) {
-      byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
-      response.setStatus(reply.status());
-      response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/json");
-      response.getHeaders().put(HttpHeader.CONTENT_LENGTH, body.length);
-      response.write(true, ByteBuffer.wrap(body), callback);
-    }
-
-    private CompletableFuture<ApiReply> ask(Request request, byte[] body) {
-      return callers.of(request).thenCompose(caller -> ask(request, body, caller));
-    }
-
-    private CompletableFuture<ApiReply> ask(Request request, byte[] body, Callers.Caller caller) {
-      String query = request.getHttpURI().getQuery();
-      ApiCall call =
-          new ApiCall(
-              request.getMethod(),
-              Request.getPathInContext(request),
-              query == null ? "" : query,
-              new String(body, StandardCharsets.UTF_8),
-              caller.name() + "@" + node,
-              caller.groups());
-      CompletableFuture<ApiReply> answer = loop.apply(call);
-      return answer
-          .copy()
-          .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
-          .whenComplete((reply, failure) -> {
-            if (failure != null) {
-              answer.cancel(false);
-            } else if (reply.status() == ApiError.Kind.DENIED.httpStatus()) {
-              LOG.warn("refused {}: {} {}", call.author(), call.path(), reply.body());
-            }
-          });
-    }
-
-    private static ApiReply failed(Throwable failure) {
-      Throwable cause = failure instanceof CompletionException e ? e.getCause() : failure;
-      return switch (cause) {
-        case TimeoutException ignored ->
-            ApiReply.failed(
-                ApiError.Kind.TIMED_OUT, "the daemon did not answer in time", "hactl status");
-        case IOException e ->
-            ApiReply.failed(ApiError.Kind.USAGE, String.valueOf(e.getMessage()), "");
-        case null, default -> {
-          LOG.warn("a call of the API failed", cause);
-          yield ApiReply.failed(
-              ApiError.Kind.INTERNAL, "the daemon failed on this; see its log", "");
-        }
-      };
     }
   }
 }

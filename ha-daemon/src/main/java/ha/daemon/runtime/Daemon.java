@@ -66,7 +66,7 @@ public final class Daemon implements AutoCloseable {
   private final DiskEdge disk;
   private final Workers workers;
   private final MessageEdge messages;
-  private final ApiServer api;
+  private final Doors doors;
   private final Optional<MetricServer> metrics;
   private final QuartzClock quartz;
   private final MonitorSchedule schedule = new VirtualThreadSchedule();
@@ -125,8 +125,7 @@ public final class Daemon implements AutoCloseable {
         new FenceRounds(config.node(), schedule, fences::check, InstantSource.system(), loop::post);
     fenceRounds.use(definitions);
     fences.tellAttemptsTo(fenceRounds::attempted);
-    api = ApiServer.start(config.socket(), config.node().value(), loop::call);
-    api.admit(!definitions.access().isEmpty());
+    doors = new Doors(config, definitions, loop::call);
     metrics = config.metrics().map(at -> MetricServer.start(at, config.node(), loop::call));
     Practice.beforeLinksOpen();
     // Last of all: from here on the others hear this node, and count on it.
@@ -365,6 +364,7 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.Fence e -> fences.fence(e);
       case CoreEffect.CancelFence e -> fences.cancel(e);
       case CoreEffect.BreakOffFence e -> fences.breakOff(e);
+      case CoreEffect.GatherFacts e when Doors.takes(e.call()) -> doors.answer(e, loop::post);
       case CoreEffect.OfFacts e -> facts.find(e);
       case CoreEffect.CheckFencing e -> fenceRounds.now(e.node());
       case CoreEffect.DefinitionsChanged e -> use(e.definitions());
@@ -391,9 +391,10 @@ public final class Daemon implements AutoCloseable {
   private void use(Definitions definitions) {
     loop.tickEvery(definitions.cluster().heartbeat().dividedBy(2));
     relyOn(definitions);
+    doors.know(definitions);
     definitionsThread.execute(() -> {
       try {
-        api.admit(!definitions.access().isEmpty());
+        doors.admit();
         fences.use(definitions);
         fenceRounds.use(definitions);
         Addresses next = addresses.after(definitions);
@@ -449,7 +450,7 @@ public final class Daemon implements AutoCloseable {
     List<Runnable> inOrder =
         List.of(
             () -> metrics.ifPresent(MetricServer::close),
-            api::close,
+            doors::close,
             workers::close,
             fenceRounds::close,
             quartz::close,

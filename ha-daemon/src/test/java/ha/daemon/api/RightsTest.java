@@ -73,9 +73,9 @@ final class RightsTest {
     assertThat(refused("carl", "staff"))
         .isEqualTo(
             "situation node-facts node-lacks restart-daemon node-secrets key/renew fence-password"
-                + " config config/apply orders/preview orders fence-peer");
+                + " config config/apply orders/preview orders fence-peer audit console/close");
     assertThat(refused("anna", "staff"))
-        .isEqualTo("restart-daemon node-secrets key/renew fence-password fence-peer");
+        .isEqualTo("restart-daemon node-secrets key/renew fence-password fence-peer audit");
     assertThat(refused("dora", "staff", "cluster")).isEmpty();
     assertThat(refused("eve", "users").split(" ")).hasSameSizeAs(Endpoints.ALL);
   }

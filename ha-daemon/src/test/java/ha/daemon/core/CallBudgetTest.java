@@ -7,6 +7,7 @@ import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
+import ha.api.WhatIfRequest;
 import ha.daemon.api.ApiHandler;
 import ha.daemon.api.ApplyHandler;
 import ha.daemon.call.ApiCall;
@@ -32,6 +33,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -146,6 +148,8 @@ final class CallBudgetTest {
     } else if (endpoint.equals(Endpoints.ORDER) || endpoint.equals(Endpoints.PREVIEW)) {
       return Json.text(
           new OrderRequest(new Order.StandbyOrder(ALICE, time % 2 == 0, Optional.empty(), "test")));
+    } else if (endpoint.equals(Endpoints.WHAT_IF)) {
+      return Json.text(new WhatIfRequest(List.of(ALICE)));
     }
     return "";
   }

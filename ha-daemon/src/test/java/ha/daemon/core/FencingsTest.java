@@ -2,6 +2,7 @@ package ha.daemon.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.api.PeerFencing;
 import ha.daemon.controller.ControllerEvent.FenceProgress;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;

@@ -174,6 +174,7 @@ final class ApiServerTest {
               Queries.All.class,
               ConfigRevisions.class,
               AccessRole.VIEWER,
+              Endpoint.Reach.ANY_DOOR,
               "");
 
       assertThat(kind(ask(unknown, new Queries.All()))).isEqualTo(Kind.NOT_FOUND);

@@ -30,7 +30,8 @@ public record NodeConfig(
     Path socket,
     Optional<Path> agentDirectory,
     Optional<Watchdog> watchdog,
-    Optional<InetSocketAddress> metrics) {
+    Optional<InetSocketAddress> metrics,
+    Console console) {
   /** What relative names of files in definitions start from. */
   public Path directory() {
     return clusterFile.toAbsolutePath().resolveSibling(".").normalize();
@@ -42,4 +43,21 @@ public record NodeConfig(
    * @param timeout whole seconds from 2 to 300 without being fed until the machine is reset
    */
   public record Watchdog(Path path, Duration timeout) {}
+
+  /**
+   * This node's web console.
+   *
+   * @param address port 0: any that is free
+   * @param certificate absent: the daemon makes one
+   * @param key of that certificate; absent: it is in the same file
+   */
+  public record Console(
+      Opening opening, InetSocketAddress address, Optional<Path> certificate, Optional<Path> key) {}
+
+  /** When the console's port is open. */
+  public enum Opening {
+    ON_REQUEST,
+    ALWAYS,
+    NEVER
+  }
 }

@@ -7,6 +7,7 @@ import ha.model.NodeName;
 import ha.model.file.TextFile;
 import ha.model.file.TextFile.NotText;
 import ha.model.key.Keys;
+import ha.model.key.Spelling;
 import ha.model.yaml.Finding;
 import ha.model.yaml.PlainFile;
 import ha.model.yaml.Repeated;
@@ -33,7 +34,7 @@ public final class NodeConfigReader {
   private static final Pattern SWITCH = Pattern.compile("(?i)yes|no|true|false|on|off");
 
   private static final Pattern ADDRESS =
-      Pattern.compile("(?<address>[0-9.]+|\\[[0-9a-fA-F:.]+\\]):(?<port>[1-9][0-9]{0,4})");
+      Pattern.compile("(?<address>[0-9.]+|\\[[0-9a-fA-F:.]+\\]):(?<port>0|[1-9][0-9]{0,4})");
 
   private final Path file;
   private final PlainFile written;
@@ -90,7 +91,7 @@ public final class NodeConfigReader {
                 "the path of a device",
                 "write watchdog: /dev/watchdog, or leave it out to have none"));
     file.value("metrics")
-        .filter(at -> address(at).isEmpty())
+        .filter(at -> address(at).filter(known -> known.getPort() != 0).isEmpty())
         .ifPresent(_ ->
             file.refuse(
                 "metrics",
@@ -107,7 +108,21 @@ public final class NodeConfigReader {
                 "watchdog-timeout", "the key watchdog beside it", "write watchdog: /dev/watchdog");
           }
         });
+    checkConsole(file);
     return file;
+  }
+
+  private static void checkConsole(PlainFile file) {
+    if (file.value("console-address").filter(at -> address(at).isEmpty()).isPresent()) {
+      file.refuse(
+          "console-address",
+          "an address in figures and a port",
+          "write it as in 10.0.0.1:7806 or \"[fd00::1]:7806\"");
+    }
+    if (file.value("console-key").isPresent() && file.value("console-certificate").isEmpty()) {
+      file.refuse(
+          "console-key", "the key console-certificate beside it", "name the certificate's file");
+    }
   }
 
   private static boolean isName(String text) {
@@ -145,7 +160,12 @@ public final class NodeConfigReader {
         path("socket").orElse(run.resolve("api.sock")),
         path("agent-directory"),
         path("watchdog").map(device -> new NodeConfig.Watchdog(device, timeout())),
-        value("metrics").flatMap(NodeConfigReader::address));
+        value("metrics").flatMap(NodeConfigReader::address),
+        new NodeConfig.Console(
+            Spelling.constant(NodeConfig.Opening.class, value("console").orElseThrow()),
+            value("console-address").flatMap(NodeConfigReader::address).orElseThrow(),
+            path("console-certificate"),
+            path("console-key")));
   }
 
   private Duration timeout() {

@@ -102,12 +102,8 @@ public record Caller(Known host, Talk talk) {
     }
 
     private void check(X509Certificate[] chain) throws CertificateException {
-      try {
-        if (!DoorCertificate.fingerprint(chain[0]).equals(fingerprint)) {
-          throw new CertificateException("another certificate than the code names");
-        }
-      } catch (GeneralSecurityException e) {
-        throw new CertificateException(e);
+      if (!JoinCode.fingerprint(chain[0]).equals(fingerprint)) {
+        throw new CertificateException("another certificate than the code names");
       }
     }
 

@@ -1,5 +1,6 @@
 package ha.setup.door;
 
+import ha.api.tls.ServerCertificate;
 import ha.setup.SetupFailure;
 import ha.setup.door.JoinMessage.Knock;
 import ha.setup.door.JoinMessage.Refused;
@@ -47,7 +48,7 @@ public final class Door implements AutoCloseable {
    * @param port TCP; 0: any
    */
   public static Door open(List<InetAddress> addresses, int port, Duration life) throws IOException {
-    DoorCertificate certificate = DoorCertificate.create();
+    ServerCertificate certificate = ServerCertificate.create("hactl init", Duration.ofDays(2));
     SSLServerSocket socket =
         (SSLServerSocket) certificate.context().getServerSocketFactory().createServerSocket(port);
     socket.setEnabledProtocols(new String[] {"TLSv1.3"});
@@ -57,7 +58,7 @@ public final class Door implements AutoCloseable {
         new JoinCode(
             addresses.subList(0, Math.min(addresses.size(), JoinCode.MOST_ADDRESSES)),
             socket.getLocalPort(),
-            certificate.fingerprint(),
+            JoinCode.fingerprint(certificate.certificate()),
             HexFormat.of().formatHex(secret));
     Door door = new Door(socket, code, life);
     Thread.ofVirtual().name("door").start(door::welcome);

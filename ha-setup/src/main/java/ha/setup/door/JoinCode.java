@@ -1,9 +1,11 @@
 package ha.setup.door;
 
+import ha.api.tls.ServerCertificate;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -95,5 +97,10 @@ record JoinCode(List<InetAddress> addresses, int port, String fingerprint, Strin
   @Override
   public String toString() {
     return "JoinCode[" + addresses + ":" + port + "]";
+  }
+
+  /** By which a code knows a certificate: the first 128 bits of its SHA-256. */
+  static String fingerprint(X509Certificate certificate) {
+    return HexFormat.of().formatHex(ServerCertificate.fingerprint(certificate), 0, SECRET_BYTES);
   }
 }

@@ -1,4 +1,4 @@
-package ha.daemon.core;
+package ha.daemon.api;
 
 import ha.membership.ledger.LogEntry;
 import ha.model.definition.Definitions;
@@ -13,13 +13,13 @@ import java.util.Optional;
  * What the definitions say of the one fencing that no plan orders: of two nodes the survivor's,
  * which needs it before it can lead.
  */
-record PeerFencing(Optional<Definitions> definitions, ClusterRecord record, Instant at) {
+public record PeerFencing(Optional<Definitions> definitions, ClusterRecord record, Instant at) {
 
   /**
    * The same; but what is only pending in the record may end a maintenance. It does not begin one:
    * whoever ordered that was not told yet that it holds.
    */
-  PeerFencing unlessEnded(List<LogEntry> pending) {
+  public PeerFencing unlessEnded(List<LogEntry> pending) {
     if (refusal().isEmpty()) {
       return this;
     }
@@ -31,7 +31,7 @@ record PeerFencing(Optional<Definitions> definitions, ClusterRecord record, Inst
   }
 
   /** Why the peer must not be switched off; empty if it may. */
-  Optional<String> refusal() {
+  public Optional<String> refusal() {
     if (option(OptionNames.Cluster.FENCING).equals("false")) {
       return Optional.of("fencing is off");
     }
@@ -42,7 +42,7 @@ record PeerFencing(Optional<Definitions> definitions, ClusterRecord record, Inst
         : Optional.empty();
   }
 
-  FenceMode mode() {
+  public FenceMode mode() {
     return option(OptionNames.Cluster.FENCE_ACTION).equals("off")
         ? FenceMode.OFF
         : FenceMode.REBOOT;

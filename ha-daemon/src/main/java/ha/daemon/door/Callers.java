@@ -1,4 +1,4 @@
-package ha.daemon.runtime;
+package ha.daemon.door;
 
 import ha.api.ApiSocket;
 import java.io.IOException;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.eclipse.jetty.server.Request;
 
 /** Who is at the other end of a connection, as the kernel and this machine's users say. */
-final class Callers {
+public final class Callers {
   private static final Pattern GOOD_LOGIN = Pattern.compile("[\\p{L}\\p{N}_.@\\\\-]{1,64}");
 
   /** A directory of users may be far away, and not answer. */
@@ -34,31 +34,33 @@ final class Callers {
 
   private final Map<String, Known> known = new ConcurrentHashMap<>();
 
-  /**
-   * A user.
-   *
-   * @param groups absent: root, or this daemon's own user, who may do everything
-   */
-  record Caller(String name, Optional<List<String>> groups) {}
-
-  /** Who sends a request. */
-  CompletableFuture<Caller> of(Request request) {
+  /** Who sends a request through the socket of {@code node}. */
+  public CompletableFuture<Visitor> of(Request request, String node) {
     Object transport = request.getConnectionMetaData().getConnection().getEndPoint().getTransport();
     if (!(transport instanceof SocketChannel channel)) {
       throw new IllegalStateException("a caller without a socket");
     }
     try {
       String user = ApiSocket.peer(channel).user().getName();
-      if (ApiSocket.peerIsTrusted(channel)) {
-        String login = Optional.ofNullable(request.getHeaders().get(ApiSocket.LOGIN)).orElse("");
-        boolean other = GOOD_LOGIN.matcher(login).matches() && !login.equals(user);
-        return CompletableFuture.completedFuture(
-            new Caller(other ? login + "(" + user + ")" : user, Optional.empty()));
-      }
-      return groups(user).thenApply(groups -> new Caller(user, Optional.of(groups)));
+      boolean root = ApiSocket.peerIsTrusted(channel);
+      String login = Optional.ofNullable(request.getHeaders().get(ApiSocket.LOGIN)).orElse("");
+      boolean other = root && GOOD_LOGIN.matcher(login).matches() && !login.equals(user);
+      String author = (other ? login + "(" + user + ")" : user) + "@" + node;
+      return groups(user, root).thenApply(groups -> new Visitor(author, groups, Optional.empty()));
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
+  }
+
+  /**
+   * What a call of that user carries.
+   *
+   * @param root or this daemon's own user, who may do everything
+   */
+  public CompletableFuture<Optional<List<String>>> groups(String user, boolean root) {
+    return root
+        ? CompletableFuture.completedFuture(Optional.empty())
+        : groups(user).thenApply(Optional::of);
   }
 
   private CompletableFuture<List<String>> groups(String user) {

@@ -1,4 +1,4 @@
-package ha.daemon.runtime;
+package ha.daemon.door;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

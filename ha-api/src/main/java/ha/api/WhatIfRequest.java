@@ -1,0 +1,11 @@
+package ha.api;
+
+import ha.model.NodeName;
+import java.util.List;
+
+/** Asks what would happen if these nodes died now, all at once. */
+public record WhatIfRequest(List<NodeName> lost) {
+  public WhatIfRequest {
+    lost = List.copyOf(lost);
+  }
+}

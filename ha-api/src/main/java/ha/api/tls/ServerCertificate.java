@@ -1,0 +1,229 @@
+package ha.api.tls;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyStore;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.PrivateKey;
+import java.security.SecureRandom;
+import java.security.Signature;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+
+/** A private key with its certificate, and those that vouch for that. */
+public final class ServerCertificate {
+  private static final String ALIAS = "server";
+  private static final String KEY = "PRIVATE KEY";
+  private static final String CERTIFICATE = "CERTIFICATE";
+
+  /** RFC 7468. */
+  private static final Pattern PEM =
+      Pattern.compile("-----BEGIN (?<label>[A-Z ]+)-----(?<content>[^-]*)-----END \\k<label>-----");
+
+  private final PrivateKey key;
+  private final List<X509Certificate> chain;
+
+  private ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
+    this.key = key;
+    this.chain = List.copyOf(chain);
+  }
+
+  /**
+   * Makes one that nobody else vouches for; takes a second or two. Java's own {@code keytool} does
+   * it, for no other part of Java signs certificates. Its password goes by a file.
+   *
+   * @param name of letters, digits, blanks and {@code ._-}
+   */
+  public static ServerCertificate create(String name, Duration life) throws IOException {
+    Path directory =
+        Files.createTempDirectory(
+            "ha-certificate",
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    Path store = directory.resolve("store");
+    Path password = directory.resolve("password");
+    try {
+      byte[] random = new byte[32];
+      new SecureRandom().nextBytes(random);
+      String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+      Files.writeString(password, secret);
+      runKeytool(name, life, store, password);
+      KeyStore keys = KeyStore.getInstance(store.toFile(), secret.toCharArray());
+      return new ServerCertificate(
+          (PrivateKey) keys.getKey(ALIAS, secret.toCharArray()),
+          List.of((X509Certificate) keys.getCertificate(ALIAS)));
+    } catch (GeneralSecurityException e) {
+      throw new IOException("no certificate could be made: " + e.getMessage(), e);
+    } finally {
+      Files.deleteIfExists(store);
+      Files.deleteIfExists(password);
+      Files.deleteIfExists(directory);
+    }
+  }
+
+  private static void runKeytool(String name, Duration life, Path store, Path password)
+      throws IOException {
+    List<String> command =
+        List.of(
+            Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+            "-J-XX:TieredStopAtLevel=1", // It lives for a second.
+            "-J-XX:+UseSerialGC",
+            "-genkeypair",
+            "-alias",
+            ALIAS,
+            "-keyalg",
+            "EC",
+            "-groupname",
+            "secp256r1",
+            "-dname",
+            "CN=" + name,
+            "-ext",
+            "ExtendedKeyUsage=serverAuth",
+            "-validity",
+            Long.toString(life.toDays()),
+            "-storetype",
+            "PKCS12",
+            "-keystore",
+            store.toString(),
+            "-storepass:file",
+            password.toString());
+    Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
+    keytool.getOutputStream().close();
+    String said = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    try {
+      if (keytool.waitFor() != 0) {
+        throw new IOException("keytool made no certificate: " + said.strip());
+      }
+    } catch (InterruptedException e) {
+      keytool.destroy();
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    }
+  }
+
+  /**
+   * Reads PEM: the server's certificate before those that vouch for it, and its key anywhere.
+   *
+   * @throws IOException that says what is wrong and what to do, but not where
+   */
+  public static ServerCertificate read(String pem) throws IOException {
+    try {
+      List<X509Certificate> chain = new ArrayList<>();
+      for (byte[] encoded : parts(pem, CERTIFICATE)) {
+        CertificateFactory factory = CertificateFactory.getInstance("X.509");
+        chain.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(encoded)));
+      }
+      List<byte[]> keys = parts(pem, KEY);
+      if (chain.isEmpty()) {
+        throw new IOException("there is no certificate; expected PEM with BEGIN " + CERTIFICATE);
+      } else if (keys.isEmpty()) {
+        throw new IOException(
+            "there is no key without a password; expected PEM with BEGIN "
+                + KEY
+                + ", as 'openssl pkey -in FILE' writes it");
+      }
+      return new ServerCertificate(keyOf(chain.getFirst(), keys.getFirst()), chain);
+    } catch (GeneralSecurityException | IllegalArgumentException e) {
+      throw new IOException("it cannot be read as PEM: " + e.getMessage(), e);
+    }
+  }
+
+  private static List<byte[]> parts(String pem, String label) {
+    return PEM.matcher(pem)
+        .results()
+        .filter(part -> part.group("label").equals(label))
+        .map(part -> Base64.getMimeDecoder().decode(part.group("content")))
+        .toList();
+  }
+
+  /** With another key every browser would fail, and none would say why. */
+  private static PrivateKey keyOf(X509Certificate certificate, byte[] encoded) throws IOException {
+    String kind = certificate.getPublicKey().getAlgorithm();
+    if (!kind.equals("EC") && !kind.equals("RSA")) {
+      throw new IOException("the certificate is for " + kind + "; browsers take EC or RSA");
+    }
+    IOException other = new IOException("the key is not that of the first certificate");
+    try {
+      PrivateKey key =
+          KeyFactory.getInstance(kind).generatePrivate(new PKCS8EncodedKeySpec(encoded));
+      Signature signature =
+          Signature.getInstance(kind.equals("EC") ? "SHA256withECDSA" : "SHA256withRSA");
+      signature.initSign(key);
+      byte[] signed = signature.sign();
+      signature.initVerify(certificate.getPublicKey());
+      if (signature.verify(signed)) {
+        return key;
+      }
+    } catch (GeneralSecurityException e) {
+      other.initCause(e);
+    }
+    throw other;
+  }
+
+  /** All of it as {@link #read} takes it; a secret. */
+  public String pem() {
+    StringBuilder text = new StringBuilder(part(KEY, key.getEncoded()));
+    chain.forEach(certificate -> text.append(part(CERTIFICATE, encoded(certificate))));
+    return text.toString();
+  }
+
+  private static String part(String label, byte[] content) {
+    String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
+    return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
+  }
+
+  /** The server's own. */
+  public X509Certificate certificate() {
+    return chain.getFirst();
+  }
+
+  /** For the server's side of TLS. */
+  public SSLContext context() throws IOException {
+    try {
+      char[] none = {};
+      KeyStore keys = KeyStore.getInstance("PKCS12");
+      keys.load(null, none);
+      keys.setKeyEntry(ALIAS, key, none, chain.toArray(Certificate[]::new));
+      KeyManagerFactory managers =
+          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+      managers.init(keys, none);
+      SSLContext context = SSLContext.getInstance("TLSv1.3");
+      context.init(managers.getKeyManagers(), null, null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IOException("the certificate is of no use for TLS: " + e.getMessage(), e);
+    }
+  }
+
+  /** By which a certificate is known: its SHA-256. */
+  public static byte[] fingerprint(Certificate certificate) {
+    try {
+      return MessageDigest.getInstance("SHA-256").digest(encoded(certificate));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has SHA-256", e);
+    }
+  }
+
+  private static byte[] encoded(Certificate certificate) {
+    try {
+      return certificate.getEncoded();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("a certificate that was read cannot be written", e);
+    }
+  }
+}

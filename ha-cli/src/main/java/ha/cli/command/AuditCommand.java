@@ -1,0 +1,143 @@
+package ha.cli.command;
+
+import ha.api.ApiError;
+import ha.api.AuditEntry;
+import ha.api.AuditPage;
+import ha.api.Endpoints;
+import ha.api.NodeStatus;
+import ha.api.Queries;
+import ha.api.Reply;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.cli.text.Times;
+import ha.cli.text.Tone;
+import ha.model.NodeName;
+import ha.model.key.Spelling;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code hactl audit}. */
+@Command(
+    name = "audit",
+    description = "Shows who changed something or was refused: from where, as what, and why.")
+final class AuditCommand implements Callable<Integer> {
+  private static final int USUAL_LIMIT = 200;
+
+  private final Context context;
+
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description = "Not older than this: 2h, 02:00, 2026-01-31T02:00.")
+  private @Nullable String since;
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "The newest N (default: " + USUAL_LIMIT + ").")
+  private int limit = USUAL_LIMIT;
+
+  /**
+   * What all nodes have written down.
+   *
+   * @param missing nodes whose part is not among it, each with the reason
+   */
+  private record Gathered(
+      List<AuditEntry> entries, boolean more, SortedMap<NodeName, String> missing) {}
+
+  AuditCommand(Context context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    Gathered audit = gather(new Session(context));
+    if (context.json()) {
+      context.printJson(audit);
+      return ExitCode.OK;
+    }
+    Page page = context.page();
+    if (audit.more()) {
+      page.add(Line.of(Tone.FAINT, "There is more before that: --limit N"));
+    } else if (audit.entries().isEmpty()) {
+      page.add(Line.of(Tone.FAINT, "Nobody changed anything, and nobody was refused."));
+    }
+    audit.entries().forEach(entry -> show(page, entry));
+    audit
+        .missing()
+        .forEach((node, why) ->
+            page.add(
+                Line.of(Tone.WARNING, "▲ "),
+                Line.of("what was asked of " + node + " is missing: " + why)));
+    context.print(page);
+    return ExitCode.OK;
+  }
+
+  private Gathered gather(Session session) {
+    Optional<Instant> from = Optional.ofNullable(since).map(text -> Moments.back(text, context));
+    Function<NodeName, Queries.OfAudit> query =
+        node -> new Queries.OfAudit(node, from, Optional.of(limit));
+    NodeName here = session.here();
+    List<AuditPage> pages =
+        new ArrayList<>(List.of(session.ask(Endpoints.AUDIT, query.apply(here))));
+    SortedMap<NodeName, String> missing = new TreeMap<>();
+    for (NodeStatus node : session.status().nodes()) {
+      if (node.name().equals(here)) {
+        continue;
+      } else if (node.version().isEmpty()) {
+        missing.put(node.name(), "its daemon is not heard");
+        continue;
+      }
+      switch (session.attempt(Endpoints.AUDIT, query.apply(node.name()), Duration.ZERO)) {
+        case Reply.Done<AuditPage>(AuditPage page) -> pages.add(page);
+        case Reply.Failed<AuditPage>(ApiError error) -> missing.put(node.name(), error.message());
+      }
+    }
+    List<AuditEntry> all =
+        pages.stream()
+            .flatMap(page -> page.entries().stream())
+            .sorted(Comparator.comparing(AuditEntry::at))
+            .toList();
+    int left = Math.max(0, all.size() - Math.max(1, limit));
+    boolean more = left > 0 || pages.stream().anyMatch(AuditPage::more);
+    return new Gathered(all.subList(left, all.size()), more, missing);
+  }
+
+  private void show(Page page, AuditEntry entry) {
+    Line result =
+        switch (entry.result()) {
+          case ALLOWED -> Line.of(Tone.GOOD, "allowed  ");
+          case REFUSED -> Line.of(Tone.BAD, "refused  ");
+          case FAILED -> Line.of(Tone.WARNING, "failed   ");
+        };
+    String who =
+        (entry.user().isEmpty() ? "somebody" : entry.user())
+            + entry.role().map(role -> " as " + Spelling.of(role)).orElse("")
+            + " at "
+            + entry.node()
+            + entry.browser().map(address -> "'s console from " + address).orElse("'s socket");
+    Line text = Line.of(who + ": " + entry.what());
+    if (!entry.reason().isEmpty()) {
+      text = text.plus(" \"" + entry.reason() + "\"");
+    }
+    if (!entry.detail().isEmpty()) {
+      text = text.plus(Tone.FAINT, " (" + entry.detail() + ")");
+    }
+    page.add(
+        Line.of(Tone.FAINT, Times.moment(entry.at(), context.zone()) + "  ").plus(result), text);
+  }
+}

@@ -1,0 +1,186 @@
+package ha.daemon.api;
+
+import ha.api.ApiError;
+import ha.api.WhatIfAnswer;
+import ha.api.WhatIfAnswer.Fate;
+import ha.api.WhatIfAnswer.ResourceFate;
+import ha.api.WhatIfRequest;
+import ha.daemon.call.Considered;
+import ha.daemon.controller.Decider;
+import ha.daemon.controller.Forecast;
+import ha.membership.ledger.Electorate;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.Definitions;
+import ha.model.plan.Decision;
+import ha.model.plan.Plan;
+import ha.model.plan.PlannedAction;
+import ha.model.plan.Reason;
+import ha.model.snapshot.Snapshot;
+import ha.policy.whatif.Injection;
+import ha.policy.whatif.WhatIf;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * What would happen if nodes died now: one plan, from what the next real one would be made from.
+ * The policy engine takes every fencing for a success; here it counts whether the devices work.
+ */
+final class WhatIfHandler {
+  private static final Set<Decision.Kind> INTERRUPTING =
+      EnumSet.of(Decision.Kind.RESTART, Decision.Kind.RECOVER, Decision.Kind.RE_PROMOTE);
+
+  /** Of resources that a summary names. */
+  private static final int MOST_NAMED = 3;
+
+  private final NodesLeft survivors;
+  private final Plan plan;
+
+  private WhatIfHandler(NodesLeft survivors, Plan plan) {
+    this.survivors = survivors;
+    this.plan = plan;
+  }
+
+  /** In a situation with a leader. */
+  static Considered answer(
+      WhatIfRequest request, ApiView s, Definitions definitions, Decider decider) {
+    if (request.lost().isEmpty()) {
+      return Considered.refused(
+          ApiError.Kind.USAGE, "'lost' names no node", "write {\"lost\": [\"NODE\"]}");
+    }
+    for (NodeName node : request.lost()) {
+      if (!Electorate.of(definitions).nodes().containsKey(node)) {
+        return Considered.refused(
+            ApiError.Kind.NOT_FOUND, "no node '" + node + "'", "hactl status");
+      }
+    }
+    NodesLeft survivors = NodesLeft.of(s, definitions, request.lost());
+    Forecast.Inputs now =
+        Forecast.inputs(definitions, s.record(), s.leading().orElseThrow(), s.at());
+    List<Injection> injections = new ArrayList<>();
+    survivors.dead().forEach(node -> injections.add(new Injection.NodeDown(node)));
+    injections.add(new Injection.Quorum(survivors.noQuorum().isEmpty()));
+    Snapshot then = WhatIf.apply(now.definitions(), now.snapshot(), s.at(), injections).snapshot();
+    Plan plan = decider.decide(now.definitions(), then, s.at());
+    return Considered.answered(new WhatIfHandler(survivors, plan).answer(request));
+  }
+
+  private WhatIfAnswer answer(WhatIfRequest request) {
+    Map<ResourceId, List<Decision>> copies = new LinkedHashMap<>();
+    plan.decisions().forEach(d -> copies.computeIfAbsent(d.base(), _ -> new ArrayList<>()).add(d));
+    List<ResourceFate> fates = new ArrayList<>();
+    copies.forEach((name, decisions) -> fates.add(fate(name, decisions)));
+    return new WhatIfAnswer(
+        survivors.noQuorum().isEmpty(), fenced(), fates, summary(request, fates));
+  }
+
+  /** Of two nodes the survivor fences before there is any plan. */
+  private List<NodeName> fenced() {
+    SortedSet<NodeName> fenced = new TreeSet<>(survivors.ofTwo() ? survivors.dead() : Set.of());
+    for (PlannedAction action : plan.actions()) {
+      if (action instanceof PlannedAction.Fence fence) {
+        fenced.add(fence.node());
+      }
+    }
+    fenced.removeAll(survivors.unfenced().keySet());
+    return survivors.noQuorum().isPresent() ? List.of() : List.copyOf(fenced);
+  }
+
+  private ResourceFate fate(ResourceId name, List<Decision> decisions) {
+    List<NodeName> from = decisions.stream().flatMap(d -> d.from().stream()).sorted().toList();
+    List<NodeName> to = decisions.stream().flatMap(d -> place(d).stream()).sorted().toList();
+    Fate outcome;
+    if (to.size() < from.size()) {
+      outcome = to.isEmpty() ? Fate.DOWN : Fate.FEWER;
+    } else if (!to.equals(from)) {
+      outcome = Fate.MOVES;
+    } else {
+      boolean restarts =
+          decisions.stream().anyMatch(d -> !d.blocked() && INTERRUPTING.contains(d.kind()));
+      outcome = restarts ? Fate.RESTARTS : Fate.STAYS;
+    }
+    String why =
+        decisions.stream()
+            .filter(d -> d.from().isPresent() || d.to().isPresent())
+            .map(this::why)
+            .filter(text -> !text.isEmpty())
+            .distinct()
+            .collect(Collectors.joining("; "));
+    return new ResourceFate(name, from, to, outcome, why);
+  }
+
+  /** Where a copy runs in the end. */
+  private Optional<NodeName> place(Decision decision) {
+    boolean stuck = hindrance(decision).isPresent() || decision.blocked();
+    return (stuck ? decision.from() : decision.to())
+        .filter(node -> !survivors.dead().contains(node));
+  }
+
+  /** Why nobody takes a copy over from a dead node, whatever the plan says. */
+  private Optional<String> hindrance(Decision decision) {
+    return decision
+        .from()
+        .filter(node -> survivors.dead().contains(node))
+        .flatMap(node ->
+            survivors
+                .noQuorum()
+                .map(why -> "there is no quorum: " + why)
+                .or(() -> Optional.ofNullable(survivors.unfenced().get(node))));
+  }
+
+  private String why(Decision decision) {
+    if (hindrance(decision).isPresent()) {
+      return hindrance(decision).get();
+    } else if (decision.kind() == Decision.Kind.PROMOTE && !decision.blocked()) {
+      return decision.to().map(node -> "promoted on " + node).orElse("");
+    } else if (decision.kind() == Decision.Kind.STAY && place(decision).isPresent()) {
+      return "";
+    }
+    return decision.reasons().stream().findFirst().map(Reason::text).orElse("");
+  }
+
+  private String summary(WhatIfRequest request, List<ResourceFate> fates) {
+    List<String> parts = new ArrayList<>();
+    survivors.noQuorum().ifPresent(why -> parts.add("quorum is lost (" + why + ")"));
+    if (survivors.noQuorum().isEmpty()) {
+      parts.addAll(survivors.unfenced().values());
+    }
+    say(fenced(), "is fenced", "are fenced", parts);
+    say(with(Fate.DOWN, fates), "is down", "are down", parts);
+    say(with(Fate.MOVES, fates), "moves", "move", parts);
+    say(with(Fate.RESTARTS, fates), "restarts", "restart", parts);
+    say(with(Fate.FEWER, fates), "has fewer copies", "have fewer copies", parts);
+    if (fates.stream().allMatch(fate -> fate.outcome() == Fate.STAYS)) {
+      parts.add("no resource is touched");
+    }
+    List<NodeName> lost = request.lost().stream().distinct().toList();
+    String verb = lost.size() == 1 ? " dies: " : " die: ";
+    return "If " + listed(lost) + verb + String.join("; ", parts) + ".";
+  }
+
+  private static List<ResourceId> with(Fate outcome, List<ResourceFate> fates) {
+    return fates.stream().filter(f -> f.outcome() == outcome).map(ResourceFate::name).toList();
+  }
+
+  private static void say(List<?> names, String ofOne, String ofMany, List<String> parts) {
+    if (!names.isEmpty()) {
+      parts.add(listed(names) + " " + (names.size() == 1 ? ofOne : ofMany));
+    }
+  }
+
+  private static String listed(List<?> names) {
+    String first =
+        names.stream().limit(MOST_NAMED).map(Object::toString).collect(Collectors.joining(", "));
+    return names.size() > MOST_NAMED
+        ? first + " and " + (names.size() - MOST_NAMED) + " more"
+        : first;
+  }
+}

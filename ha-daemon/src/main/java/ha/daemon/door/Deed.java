@@ -1,0 +1,67 @@
+package ha.daemon.door;
+
+import ha.api.ApiJson;
+import ha.api.Endpoint;
+import ha.api.Endpoints;
+import ha.api.Order;
+import ha.api.OrderRequest;
+import ha.daemon.call.ApiCall;
+import ha.model.json.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * What a call asks for, in words for the audit. Of its body only what is known to hold no secret is
+ * taken.
+ *
+ * @param changes something, if it is done
+ */
+record Deed(String what, String reason, boolean changes) {
+  /** These bring a body only to ask; what a device says of its peer stands in the history. */
+  private static final List<Endpoint<?, ?>> ONLY_ASKING =
+      List.of(Endpoints.PREVIEW, Endpoints.WHAT_IF, Endpoints.NODE_LACKS, Endpoints.FENCE_PEER);
+
+  /** An {@link ha.api.ApplyRequest} without the definitions. */
+  private record Applied(String file, boolean dryRun, String reason) {}
+
+  static Deed of(ApiCall call) {
+    Optional<Endpoint<?, ?>> endpoint = Endpoints.find(call.method(), call.path());
+    String name = (call.path().replaceFirst("^/v1/", "") + " " + call.query()).strip();
+    boolean changes =
+        endpoint
+            .filter(e -> e.method() == Endpoint.Method.POST && !ONLY_ASKING.contains(e))
+            .isPresent();
+    try {
+      if (endpoint.filter(Endpoints.ORDER::equals).isPresent()) {
+        Order order = ApiJson.read(bytes(call), OrderRequest.class).order();
+        return new Deed(words(order), order.reason(), true);
+      } else if (endpoint.filter(Endpoints.APPLY::equals).isPresent()) {
+        Applied applied = Json.read(bytes(call), Applied.class);
+        String reason = Objects.requireNonNullElse(applied.reason(), "");
+        return new Deed(name + " file=" + applied.file(), reason, !applied.dryRun());
+      }
+    } catch (IllegalArgumentException e) {
+      return new Deed(name + ", unreadable", "", changes);
+    }
+    return new Deed(name, "", changes);
+  }
+
+  private static byte[] bytes(ApiCall call) {
+    return call.body().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** As in {@code StandbyOrder node=bob on=true}. */
+  private static String words(Order order) {
+    StringBuilder words = new StringBuilder(order.getClass().getSimpleName());
+    Map<?, ?> components = Json.read(Json.bytes(order), Map.class);
+    components.forEach((name, value) -> {
+      if (value != null && !name.equals("type") && !name.equals("reason")) {
+        words.append(' ').append(name).append('=').append(value);
+      }
+    });
+    return words.toString();
+  }
+}

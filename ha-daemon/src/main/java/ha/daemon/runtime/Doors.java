@@ -1,0 +1,108 @@
+package ha.daemon.runtime;
+
+import ha.api.Endpoint;
+import ha.api.Endpoints;
+import ha.daemon.api.Rights;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.daemon.console.WebConsole;
+import ha.daemon.controller.CoreEffect;
+import ha.daemon.controller.CoreEvent;
+import ha.daemon.door.ApiDoor;
+import ha.daemon.door.Audit;
+import ha.daemon.door.Callers;
+import ha.daemon.door.Gate;
+import ha.model.definition.Definitions;
+import ha.model.node.NodeConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The ways by which people reach a daemon, and the audit of what they do there. Thread-safe. */
+final class Doors implements AutoCloseable {
+  private static final List<Endpoint<?, ?>> OWN =
+      List.of(Endpoints.AUDIT, Endpoints.CONSOLE, Endpoints.CLOSE_CONSOLE);
+
+  private final NodeConfig config;
+  private final Gate gate;
+  private final ApiServer socket;
+  private volatile Definitions definitions;
+
+  /** Made when it is first wanted: a daemon whose console nobody opens loads nothing of it. */
+  private @Nullable WebConsole console;
+
+  /**
+   * Begins to listen.
+   *
+   * @param loop answers a call
+   */
+  Doors(NodeConfig config, Definitions first, Function<ApiCall, CompletableFuture<ApiReply>> loop)
+      throws IOException {
+    this.config = config;
+    this.definitions = first;
+    Audit audit =
+        new Audit(
+            config.stateDirectory().resolve("audit"),
+            config.node(),
+            call -> Rights.role(call, Optional.of(definitions)),
+            InstantSource.system());
+    gate = new Gate(config.node(), loop, () -> definitions, new Callers(), audit);
+    socket = ApiServer.start(config.socket(), config.node().value(), gate::ask);
+    admit();
+    if (config.console().opening() == NodeConfig.Opening.ALWAYS
+        || Files.exists(config.stateDirectory().resolve(WebConsole.SESSIONS))) {
+      var _ = console();
+    }
+  }
+
+  /** These are in force from now on; waits for nothing. */
+  void know(Definitions next) {
+    definitions = next;
+  }
+
+  /** Lets users who are not root to the socket if any of them may have a role. */
+  void admit() throws IOException {
+    socket.admit(!definitions.access().isEmpty());
+  }
+
+  /** Whether a call is about the doors themselves. */
+  static boolean takes(ApiCall call) {
+    return Endpoints.find(call.method(), call.path()).filter(OWN::contains).isPresent();
+  }
+
+  /** Answers such a call, which the core has allowed; waits for nothing. */
+  void answer(CoreEffect.GatherFacts wanted, Consumer<CoreEvent> core) {
+    ApiCall call = wanted.call();
+    CompletableFuture<ApiReply> answer =
+        call.path().equals(Endpoints.AUDIT.path())
+            ? gate.audit().answer(call)
+            : CompletableFuture.supplyAsync(this::console).thenCompose(c -> c.answer(call));
+    var _ =
+        answer
+            .exceptionally(ApiDoor::failed)
+            .thenAccept(reply -> core.accept(new CoreEvent.FactsGathered(wanted.number(), reply)));
+  }
+
+  private synchronized WebConsole console() {
+    if (console == null) {
+      console =
+          new WebConsole(config.console(), config.stateDirectory(), gate, InstantSource.system());
+    }
+    return console;
+  }
+
+  @Override
+  public synchronized void close() {
+    if (console != null) {
+      console.close();
+    }
+    socket.close();
+    gate.audit().close();
+  }
+}
