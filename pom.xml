@@ -15,6 +15,10 @@
     </license>
   </licenses>
 
+  <!--
+    One module for each processor at a time (.mvn/maven.config), but none beside ha-e2e, whose daemons a busy machine
+    disturbs: each is needed by it or needs it, if only by a dependency of the type "pom" that brings nothing.
+  -->
   <modules>
     <module>ha-picocli</module>
     <module>ha-model</module>
@@ -174,6 +178,10 @@
           </execution>
         </executions>
       </plugin>
+      <!--
+        Not marked as safe for threads, of which Maven would warn in each module (.mvn/jvm.config stops that). It searches
+        once, for this project, before any module begins.
+      -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
@@ -212,6 +220,8 @@
             <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <!-- javac begins with 8 MB, and collects hundreds of times until it has enough. -->
+            <arg>-J-Xms512m</arg>
             <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
           </compilerArgs>
           <annotationProcessorPaths>

@@ -27,6 +27,10 @@
     <!-- Everything that there is, so that these checks run after it was built. -->
     <dependency><groupId>ha</groupId><artifactId>ha-manual</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-simulation</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>${project.groupId}</groupId><artifactId>ha-e2e</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -300,6 +300,7 @@ final class TestCluster implements AutoCloseable {
   Tool.Result hactlTyping(String input, String on, String... arguments) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")); // as bin/hactl
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), "ha.cli.Hactl"));
     command.addAll(List.of(arguments));
     command.addAll(List.of("--socket", site.socket(on).toString()));
