@@ -26,9 +26,9 @@ record Arguments(
     boolean keepGoing) {
   static final String USAGE =
       """
-      Usage: simulate [--seeds N] [--from SEED] [--nodes 2..5 | --witness] [--threads N]
+      Usage: simulate [--seeds N] [--from SEED] [--nodes 2..32 | --witness] [--threads N]
                       [--variant NAME] [--keep-going] [--no-shrink]
-             simulate --seed SEED [--trace] [--nodes 2..5 | --witness] [--variant NAME]
+             simulate --seed SEED [--trace] [--nodes 2..32 | --witness] [--variant NAME]
              simulate --variants [--seeds N]
       """;
 
@@ -60,7 +60,7 @@ record Arguments(
         case "--seeds" -> seeds = number(args, ++i, 1, Long.MAX_VALUE);
         case "--from" -> from = number(args, ++i, 0, Long.MAX_VALUE);
         case "--seed" -> one = Optional.of(number(args, ++i, 0, Long.MAX_VALUE));
-        case "--nodes" -> nodes = (int) number(args, ++i, 2, 5);
+        case "--nodes" -> nodes = (int) number(args, ++i, 2, 32);
         case "--threads" -> threads = (int) number(args, ++i, 1, 256);
         case "--variant" -> variant = variant(args, ++i);
         default -> throw new IllegalArgumentException("unknown argument " + arg);

@@ -78,7 +78,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
   }
 
   void beat(AgreementEffect.Beat beat) {
-    links.beat(Json.bytes(new DaemonMessage.Peer(beat.life(), beat.message())));
+    links.beat(beat.to(), Json.bytes(new DaemonMessage.Peer(beat.life(), beat.message())));
   }
 
   void send(AgreementEffect.Send effect) {
@@ -207,8 +207,6 @@ final class MessageEdge implements LinksListener, AutoCloseable {
     switch (hint) {
       case PeerHint.ProcessGone h ->
           loop.accept(new CoreEvent.ForAgreement(new AgreementEvent.ProcessGone(h.peer())));
-      case PeerHint.JGroupsView h -> LOG.debug("JGroups sees {}", h.members());
-      case PeerHint.JGroupsSuspects h -> LOG.debug("JGroups suspects {}", h.peer());
       case PeerHint.LinkDown h -> {
         LOG.warn("link {} to {} is down", h.link(), h.peer());
         look();

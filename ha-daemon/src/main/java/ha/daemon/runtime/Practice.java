@@ -216,7 +216,7 @@ final class Practice {
     switch (effect) {
       case CoreEffect.OfAgreement(AgreementEffect.Beat e) -> {
         for (NodeName to : actors.keySet()) {
-          if (!to.equals(name)) {
+          if (!to.equals(name) && e.isFor(to)) {
             send(name, to, new DaemonMessage.Peer(e.life(), e.message()));
           }
         }

@@ -167,7 +167,7 @@ final class Bus {
     switch (effect) {
       case CoreEffect.OfAgreement(AgreementEffect.Beat e) ->
           cores.keySet().stream()
-              .filter(n -> !n.equals(from))
+              .filter(n -> !n.equals(from) && e.isFor(n))
               .forEach(n ->
                   send(
                       from,

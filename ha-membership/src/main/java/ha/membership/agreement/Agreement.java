@@ -31,7 +31,6 @@ public final class Agreement {
   private final AgreementState state;
   private boolean replayed;
   private Optional<Place> announced = Optional.empty();
-  private MonoTime beatAt;
 
   /**
    * An agreement at the start of its process.
@@ -47,7 +46,6 @@ public final class Agreement {
       Supplier<JsonText> report,
       MonoTime now) {
     this.state = new AgreementState(config, incarnation, durable, report, now);
-    this.beatAt = now;
   }
 
   /** This life's number; stands in the envelope of every message. */
@@ -101,9 +99,23 @@ public final class Agreement {
     notePause(now);
     state.lastStep = now;
     state.awaitingFence.upkeep();
+    boolean routine = isRoutine(event);
     take(event);
-    settle();
+    if (routine) {
+      state.beats.send();
+    } else {
+      settle();
+    }
     return List.copyOf(state.out);
+  }
+
+  /** Among many nodes, what follows from the hundreds of beats of an open term waits for a tick. */
+  private boolean isRoutine(AgreementEvent event) {
+    return event instanceof AgreementEvent.PeerSaid(var from, var life, PeerMessage.Beat _)
+        && !state.hubs.areAll()
+        && announced.isPresent()
+        && mayAct(state.now)
+        && !state.role.ledBy(from, life);
   }
 
   private void notePause(MonoTime now) {
@@ -120,7 +132,10 @@ public final class Agreement {
 
   private void take(AgreementEvent event) {
     switch (event) {
-      case AgreementEvent.Tick ignored -> state.peers.upkeep();
+      case AgreementEvent.Tick ignored -> {
+        state.hubs.upkeep();
+        state.peers.upkeep();
+      }
       case AgreementEvent.PeerSaid said -> received(said);
       case AgreementEvent.ProcessGone gone -> state.peers.of(gone.node()).gone = true;
       case AgreementEvent.Persisted done -> {
@@ -356,7 +371,7 @@ public final class Agreement {
     noteLost();
     state.disk.pump();
     announce();
-    sendBeat();
+    state.beats.send();
   }
 
   /**
@@ -425,18 +440,6 @@ public final class Agreement {
     return Optional.of(new Place(state.role.inBeats(), state.role.term()));
   }
 
-  private void sendBeat() {
-    boolean due = !state.now.before(beatAt);
-    if (state.rebirth || state.awaitingFence.isSilent() || (!due && !state.beatSoon)) {
-      return;
-    }
-    state.beatSoon = false;
-    beatAt = state.now.plus(state.settings.heartbeat());
-    boolean leads = state.leaderTerm != null && state.role.authority(state.now);
-    Duration left = leads ? state.role.leaseUntil().since(state.now) : Duration.ofNanos(-1);
-    state.out.add(new AgreementEffect.Beat(state.incarnation, state.peers.beat(left)));
-  }
-
   private String waitsFor() {
     if (state.departure.leaving()) {
       return "leaving the cluster";
@@ -461,7 +464,7 @@ public final class Agreement {
     List<AgreementView.PeerView> peers = new ArrayList<>();
     for (NodeName node : state.others()) {
       Peers.Peer peer = state.peers.of(node);
-      boolean heard = peer.heardAt != null && !state.past(peer.heardAt, state.settings.detection());
+      boolean heard = state.peers.isHeard(node);
       PeerMessage.Role theirs = peer.beat == null ? PeerMessage.Role.FREE : peer.beat.role();
       peers.add(
           new AgreementView.PeerView(

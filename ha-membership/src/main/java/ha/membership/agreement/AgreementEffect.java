@@ -12,6 +12,7 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /** What an {@link Agreement} wants done, in this order. */
@@ -22,8 +23,19 @@ public sealed interface AgreementEffect {
   /** What was agreed, for the controller of this node. */
   sealed interface News extends AgreementEffect {}
 
-  /** To every other configured node, now; late is worse than lost. {@code life} is the sender's. */
-  record Beat(Incarnation life, PeerMessage.Beat message) implements Outward {}
+  /**
+   * Now; late is worse than lost.
+   *
+   * @param to empty: every other configured node
+   * @param life the sender's
+   */
+  record Beat(Optional<NodeName> to, Incarnation life, PeerMessage.Beat message)
+      implements Outward {
+    /** Whether it is for that node, which is not the sender. */
+    public boolean isFor(NodeName node) {
+      return to.map(node::equals).orElse(true);
+    }
+  }
 
   /** To one node; may be lost, it is sent again. */
   record Send(NodeName to, Incarnation life, PeerMessage message) implements Outward {}

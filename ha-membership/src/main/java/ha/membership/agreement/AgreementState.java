@@ -28,6 +28,8 @@ final class AgreementState {
   final Journal journal;
   final DiskQueue disk;
   final Peers peers;
+  final Hubs hubs;
+  final Beats beats;
   final TermRole role;
   final Election election;
   final TwoNodes two;
@@ -80,6 +82,8 @@ final class AgreementState {
     Term written = journal.last().term();
     this.highestTerm = written.newerThan(meta.promised()) ? written : meta.promised();
     this.peers = new Peers(this);
+    this.hubs = new Hubs(this);
+    this.beats = new Beats(this);
     this.role = new TermRole(this);
     this.election = new Election(this);
     this.two = new TwoNodes(this);

@@ -12,13 +12,16 @@ package ha.membership.agreement;
  */
 public record Build(String version, int needs, int knows) {
   /** 1: {@code FormatRaised}; 2: orders are taken back; 3: others than root have roles. */
-  public static final int NEWEST = 3;
+  public static final int NEWEST = 4;
 
   /** From this format on a leader may take back what it ordered. */
   public static final int WITHDRAWN_ORDERS = 2;
 
   /** From this format on definitions may say who may do what. */
   public static final int ACCESS = 3;
+
+  /** Daemons that all know this format beat through hubs, where they are many. */
+  static final int HUBS = 4;
 
   private static final int OLDEST = 0;
 

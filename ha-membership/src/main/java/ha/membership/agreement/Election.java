@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether this node should propose a term now, and with whom. */
 final class Election {
+  private static final String NOT_ITS_TURN = "it is another node's turn to propose";
+
   private final AgreementState state;
   private final TreeMap<NodeName, MonoTime> shunned = new TreeMap<>();
   private SortedMap<NodeName, Incarnation> desired = Collections.emptySortedMap();
@@ -79,6 +81,15 @@ final class Election {
     Optional<String> outdated = state.formats.quarrel(state.self);
     if (outdated.isPresent()) {
       waits = outdated.get();
+      return;
+    }
+    if (!state.hubs.includeSelf()) {
+      waits =
+          state
+              .formats
+              .quarrel()
+              .or(() -> lacksQuorum(state.peers.hearsWithSelf()))
+              .orElse(NOT_ITS_TURN);
       return;
     }
     shunned.values().removeIf(until -> !state.now.before(until));
@@ -213,7 +224,7 @@ final class Election {
       int rank = rank();
       MonoTime from = state.role.freeSince().max(desiredSince);
       if (!state.past(from, state.settings.detection().dividedBy(2).multipliedBy(rank))) {
-        return Optional.of("it is another node's turn to propose");
+        return Optional.of(NOT_ITS_TURN);
       }
     }
     return state.past(desiredSince, settle())
@@ -259,7 +270,8 @@ final class Election {
   private SortedMap<NodeName, Incarnation> clique(SortedSet<NodeName> candidates) {
     List<NodeName> rest = new ArrayList<>(candidates);
     rest.sort(byRank());
-    while (true) {
+    boolean whole = state.peers.missNone(candidates);
+    while (!whole) {
       int worst = -1;
       long most = 0;
       for (int i = 0; i < rest.size(); i++) {
@@ -273,10 +285,10 @@ final class Election {
           worst = i;
         }
       }
-      if (worst < 0) {
-        break;
+      whole = worst < 0;
+      if (!whole) {
+        rest.remove(worst);
       }
-      rest.remove(worst);
     }
     SortedMap<NodeName, Incarnation> members = new TreeMap<>();
     members.put(state.self, state.incarnation);
@@ -315,6 +327,7 @@ final class Election {
 
   private int rank() {
     List<NodeName> order = new ArrayList<>(desired.keySet());
+    order.removeIf(node -> !state.hubs.include(node));
     order.sort(byRank());
     return order.indexOf(state.self);
   }
@@ -381,7 +394,7 @@ final class Election {
     return "no quorum: "
         + electorate.votesOf(present)
         + " of "
-        + electorate.votesOf(electorate.voters())
+        + electorate.votesOfAll()
         + " votes are here, more than half are needed; waiting for any of "
         + absent;
   }

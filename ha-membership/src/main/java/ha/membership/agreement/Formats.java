@@ -23,9 +23,11 @@ final class Formats {
 
   Build of(NodeName node) {
     PeerMessage.Beat beat = state.peers.of(node).beat;
-    return node.equals(state.self)
-        ? own()
-        : Optional.ofNullable(beat).flatMap(PeerMessage.Beat::build).orElse(Build.SILENT);
+    return node.equals(state.self) ? own() : beat == null ? Build.SILENT : of(beat);
+  }
+
+  static Build of(PeerMessage.Beat beat) {
+    return beat.build().orElse(Build.SILENT);
   }
 
   /** Why this daemon and that of a node, or of this one, cannot work; empty if they can. */

@@ -80,7 +80,7 @@ final class LeaderTerm {
     this.term = term;
     this.members = members;
     this.replication = new Replication(state, term);
-    this.firstBeat = state.peers.seq();
+    this.firstBeat = state.beats.seq();
     this.progressAt = state.now;
     this.saidAt = state.now;
     this.openAt = state.now;

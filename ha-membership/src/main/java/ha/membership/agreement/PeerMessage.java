@@ -23,7 +23,7 @@ import java.util.TreeSet;
  */
 public sealed interface PeerMessage {
   /**
-   * "I live", to all, each heartbeat.
+   * "I live", each heartbeat; between nodes of which none is a {@link Hubs hub} less often.
    *
    * @param seq from 1 in each life
    * @param term the newest promised, and {@code leader} to whom
@@ -39,6 +39,8 @@ public sealed interface PeerMessage {
    * @param echoes the newest beat heard of each node
    * @param hears the nodes that it hears both ways
    * @param build the sender's program; empty from one that is older than that
+   * @param personal if it is for one node only; it then echoes that alone, and {@code hears} is
+   *     empty
    */
   record Beat(
       long seq,
@@ -57,11 +59,25 @@ public sealed interface PeerMessage {
       Duration lease,
       SortedMap<NodeName, Echo> echoes,
       SortedSet<NodeName> hears,
-      Optional<Build> build)
+      Optional<Build> build,
+      Optional<Personal> personal)
       implements PeerMessage {
     public Beat {
       echoes = FixedMap.copyOf(echoes);
       hears = Collections.unmodifiableSortedSet(new TreeSet<>(hears));
+    }
+  }
+
+  /**
+   * What a beat for one node says more.
+   *
+   * @param hub whether the sender watches all
+   * @param asks whether it waits for an answer
+   * @param misses the nodes that it does not hear both ways
+   */
+  record Personal(boolean hub, boolean asks, SortedSet<NodeName> misses) {
+    public Personal {
+      misses = Collections.unmodifiableSortedSet(new TreeSet<>(misses));
     }
   }
 

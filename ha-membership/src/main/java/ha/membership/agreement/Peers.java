@@ -7,26 +7,22 @@ import ha.model.Term;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Who is heard, and who hears this node. */
 final class Peers {
   private final AgreementState state;
   private final TreeMap<NodeName, Peer> peers = new TreeMap<>();
-  private final TreeMap<Long, Sent> sent = new TreeMap<>();
-  private long seq;
 
-  /** The last moment at which too few were heard to hold a lease by. */
+  /** The last moment at which too few were watched and heard to hold a lease by. */
   private MonoTime cutOffAt;
 
   /** Those that a device may switch off at any moment, by an order from here. */
   private SortedSet<NodeName> fenced = Collections.emptySortedSet();
-
-  private record Sent(MonoTime at, Term term) {}
 
   Peers(AgreementState state) {
     this.state = state;
@@ -46,10 +42,10 @@ final class Peers {
     /** When this node and the peer began to hear each other. */
     @Nullable MonoTime togetherSince;
 
-    /** When the newest beat of this node was sent that the peer has echoed. */
+    /** When the newest beat of this node was sent that the peer has echoed, plus their rest. */
     @Nullable MonoTime anchor;
 
-    /** The same, for beats sent and echoed as members of {@link #anchorTerm}. */
+    /** The same without a rest, for beats sent and echoed as members of {@link #anchorTerm}. */
     @Nullable MonoTime termAnchor;
 
     Term anchorTerm = Term.NONE;
@@ -79,15 +75,16 @@ final class Peers {
     return peers.computeIfAbsent(node, Peer::new);
   }
 
-  long seq() {
-    return seq;
+  /** The newest beat of each that was ever heard. */
+  Stream<PeerMessage.Beat> beats() {
+    return peers.values().stream().flatMap(peer -> Stream.ofNullable(peer.beat));
   }
 
   /** A new life of a node shows itself. */
   void began(Peer peer, Incarnation life) {
     peer.begin(life);
     peer.beganAt = state.now;
-    state.beatSoon = true;
+    state.beats.owe(peer.name);
   }
 
   /** Takes a beat in; false if it is not newer than what is known. */
@@ -98,21 +95,25 @@ final class Peers {
     peer.beat = beat;
     peer.heardAt = state.now;
     peer.gone = false;
+    if (beat.personal().filter(PeerMessage.Personal::asks).isPresent()
+        && !state.hubs.watch(peer.name)) {
+      state.beats.owe(peer.name);
+    }
     PeerMessage.Echo echo = beat.echoes().get(state.self);
     if (echo == null || !echo.incarnation().equals(state.incarnation)) {
       return true;
     }
-    Sent mine = sent.get(echo.seq());
+    Beats.Sent mine = state.beats.sent(echo.seq()).orElse(null);
     if (mine == null) {
       return true;
     }
     boolean wasHeard = hearsThisOne(peer);
-    peer.anchor = later(peer.anchor, mine.at);
+    peer.anchor = later(peer.anchor, mine.at().plus(state.hubs.rest(peer.name)));
     if (!wasHeard && hearsThisOne(peer)) {
       isBack(peer);
     }
     TermRole role = state.role;
-    if (role.bound() && beat.term().equals(role.term()) && mine.term.equals(role.term())) {
+    if (role.bound() && beat.term().equals(role.term()) && mine.term().equals(role.term())) {
       noteInTerm(peer, beat, mine);
     }
     return true;
@@ -121,7 +122,7 @@ final class Peers {
   private void isBack(Peer peer) {
     peer.saidLost = false;
     peer.togetherSince = state.now;
-    state.beatSoon = true;
+    state.beats.owe(peer.name);
     if (isHeldBack(peer)) {
       state.out.add(
           new AgreementEffect.CancelFence(peer.name, peer.incarnation, peer.name + " is back"));
@@ -147,7 +148,7 @@ final class Peers {
         && !state.past(peer.togetherSince, state.settings.detection());
   }
 
-  private void noteInTerm(Peer peer, PeerMessage.Beat beat, Sent mine) {
+  private void noteInTerm(Peer peer, PeerMessage.Beat beat, Beats.Sent mine) {
     TermRole role = state.role;
     if (role.ledBy(state.self, state.incarnation)) {
       boolean member =
@@ -157,13 +158,13 @@ final class Peers {
               && beat.leaderIncarnation().equals(state.incarnation);
       if (member && ours) {
         MonoTime former = peer.anchorTerm.equals(role.term()) ? peer.termAnchor : null;
-        peer.termAnchor = later(former, mine.at);
+        peer.termAnchor = later(former, mine.at());
         peer.anchorTerm = role.term();
       }
     } else if (role.ledBy(peer.name, peer.incarnation)
         && beat.role() == PeerMessage.Role.LEADING
         && !beat.authority().isNegative()) {
-      role.extendLease(mine.at.plus(beat.authority()));
+      role.extendLease(mine.at().plus(beat.authority()));
     }
   }
 
@@ -179,6 +180,13 @@ final class Peers {
         : Optional.empty();
   }
 
+  /** Whether its beats come, even if it does not hear this node. */
+  boolean isHeard(NodeName node) {
+    Peer peer = of(node);
+    return peer.heardAt != null
+        && (!state.past(peer.heardAt, state.settings.detection()) || hearsThisOne(peer));
+  }
+
   /** Whether node and this one hear each other, and can count on that. */
   boolean alive(NodeName node) {
     Peer peer = of(node);
@@ -189,6 +197,12 @@ final class Peers {
     return peer.anchor != null
         && !state.past(peer.anchor, state.settings.detection())
         && !processGone(peer);
+  }
+
+  /** Whether it has answered so lately that it need not be asked yet. */
+  boolean rests(NodeName node) {
+    MonoTime anchor = of(node).anchor;
+    return anchor != null && state.now.before(anchor);
   }
 
   /** Whether its host says that its daemon is gone, and nothing speaks against it. */
@@ -225,11 +239,14 @@ final class Peers {
     TreeSet<NodeName> near = new TreeSet<>();
     near.add(state.self);
     for (Peer peer : peers.values()) {
+      if (rests(peer.name) && state.hubs.watch(peer.name)) {
+        peer.anchor = state.now;
+      }
       if (peer.anchor != null && !state.past(peer.anchor, state.settings.lease())) {
         near.add(peer.name);
       }
     }
-    if (!state.hasQuorum(near)) {
+    if (!state.hubs.includeSelf() || !state.hasQuorum(near)) {
       cutOffAt = state.now;
     }
   }
@@ -272,7 +289,7 @@ final class Peers {
 
   /** A new life of this node: no echo of the former counts. */
   void reborn() {
-    sent.clear();
+    state.beats.reborn();
     forgetAll();
   }
 
@@ -297,6 +314,19 @@ final class Peers {
     return heard;
   }
 
+  SortedSet<NodeName> hearsWithSelf() {
+    SortedSet<NodeName> heard = hears();
+    heard.add(state.self);
+    return heard;
+  }
+
+  /** Whether it takes no look at each pair to know that these all hear each other. */
+  boolean missNone(SortedSet<NodeName> nodes) {
+    return nodes.stream()
+        .map(node -> Optional.ofNullable(of(node).beat).flatMap(PeerMessage.Beat::personal))
+        .allMatch(said -> said.isPresent() && Collections.disjoint(nodes, said.get().misses()));
+  }
+
   /** Whether two other nodes say that they hear each other in their present lives. */
   boolean hearEachOther(NodeName a, NodeName b) {
     return says(a, b) && says(b, a);
@@ -304,6 +334,10 @@ final class Peers {
 
   private boolean says(NodeName speaker, NodeName of) {
     PeerMessage.Beat beat = of(speaker).beat;
+    if (beat != null && beat.personal().isPresent()) {
+      // Of a former life it may be wrong; but then the present one says that it misses the speaker.
+      return !beat.personal().get().misses().contains(of);
+    }
     if (beat == null || !beat.hears().contains(of)) {
       return false;
     }
@@ -320,40 +354,5 @@ final class Peers {
     // Clocks run apart a little; a quarter of a heartbeat is a hundred times what they do.
     Duration slack = state.settings.heartbeat().dividedBy(4);
     return Optional.of(peer.heardAt.plus(peer.beat.lease()).plus(slack));
-  }
-
-  /** The next beat of this node. */
-  PeerMessage.Beat beat(Duration authority) {
-    seq++;
-    TermRole role = state.role;
-    sent.put(seq, new Sent(state.now, role.bound() ? role.term() : Term.NONE));
-    MonoTime now = state.now;
-    Duration old = state.settings.detection().multipliedBy(2);
-    sent.values().removeIf(one -> now.since(one.at).compareTo(old) > 0);
-    SortedMap<NodeName, PeerMessage.Echo> echoes = new TreeMap<>();
-    for (NodeName node : state.others()) {
-      Peer peer = of(node);
-      if (peer.beat != null) {
-        echoes.put(node, new PeerMessage.Echo(peer.incarnation, peer.beat.seq()));
-      }
-    }
-    return new PeerMessage.Beat(
-        seq,
-        state.meta.promised(),
-        role.leader(),
-        role.leaderIncarnation(),
-        role.inBeats(),
-        state.journal.last(),
-        state.journal.commit(),
-        state.claim,
-        state.two.rank(),
-        state.disk.able(),
-        state.departure.leaving(),
-        state.meta.lastMan().isPresent(),
-        authority,
-        state.settings.lease(),
-        echoes,
-        hears(),
-        Optional.of(state.formats.own()));
   }
 }

@@ -289,7 +289,7 @@ final class TermRole {
   PeerMessage.Promise promiseMessage() {
     return new PeerMessage.Promise(
         term,
-        state.peers.seq(),
+        state.beats.seq(),
         state.journal.last(),
         state.journal.commitPosition(),
         leasesLeft(),

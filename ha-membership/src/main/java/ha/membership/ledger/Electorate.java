@@ -52,8 +52,14 @@ public record Electorate(SortedMap<NodeName, Voter> nodes) {
   }
 
   /** Two voters who could both go on alone; with a witness there is only the majority. */
-  private boolean isPair(SortedSet<NodeName> voters) {
-    return voters.size() == 2 && !isWitness(voters.first()) && !isWitness(voters.last());
+  private boolean isPair() {
+    int voters = 0;
+    for (Voter voter : nodes.values()) {
+      if (voter.votes() > 0 && (voter.witness() || ++voters > 2)) {
+        return false;
+      }
+    }
+    return voters == 2;
   }
 
   /** The nodes whose voice counts. */
@@ -81,10 +87,10 @@ public record Electorate(SortedMap<NodeName, Voter> nodes) {
 
   /** With exactly two voters, the one that is not {@code self}; empty otherwise. */
   public Optional<NodeName> otherOfTwo(NodeName self) {
-    SortedSet<NodeName> voters = voters();
-    if (!isPair(voters) || !voters.contains(self)) {
+    if (!isPair() || !votes(self)) {
       return Optional.empty();
     }
+    SortedSet<NodeName> voters = voters();
     return Optional.of(voters.first().equals(self) ? voters.last() : voters.first());
   }
 
@@ -95,22 +101,32 @@ public record Electorate(SortedMap<NodeName, Voter> nodes) {
    * @param alone of two voters: whether that one may act without the other
    */
   public boolean hasQuorum(Set<NodeName> present, Predicate<NodeName> alone) {
-    SortedSet<NodeName> voters = voters();
-    if (isPair(voters)) {
+    if (isPair()) {
+      SortedSet<NodeName> voters = voters();
       boolean first = present.contains(voters.first());
       boolean last = present.contains(voters.last());
       return (first && last)
           || (first && alone.test(voters.first()))
           || (last && alone.test(voters.last()));
     }
-    return 2 * votesOf(present) > votesOf(voters);
+    return 2 * votesOf(present) > votesOfAll();
+  }
+
+  /** Sum of all votes. */
+  public long votesOfAll() {
+    long sum = 0;
+    for (Voter voter : nodes.values()) {
+      sum += voter.votes();
+    }
+    return sum;
   }
 
   /** Sum of the votes of {@code some}. */
   public long votesOf(Set<NodeName> some) {
     long sum = 0;
-    for (var entry : nodes.entrySet()) {
-      sum += some.contains(entry.getKey()) ? entry.getValue().votes() : 0;
+    for (NodeName node : some) {
+      Voter voter = nodes.get(node);
+      sum += voter == null ? 0 : voter.votes();
     }
     return sum;
   }

@@ -1,10 +1,8 @@
 package ha.membership.links;
 
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CountDownLatch;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.PhysicalAddress;
@@ -17,16 +15,15 @@ import org.jgroups.util.MessageBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JGroups' transport over the wire. Where a member is to be found is asked of the wire, which
- * learned it from proven sessions, and never of JGroups' own caches: so a message reaches a peer
- * whatever the view is, and a process that did not prove itself gets nothing.
+ * JGroups' transport over the wire. Where a process is to be found is asked of the wire, which
+ * learned it from proven sessions, and never of JGroups' own caches: so a process that did not
+ * prove itself gets nothing.
  */
 final class HaTransport extends TP {
   /** Messages on their way to the wire; what does not fit is sent again by the layer above. */
   private static final int BUNDLER_QUEUE = 4096;
 
   private final Wire wire;
-  private final CountDownLatch ready = new CountDownLatch(1);
   private volatile boolean running;
 
   /** Whose datagram is being read; of the wire's thread. */
@@ -38,7 +35,7 @@ final class HaTransport extends TP {
     queue.setMaxSize(bundleBytes);
     queue.setCapacity(BUNDLER_QUEUE);
     bundler = queue;
-    // JGroups has some twenty timers a second, and in JDK 25 each timed wait of a virtual thread
+    // JGroups has some ten timers a second, and in JDK 25 each timed wait of a virtual thread
     // wakes three others. Daemon threads, since a daemon that was stopped waits for nobody.
     useVirtualThreads(false);
     setThreadFactory(new DefaultThreadFactory("jgroups", true, true));
@@ -46,11 +43,6 @@ final class HaTransport extends TP {
     setBindAddr(own.getAddress());
     setBindPort(own.getPort());
     setPortRange(0);
-  }
-
-  /** Opens when every protocol of the stack was started. */
-  CountDownLatch ready() {
-    return ready;
   }
 
   @Override
@@ -73,7 +65,6 @@ final class HaTransport extends TP {
   @Override
   protected void handleConnect() {
     running = true;
-    ready.countDown();
   }
 
   @Override
@@ -87,7 +78,7 @@ final class HaTransport extends TP {
     PeerIdentity process = from.identity();
     if (running && process != null) {
       speaker = toJGroups(process.address());
-      receive(physical(from), data, offset, length);
+      receive(new IpAddress(from.links.getFirst()), data, offset, length);
     }
   }
 
@@ -110,17 +101,8 @@ final class HaTransport extends TP {
     }
   }
 
-  /** The peer's process proved itself: discovery and merging may know where it is. */
-  void learned(PeerIdentity process, Peer peer) {
-    addPhysicalAddressToCache(toJGroups(process.address()), physical(peer));
-  }
-
   @Override
   protected void sendTo(Address destination, byte[] data, int offset, int length) {
-    if (destination instanceof PhysicalAddress physical) {
-      sendUnicast(physical, data, offset, length);
-      return;
-    }
     UUID address = fromJGroups(destination);
     for (Peer peer : wire.peers().values()) {
       PeerIdentity process = peer.identity();
@@ -132,31 +114,8 @@ final class HaTransport extends TP {
   }
 
   @Override
-  protected void sendToAll(byte[] data, int offset, int length) {
-    List<Peer> to = new ArrayList<>();
-    for (Peer peer : wire.peers().values()) {
-      PeerIdentity process = peer.identity();
-      if (process != null && members.contains(toJGroups(process.address()))) {
-        to.add(peer);
-      }
-    }
-    if (!to.isEmpty()) {
-      wire.send(to, Datagram.STACK, data, offset, length);
-    }
-  }
-
-  @Override
   public void sendUnicast(PhysicalAddress destination, byte[] data, int offset, int length) {
-    for (Peer peer : wire.peers().values()) {
-      if (peer.identity() != null && physical(peer).equals(destination)) {
-        wire.send(List.of(peer), Datagram.STACK, data, offset, length);
-        return;
-      }
-    }
-  }
-
-  static IpAddress physical(Peer peer) {
-    return new IpAddress(peer.links.getFirst());
+    throw new IllegalStateException("only discovery sends to an address, and there is none");
   }
 
   static Address toJGroups(UUID address) {

@@ -2,6 +2,7 @@ package ha.membership.links;
 
 import ha.model.NodeName;
 import java.net.InetSocketAddress;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,17 +73,20 @@ public final class Links implements AutoCloseable {
   }
 
   /**
-   * Sends a beat to every configured peer over every link: one datagram each, unreliable, at once,
-   * whatever JGroups believes.
+   * Sends a beat over every link: one datagram each, unreliable, at once.
    *
+   * @param to empty: every configured peer
    * @throws IllegalArgumentException if it is longer than {@link #LONGEST_BEAT}
    */
-  public void beat(byte[] payload) {
+  public void beat(Optional<NodeName> to, byte[] payload) {
     if (payload.length > LONGEST_BEAT) {
       throw new IllegalArgumentException(
           "beat has " + payload.length + " bytes; at most " + LONGEST_BEAT + " are allowed");
     }
-    wire.broadcast(Datagram.BEAT, payload, 0, payload.length);
+    Map<NodeName, Peer> peers = wire.peers();
+    Collection<Peer> addressees =
+        to.isEmpty() ? peers.values() : to.map(peers::get).stream().toList();
+    wire.send(addressees, Datagram.BEAT, payload, 0, payload.length);
   }
 
   /**
@@ -125,7 +129,6 @@ public final class Links implements AutoCloseable {
     SortedMap<NodeName, List<InetSocketAddress>> checked = new TreeMap<>();
     peers.forEach(
         (name, links) -> checked.put(name, LinksConfig.checkPeer(config.self(), name, links)));
-    stack.discover(checked.values());
     wire.reconfigure(checked);
     wire.execute(
         () -> streams.keySet().stream().filter(n -> !checked.containsKey(n)).forEach(this::end));
@@ -170,7 +173,7 @@ public final class Links implements AutoCloseable {
     return stream == null ? 0 : stream.backlog();
   }
 
-  /** Leaves and closes; takes at most a few seconds. */
+  /** Takes at most a few seconds. */
   @Override
   public void close() {
     stack.close();
@@ -191,9 +194,6 @@ public final class Links implements AutoCloseable {
   }
 
   private Optional<NodeName> nameOf(UUID address) {
-    if (address.equals(self.address())) {
-      return Optional.of(self.name());
-    }
     return streams.values().stream()
         .map(s -> s.process)
         .filter(p -> p.address().equals(address))
@@ -223,10 +223,6 @@ public final class Links implements AutoCloseable {
     @Override
     public void proven(PeerIdentity process) {
       PeerStream known = streams.get(process.name());
-      Peer peer = wire.peers().get(process.name());
-      if (peer != null) {
-        stack.learned(process, peer);
-      }
       if (known != null && known.process.equals(process)) {
         return;
       }
@@ -268,19 +264,6 @@ public final class Links implements AutoCloseable {
           .map(streams::get)
           .filter(Objects::nonNull)
           .ifPresent(s -> StreamFrame.decode(array, offset, length).ifPresent(s::received));
-    }
-
-    @Override
-    public void view(List<UUID> members) {
-      List<NodeName> names =
-          members.stream().map(Links.this::nameOf).flatMap(Optional::stream).toList();
-      safely(() -> listener.hint(new PeerHint.JGroupsView(names)));
-    }
-
-    @Override
-    public void suspected(UUID member) {
-      nameOf(member)
-          .ifPresent(name -> safely(() -> listener.hint(new PeerHint.JGroupsSuspects(name))));
     }
   }
 }

@@ -21,6 +21,7 @@ final class Passage {
   private static final int LOSS_SAMPLE = 50;
 
   private final PathSize size;
+  private long slower = 1;
   private @Nullable InetSocketAddress source;
   private long arrivedNanos;
   private long arrivingSince;
@@ -48,15 +49,20 @@ final class Passage {
     reachedNanos = arrivedNanos;
   }
 
+  /** Both ends say something only every so many ticks, and all patience is longer by as much. */
+  synchronized void lookedAfterEvery(int ticks) {
+    slower = ticks;
+  }
+
   /** Something authentic of the peer came over this link, proven or not. */
   synchronized void arrived(int length, InetSocketAddress from, long nowNanos) {
-    if (nowNanos - arrivedNanos > RECENT_NANOS) {
+    if (nowNanos - arrivedNanos > slower * RECENT_NANOS) {
       arrivingSince = nowNanos;
     }
     arrivedNanos = nowNanos;
     source = from;
-    if (nowNanos - longestSince > MEMORY_NANOS) {
-      longestBefore = nowNanos - longestSince > 2 * MEMORY_NANOS ? 0 : longestNow;
+    if (nowNanos - longestSince > slower * MEMORY_NANOS) {
+      longestBefore = nowNanos - longestSince > 2 * slower * MEMORY_NANOS ? 0 : longestNow;
       longestNow = 0;
       longestSince = nowNanos;
     }
@@ -98,7 +104,7 @@ final class Passage {
     if (entry.received() > Math.max(0, received)) {
       reachedNanos = nowNanos;
       size.arrived(entry.longest());
-    } else if (nowNanos - reachedNanos > RECENT_NANOS) {
+    } else if (nowNanos - reachedNanos > slower * RECENT_NANOS) {
       size.silent();
     }
     received = entry.received();
@@ -146,12 +152,12 @@ final class Passage {
 
   synchronized Way way(long nowNanos) {
     long heard = arrivedNanos;
-    boolean arrives = nowNanos - heard < RECENT_NANOS;
-    boolean reaches = nowNanos - reachedNanos < RECENT_NANOS;
-    if (arrives && heard - Math.max(reachedNanos, arrivingSince) > GRACE_NANOS) {
+    boolean arrives = source != null && nowNanos - heard < slower * RECENT_NANOS;
+    boolean reaches = nowNanos - reachedNanos < slower * RECENT_NANOS;
+    if (arrives && heard - Math.max(reachedNanos, arrivingSince) > slower * GRACE_NANOS) {
       return Way.ONLY_THEIRS;
     }
-    if (reaches && reachedNanos - heard > GRACE_NANOS) {
+    if (reaches && reachedNanos - heard > slower * GRACE_NANOS) {
       return Way.ONLY_OURS;
     }
     return arrives ? Way.BOTH : Way.NONE;

@@ -1,14 +1,17 @@
 package ha.membership.links;
 
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.UNICAST3;
+import org.jgroups.util.MessageBatch;
 import org.jgroups.util.SeqnoList;
 import org.jgroups.util.Table;
+import org.jspecify.annotations.Nullable;
 
 /**
  * JGroups' reliable unicast, which repeats all that is not acknowledged ten times a second, for
@@ -28,6 +31,22 @@ final class PatientUnicast extends UNICAST3 {
   PatientUnicast() {
     // What others know it by, in every message.
     setId(ClassConfigurator.getProtocolId(UNICAST3.class));
+  }
+
+  /** Daemons of older versions look for a group of JGroups; nothing of that is for us. */
+  @Override
+  public @Nullable Object up(Message message) {
+    return message.getHeader(id) == null ? null : super.up(message);
+  }
+
+  @Override
+  public void up(MessageBatch batch) {
+    for (Iterator<Message> all = batch.iterator(); all.hasNext(); ) {
+      if (all.next().getHeader(id) == null) {
+        all.remove();
+      }
+    }
+    super.up(batch);
   }
 
   /** The newest message was not acknowledged: again, so that the peer notices what it lacks. */

@@ -131,8 +131,9 @@ final class Peer {
     knownToPeer = hello.known();
   }
 
-  boolean knows(Salt ownSession) {
-    return knownToPeer.equals(ownSession);
+  /** Whether each takes the other's datagrams. */
+  boolean isAcquainted(Salt ownSession) {
+    return session != null && knownToPeer.equals(ownSession);
   }
 
   /** Whether nothing came for longer than that. */
@@ -163,7 +164,7 @@ final class Peer {
     return new Hello(
         cluster,
         self,
-        !knows(ownSession) || proven == null,
+        !isAcquainted(ownSession),
         challenge(nowNanos),
         theirChallenge,
         theirSession,

@@ -3,7 +3,6 @@ package ha.membership.links;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import java.net.InetSocketAddress;
-import java.util.List;
 
 /**
  * What the links believe about a peer. Never a proof: no hint alone may start or fence anything.
@@ -14,16 +13,6 @@ public sealed interface PeerHint {
    * nothing was heard from it since: the process is gone, the host is not.
    */
   record ProcessGone(NodeName peer, Incarnation incarnation) implements PeerHint {}
-
-  /** JGroups installed a view of these nodes. */
-  record JGroupsView(List<NodeName> members) implements PeerHint {
-    public JGroupsView {
-      members = List.copyOf(members);
-    }
-  }
-
-  /** JGroups' failure detector gave this peer up. */
-  record JGroupsSuspects(NodeName peer) implements PeerHint {}
 
   /** Nothing came over this link from the peer for the link timeout. */
   record LinkDown(NodeName peer, int link) implements PeerHint {}

@@ -33,6 +33,10 @@ final class Wire implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Wire.class);
   private static final long TICK_NANOS = Duration.ofMillis(200).toNanos();
   private static final int TICKS_PER_SECOND = 5;
+
+  /** Links are looked after for so many peers a tick; among more, each waits for its turn. */
+  private static final int PEERS_PER_TICK = 4;
+
   private static final int DATAGRAMS_PER_TURN = 64;
 
   private final LinksConfig config;
@@ -157,11 +161,6 @@ final class Wire implements AutoCloseable {
     });
   }
 
-  /** To every lane of every peer. */
-  void broadcast(byte type, byte[] body, int offset, int length) {
-    sender.send(type, body, offset, length, peers.values());
-  }
-
   void send(Collection<Peer> to, byte type, byte[] body, int offset, int length) {
     if (length <= Datagram.LONGEST_BODY) {
       sender.send(type, body, offset, length, to);
@@ -222,6 +221,10 @@ final class Wire implements AutoCloseable {
         peer.close();
       }
     }
+    int turns = turns();
+    peers
+        .values()
+        .forEach(peer -> peer.lanes.forEach(lane -> lane.passage.lookedAfterEvery(turns)));
     openLanes();
     greet(System.nanoTime());
   }
@@ -354,27 +357,47 @@ final class Wire implements AutoCloseable {
     }
   }
 
+  /** So many ticks it takes until all peers had their turn. */
+  private int turns() {
+    return Math.max(1, Math.ceilDiv(peers.size(), PEERS_PER_TICK));
+  }
+
+  private long linkTimeoutNanos() {
+    return config.tuning().linkTimeout().toNanos() * turns();
+  }
+
   private void tick(long now) {
-    boolean second = ticks++ % TICKS_PER_SECOND == 0;
-    if (second) {
+    if (ticks % TICKS_PER_SECOND == 0) {
       reopen();
     }
-    greet(now);
-    long timeout = config.tuning().linkTimeout().toNanos();
+    int turns = turns();
+    long place = ticks++;
     for (Peer peer : peers.values()) {
-      for (PeerLink lane : peer.lanes) {
-        if (lane.expired(now, timeout)) {
-          events.hint(new PeerHint.LinkDown(peer.name, lane.link));
-        }
+      // Who is in the midst of greeting does not wait for its turn.
+      boolean turn = place % turns == 0;
+      if (peer.isSilent(now, linkTimeoutNanos()) ? turn : !peer.isAcquainted(sender.salt())) {
+        hello(peer, now);
       }
-      if (peer.session() != null) {
-        tellWhatCame(peer, now, second);
-        if (second) {
-          ping(peer, now);
-        }
+      if (turn) {
+        lookAfter(peer, now, place / turns % TICKS_PER_SECOND == 0);
       }
+      place++;
     }
     events.tick(now);
+  }
+
+  private void lookAfter(Peer peer, long now, boolean measure) {
+    for (PeerLink lane : peer.lanes) {
+      if (lane.expired(now, linkTimeoutNanos())) {
+        events.hint(new PeerHint.LinkDown(peer.name, lane.link));
+      }
+    }
+    if (peer.session() != null) {
+      tellWhatCame(peer, now, measure);
+      if (measure) {
+        ping(peer, now);
+      }
+    }
   }
 
   /**
@@ -382,12 +405,12 @@ final class Wire implements AutoCloseable {
    * not hear us, though we hear it, is told where its own datagrams came from: a firewall lets
    * answers through.
    */
-  private void tellWhatCame(Peer peer, long now, boolean second) {
+  private void tellWhatCame(Peer peer, long now, boolean measure) {
     Receipt receipt = peer.receipt();
     for (PeerLink lane : peer.lanes) {
       Passage passage = lane.passage;
       sender.send(Datagram.RECEIPT, receipt.encode(0), peer, lane);
-      if (second || passage.isSearching()) {
+      if (measure || passage.isSearching()) {
         int length = passage.probe(now) - Datagram.SHORTEST;
         sender.send(Datagram.RECEIPT, receipt.encode(length), peer, lane);
       }
@@ -416,12 +439,10 @@ final class Wire implements AutoCloseable {
     openLanes();
   }
 
-  /** Says hello to those that we do not know, that may not know us, or that are not heard. */
+  /** Says hello to those that we do not know, or that may not know us. */
   private void greet(long now) {
-    Salt ours = sender.salt();
-    long timeout = config.tuning().linkTimeout().toNanos();
     for (Peer peer : peers.values()) {
-      if (peer.session() == null || !peer.knows(ours) || peer.isSilent(now, timeout)) {
+      if (!peer.isAcquainted(sender.salt())) {
         hello(peer, now);
       }
     }

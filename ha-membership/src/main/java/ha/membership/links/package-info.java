@@ -4,8 +4,7 @@
  * <p>{@link ha.membership.links.Links} is the door. Below it lie two floors. The lower one ({@code
  * Wire}) carries single datagrams: it seals and opens them, proves by a challenge that a session is
  * alive, drops copies and replays, measures the links. Beats use it directly. The upper one ({@code
- * Stack}) is JGroups on top of the wire; it makes messages reliable and proposes views, which leave
- * this package as hints only.
+ * Stack}) is JGroups on top of the wire; it makes messages reliable.
  *
  * <p>Every process draws a salt at its start and derives from it and the cluster's key the key of
  * its session; a counter numbers the datagrams, which are sealed with AES-256-GCM ({@code Datagram}

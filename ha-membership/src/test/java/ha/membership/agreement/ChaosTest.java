@@ -39,6 +39,15 @@ final class ChaosTest {
     }
   }
 
+  @Test
+  void soManyThatOnlySomeAreHubs() {
+    for (int seed = FROM; seed < FROM + SEEDS / 25; seed++) {
+      Chaos chaos = new Chaos(seed, Set.of(), false, "a", "b", "c", "d", "e", "f", "g");
+      chaos.world.upgrading = seed % 3 == 0;
+      assertThat(chaos.run()).as("seed %s", seed).isEmpty();
+    }
+  }
+
   /** Whenever a daemon begins anew, it is of a newer version. */
   @Test
   void daemonsAreReplacedInTheMidstOfIt() {

@@ -224,7 +224,7 @@ final class Host {
       case AgreementEffect.Beat beat -> {
         rank = beat.message().rank();
         for (Host other : world.all()) {
-          if (other != this) {
+          if (other != this && beat.isFor(other.name)) {
             world.carry(this, other.name, beat.message());
           }
         }

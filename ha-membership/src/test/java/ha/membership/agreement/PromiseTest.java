@@ -102,7 +102,8 @@ final class PromiseTest {
                   Duration.ofMillis(800),
                   echoes,
                   new TreeSet<>(Set.of(CAROL)),
-                  Optional.of(Build.of("test")))));
+                  Optional.of(Build.of("test")),
+                  Optional.empty())));
     }
   }
 

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -33,7 +34,9 @@ final class ChildNode {
     try (ScheduledExecutorService beater = Executors.newSingleThreadScheduledExecutor();
         Links links = Links.open(config, TestNode.THREADS, new Silent())) {
       byte[] beat = "beat".getBytes(StandardCharsets.UTF_8);
-      var _ = beater.scheduleAtFixedRate(() -> links.beat(beat), 0, 100, TimeUnit.MILLISECONDS);
+      var _ =
+          beater.scheduleAtFixedRate(
+              () -> links.beat(Optional.empty(), beat), 0, 100, TimeUnit.MILLISECONDS);
       while (System.in.read() >= 0) {
         // until the parent closes our input or kills us
       }

@@ -18,6 +18,8 @@ import org.jgroups.Message;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.TP;
 import org.jgroups.protocols.TpHeader;
+import org.jgroups.protocols.UNICAST3;
+import org.jgroups.protocols.UnicastHeader3;
 import org.jgroups.util.ByteArrayDataOutputStream;
 import org.jgroups.util.Util;
 import org.junit.jupiter.api.Test;
@@ -26,13 +28,14 @@ import org.junit.jupiter.api.Test;
 class HaTransportTest implements WireEvents, Stack.Events {
   private final PeerIdentity self = identity("a");
   private final List<String> received = new CopyOnWriteArrayList<>();
+  private long seqno;
 
   private static PeerIdentity identity(String name) {
     return PeerIdentity.draw(new NodeName(name), new Incarnation(1));
   }
 
   @Test
-  void aMessageThatNamesAnotherSenderIsDropped() throws Exception {
+  void messagesThatNameAnotherSenderOrLookForAGroupAreDropped() throws Exception {
     Map<String, List<InetSocketAddress>> nodes =
         Map.of("a", TestNode.addresses(1, 1), "w", TestNode.addresses(2, 1));
     LinksConfig config = TestNode.config("test", "a", nodes, TestNode.keys(1));
@@ -46,19 +49,29 @@ class HaTransportTest implements WireEvents, Stack.Events {
       await()
           .atMost(Duration.ofSeconds(60))
           .until(() -> {
-            hand(stack, peer, identity("b"), "as b");
-            hand(stack, peer, witness, "as itself");
+            seqno++;
+            hand(stack, peer, numbered(message(identity("b"), "as b")));
+            hand(stack, peer, message(witness, "who is there?"));
+            hand(stack, peer, numbered(message(witness, "as itself")));
             return received.size() > 3;
           });
       assertThat(received).containsOnly("as itself");
     }
   }
 
-  private void hand(Stack stack, Peer by, PeerIdentity named, String text) throws Exception {
-    Message message =
-        new BytesMessage(HaTransport.toJGroups(self.address()), NetworkOrder.utf8(text))
-            .setSrc(HaTransport.toJGroups(named.address()))
-            .putHeader(ClassConfigurator.getProtocolId(TP.class), new TpHeader("ha"));
+  private Message message(PeerIdentity named, String text) {
+    return new BytesMessage(HaTransport.toJGroups(self.address()), NetworkOrder.utf8(text))
+        .setSrc(HaTransport.toJGroups(named.address()))
+        .putHeader(ClassConfigurator.getProtocolId(TP.class), new TpHeader("ha"));
+  }
+
+  private Message numbered(Message message) {
+    return message.putHeader(
+        ClassConfigurator.getProtocolId(UNICAST3.class),
+        UnicastHeader3.createDataHeader(seqno, (short) 1, seqno == 1));
+  }
+
+  private static void hand(Stack stack, Peer by, Message message) throws Exception {
     ByteArrayDataOutputStream out = new ByteArrayDataOutputStream(256);
     Util.writeMessage(message, out, false);
     stack.incoming(by, out.buffer(), 0, out.position());
@@ -68,12 +81,6 @@ class HaTransportTest implements WireEvents, Stack.Events {
   public void received(UUID from, byte[] array, int offset, int length) {
     received.add(new String(array, offset, length, StandardCharsets.UTF_8));
   }
-
-  @Override
-  public void view(List<UUID> members) {}
-
-  @Override
-  public void suspected(UUID member) {}
 
   @Override
   public void beat(PeerIdentity from, byte[] payload) {}

@@ -196,20 +196,9 @@ class LinksTest {
         await().atMost(SOON).until(() -> node.messages.size() == 7);
         assertThat(node.texts()).allMatch(t -> t.endsWith("to " + node.name));
       }
-      Duration views = Duration.ofSeconds(60);
-      for (TestNode node : all) {
-        await().atMost(views).until(() -> largestView(node) == 8);
-      }
     } finally {
       all.forEach(TestNode::close);
     }
-  }
-
-  private static int largestView(TestNode node) {
-    return node.hints(PeerHint.JGroupsView.class).stream()
-        .mapToInt(v -> v.members().size())
-        .max()
-        .orElse(0);
   }
 
   private TestNode startUnchecked(String name) {
@@ -337,7 +326,6 @@ class LinksTest {
         TestNode b = start("b")) {
       await().atMost(SOON).until(() -> a.hears("b") && b.hears("a"));
       await().atMost(SOON).until(() -> a.send("b", "six") && !b.messages.isEmpty());
-      await().atMost(SOON).until(() -> largestView(b) == 2);
     }
   }
 

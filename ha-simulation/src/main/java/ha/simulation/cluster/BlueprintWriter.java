@@ -78,18 +78,22 @@ public final class BlueprintWriter {
     members(count);
   }
 
+  private static String node(int index) {
+    return index < NAMES.size() ? NAMES.get(index) : "node%02d".formatted(index + 1);
+  }
+
   private void members(int count) {
     for (int i = 0; i < count; i++) {
       String preference = dice.chance(0.2) ? ", preference: 1" : "";
       line(
           "  %s: {links: [10.0.0.%d], fence: [%s-bmc]%s}"
-              .formatted(NAMES.get(i), i + 1, NAMES.get(i), preference));
+              .formatted(node(i), i + 1, node(i), preference));
     }
     text.append("fence-devices:\n");
     for (int i = 0; i < count; i++) {
       line(
           "  %s-bmc: {agent: ipmi, address: 10.0.9.%d, user: ha, password-file: secrets/bmc}"
-              .formatted(NAMES.get(i), i + 1));
+              .formatted(node(i), i + 1));
     }
   }
 
@@ -141,7 +145,7 @@ public final class BlueprintWriter {
     String migration = dice.chance(0.4) ? ", live-migration: true" : "";
     String prefers =
         dice.chance(0.4)
-            ? ", prefers: {" + NAMES.get(dice.below(nodes)) + ": " + dice.between(1, 200) + "}"
+            ? ", prefers: {" + node(dice.below(nodes)) + ": " + dice.between(1, 200) + "}"
             : "";
     String priority = dice.chance(0.4) ? ", priority: " + dice.between(1, 10) : "";
     String moves =

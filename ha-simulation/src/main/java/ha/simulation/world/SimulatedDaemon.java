@@ -263,7 +263,10 @@ public final class SimulatedDaemon {
     switch (effect) {
       case CoreEffect.OfAgreement(AgreementEffect.Beat e) -> {
         CoreEvent event = said(e.life(), e.message());
-        others(m -> world.network().beat(this, m, event));
+        e.to()
+            .ifPresentOrElse(
+                to -> world.network().beat(this, world.machine(to), event),
+                () -> others(m -> world.network().beat(this, m, event)));
       }
       case CoreEffect.OfAgreement(AgreementEffect.Send e) ->
           send(e.to(), said(e.life(), spoilt(e.message())));

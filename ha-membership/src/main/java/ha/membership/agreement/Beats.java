@@ -1,0 +1,140 @@
+package ha.membership.agreement;
+
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.Term;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** This node's beats: when they go, to whom, and what they say. */
+final class Beats {
+  /** So often in a detection time a node is asked that does not answer and is not watched. */
+  private static final int CALLS = 4;
+
+  private final AgreementState state;
+  private final TreeMap<Long, Sent> sent = new TreeMap<>();
+  private final TreeSet<NodeName> owed = new TreeSet<>();
+  private long seq;
+  private MonoTime dueAt;
+  private MonoTime calledAt;
+
+  /** When a beat was sent, and in which term. */
+  record Sent(MonoTime at, Term term) {}
+
+  Beats(AgreementState state) {
+    this.state = state;
+    this.dueAt = state.now;
+    this.calledAt = state.now;
+  }
+
+  /** The number of the newest. */
+  long seq() {
+    return seq;
+  }
+
+  /** The beat of that number, unless it is too old to count. */
+  Optional<Sent> sent(long number) {
+    return Optional.ofNullable(sent.get(number));
+  }
+
+  /** A new life of this node: no echo of the former counts. */
+  void reborn() {
+    sent.clear();
+  }
+
+  /** That node is to get a beat at once. */
+  void owe(NodeName node) {
+    owed.add(node);
+  }
+
+  /** Sends what is due. */
+  void send() {
+    boolean due = !state.now.before(dueAt);
+    boolean any = due || state.beatSoon || !owed.isEmpty();
+    if (!any || state.rebirth || state.awaitingFence.isSilent()) {
+      return;
+    }
+    if (due || state.hubs.areAll()) {
+      dueAt = state.now.plus(state.settings.heartbeat());
+    }
+    seq++;
+    sent.put(seq, new Sent(state.now, state.role.bound() ? state.role.term() : Term.NONE));
+    Duration old = state.settings.detection().multipliedBy(2);
+    sent.values().removeIf(one -> state.now.since(one.at).compareTo(old) > 0);
+    boolean leads = state.leaderTerm != null && state.role.authority(state.now);
+    Duration authority = leads ? state.role.leaseUntil().since(state.now) : Duration.ofNanos(-1);
+    if (state.hubs.areAll()) {
+      PeerMessage.Beat beat =
+          beat(authority, echoes(state.others()), state.peers.hears(), Optional.empty());
+      state.out.add(new AgreementEffect.Beat(Optional.empty(), state.incarnation, beat));
+    } else {
+      sendOneByOne(due, authority);
+    }
+    state.beatSoon = false;
+    owed.clear();
+  }
+
+  private void sendOneByOne(boolean due, Duration authority) {
+    boolean calls = due && state.past(calledAt, state.settings.detection().dividedBy(CALLS));
+    calledAt = calls ? state.now : calledAt;
+    SortedSet<NodeName> misses = new TreeSet<>(state.others());
+    misses.removeIf(state.peers::alive);
+    boolean hub = state.hubs.includeSelf();
+    for (NodeName node : state.others()) {
+      boolean watched = state.hubs.watch(node) && state.peers.of(node).beat != null;
+      boolean asks = watched || !state.peers.rests(node);
+      boolean turn = watched ? due || state.beatSoon : misses.contains(node) ? calls : due && asks;
+      if (turn || owed.contains(node)) {
+        PeerMessage.Beat beat =
+            beat(
+                authority,
+                echoes(Collections.singleton(node)),
+                Collections.emptySortedSet(),
+                Optional.of(new PeerMessage.Personal(hub, asks, misses)));
+        state.out.add(new AgreementEffect.Beat(Optional.of(node), state.incarnation, beat));
+      }
+    }
+  }
+
+  private SortedMap<NodeName, PeerMessage.Echo> echoes(Iterable<NodeName> of) {
+    SortedMap<NodeName, PeerMessage.Echo> echoes = new TreeMap<>();
+    for (NodeName node : of) {
+      Peers.Peer peer = state.peers.of(node);
+      if (peer.beat != null) {
+        echoes.put(node, new PeerMessage.Echo(peer.incarnation, peer.beat.seq()));
+      }
+    }
+    return echoes;
+  }
+
+  private PeerMessage.Beat beat(
+      Duration authority,
+      SortedMap<NodeName, PeerMessage.Echo> echoes,
+      SortedSet<NodeName> hears,
+      Optional<PeerMessage.Personal> personal) {
+    return new PeerMessage.Beat(
+        seq,
+        state.meta.promised(),
+        state.role.leader(),
+        state.role.leaderIncarnation(),
+        state.role.inBeats(),
+        state.journal.last(),
+        state.journal.commit(),
+        state.claim,
+        state.two.rank(),
+        state.disk.able(),
+        state.departure.leaving(),
+        state.meta.lastMan().isPresent(),
+        authority,
+        state.settings.lease(),
+        echoes,
+        hears,
+        Optional.of(state.formats.own()),
+        personal);
+  }
+}

@@ -1,0 +1,108 @@
+package ha.membership.agreement;
+
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+
+/**
+ * Which pairs of nodes watch each other, with a beat each heartbeat: those with a hub in them. The
+ * other pairs rest between their beats, the longer the more nodes there are. Only a hub calls
+ * others lost or proposes a term. Leases do not depend on any of this: they count from beats that
+ * were answered, however seldom.
+ *
+ * <pre>
+ * a node is a hub  when
+ * always           there are at most five nodes, or two voters, or a daemon of an older format
+ * as leader        it proposes or leads, or led the last term
+ * as deputy        it is one of the first two by name of those that it hears and that could lead
+ * at last          it hears a quorum and no term comes about: after one detection time for each
+ *                  node before it
+ * </pre>
+ */
+final class Hubs {
+  /** Up to here nearly every pair would have a hub in it. */
+  private static final int FEW = 5;
+
+  private static final int DEPUTIES = 2;
+
+  private final AgreementState state;
+  private boolean all = true;
+  private List<NodeName> deputies = List.of();
+  private boolean overdue;
+
+  /** The last moment at which this node had a place in a term, or could not hope for one. */
+  private MonoTime contentAt;
+
+  Hubs(AgreementState state) {
+    this.state = state;
+    this.contentAt = state.now;
+  }
+
+  /** What the passing of time makes of this node. */
+  void upkeep() {
+    all = state.electorate().nodes().size() <= FEW || state.two.other().isPresent() || anyIsOld();
+    if (all) {
+      return;
+    }
+    SortedSet<NodeName> heard = state.peers.hearsWithSelf();
+    List<NodeName> inLine = heard.stream().filter(this::couldLead).toList();
+    deputies = inLine.subList(0, Math.min(DEPUTIES, inLine.size()));
+    if (!state.role.free() || state.election.lacksQuorum(heard).isPresent()) {
+      contentAt = state.now;
+    }
+    int place = inLine.indexOf(state.self);
+    overdue = place > 0 && state.past(contentAt, state.settings.detection().multipliedBy(place));
+  }
+
+  private boolean anyIsOld() {
+    return state.formats.own().knows() < Build.HUBS
+        || state.peers.beats().map(Formats::of).anyMatch(build -> build.knows() < Build.HUBS);
+  }
+
+  private boolean couldLead(NodeName node) {
+    PeerMessage.Beat beat = state.peers.of(node).beat;
+    boolean willing = beat == null ? state.fit() : beat.able() && !beat.leaving();
+    return willing && state.configured(node) && !state.electorate().isWitness(node);
+  }
+
+  /** Whether every node is one, so that one beat does for all. */
+  boolean areAll() {
+    return all;
+  }
+
+  boolean includeSelf() {
+    return all
+        || overdue
+        || state.role.leads()
+        || deputies.contains(state.self)
+        || state.journal.tailMembership().leader().equals(Optional.of(state.self));
+  }
+
+  /** Whether a node is one, by its own word. */
+  boolean include(NodeName node) {
+    if (node.equals(state.self)) {
+      return includeSelf();
+    }
+    PeerMessage.Beat beat = state.peers.of(node).beat;
+    return beat != null && beat.personal().map(PeerMessage.Personal::hub).orElse(true);
+  }
+
+  /** Whether this node and that one are to hear each other each heartbeat. */
+  boolean watch(NodeName node) {
+    return includeSelf() || include(node) || deputies.contains(node);
+  }
+
+  /** For how long after an answered beat this node asks that one no more. */
+  Duration rest(NodeName node) {
+    if (watch(node)) {
+      return Duration.ZERO;
+    }
+    int nodes = state.electorate().nodes().size();
+    // Pairs that met at the same moment are not to speak at the same moments ever after.
+    int pair = state.self.value().hashCode() + node.value().hashCode();
+    return state.settings.heartbeat().multipliedBy(nodes + Math.floorMod(31 * pair, 2 * nodes));
+  }
+}
