@@ -126,7 +126,7 @@ public sealed interface CoreEffect {
   record Elsewhere(Lane lane, Supplier<CoreEvent> work) implements CoreEffect {}
 
   /** Operations of older terms are refused from now on. */
-  record TermBegan(Term term) implements CoreEffect {}
+  record TermBegan(Term term, boolean leads) implements CoreEffect {}
 
   /** Which nodes are reset by their own watchdogs, by the record; replaces what was known. */
   record WatchdogsKnown(SortedMap<NodeName, Watched> nodes) implements CoreEffect {}

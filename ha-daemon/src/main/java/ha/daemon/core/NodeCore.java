@@ -251,13 +251,13 @@ public final class NodeCore {
   private void leading(AgreementEffect.Leading e) {
     fencings.callOff(out);
     handler.feed().termBegan(e.term());
-    out.add(new CoreEffect.TermBegan(e.term()));
+    out.add(new CoreEffect.TermBegan(e.term(), true));
     noted(Note.Kind.MEMBER, "leads term " + e.term() + " of " + e.members().keySet());
   }
 
   private void following(AgreementEffect.Following e) {
     endLeadership();
-    out.add(new CoreEffect.TermBegan(e.term()));
+    out.add(new CoreEffect.TermBegan(e.term(), false));
     noted(Note.Kind.MEMBER, "in term " + e.term() + ", led by " + e.leader());
   }
 

@@ -356,6 +356,7 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.OfAgreement(AgreementEffect.Persist e) -> disk.persist(e);
       case CoreEffect.TermBegan e -> {
         agents.termBegan(e);
+        fenceRounds.leads(e.leads());
         notifySystemd(() -> systemd.status("in the cluster, term " + e.term()));
       }
       case CoreEffect.RunAgent e -> agents.run(e);

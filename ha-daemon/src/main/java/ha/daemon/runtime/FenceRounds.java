@@ -31,6 +31,9 @@ final class FenceRounds implements AutoCloseable {
   private static final Duration APART = Duration.ofSeconds(2);
   private static final Duration AGAIN = Duration.ofHours(1);
 
+  /** So many members begin at once. What each finds is written on all, so the rest take an hour. */
+  private static final int PROMPT = 5;
+
   private final NodeName self;
   private final MonitorSchedule clock;
   private final Function<NodeName, Optional<NodeCheck>> check;
@@ -38,7 +41,12 @@ final class FenceRounds implements AutoCloseable {
   private final Consumer<CoreEvent> loop;
   private MonitorSchedule.Pending next = () -> {};
   private List<NodeName> others = List.of();
-  private Duration first = FIRST;
+  private int turn;
+  private boolean leads;
+  private boolean failed;
+
+  /** Whether a round has begun since something changed. */
+  private boolean current;
 
   /** How often something has changed that calls for a new round. */
   private long changes;
@@ -67,18 +75,31 @@ final class FenceRounds implements AutoCloseable {
   /** Devices or nodes may have changed: begins a round soon. */
   synchronized void use(Definitions definitions) {
     List<NodeName> nodes = new ArrayList<>(definitions.nodes().keySet());
-    int turn = Math.max(0, nodes.indexOf(self));
+    turn = Math.max(0, nodes.indexOf(self));
     nodes.remove(self);
     nodes.removeAll(definitions.witnesses());
     others = definitions.witnesses().contains(self) ? List.of() : nodes;
-    first = FIRST.plus(APART.multipliedBy(turn));
     soon();
   }
 
   /** What devices know has changed: begins a round soon. */
   synchronized void soon() {
     changes++;
-    schedule(first);
+    current = false;
+    boolean prompt = turn < PROMPT || leads || failed;
+    schedule(
+        prompt
+            ? FIRST.plus(APART.multipliedBy(Math.min(turn, PROMPT)))
+            : AGAIN.multipliedBy(turn).dividedBy(others.size() + 1));
+  }
+
+  /** It is the leader that fences, so that does not wait for its turn. */
+  synchronized void leads(boolean now) {
+    boolean begins = now && !leads;
+    leads = now;
+    if (begins && !current && turn >= PROMPT) {
+      soon();
+    }
   }
 
   /** Asks the devices of one node at once. Does not wait. */
@@ -134,6 +155,7 @@ final class FenceRounds implements AutoCloseable {
     synchronized (this) {
       nodes = others;
       known = changes;
+      current = true;
     }
     boolean good = true;
     for (NodeName node : nodes) {
@@ -144,6 +166,7 @@ final class FenceRounds implements AutoCloseable {
       }
     }
     synchronized (this) {
+      failed = !good;
       // For what changed meanwhile another round is on its way already.
       if (changes == known) {
         schedule(good ? AGAIN : FenceProof.AGAIN_AFTER_FAILURE);

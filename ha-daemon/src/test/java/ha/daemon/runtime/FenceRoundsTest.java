@@ -15,6 +15,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** When the devices of the other nodes are asked. */
@@ -88,6 +90,25 @@ class FenceRoundsTest {
 
     rounds.attempted(bob, attempt(Cause.OFF_CONFIRMED));
     assertThat(told).hasSize(2).last().asString().contains("ok");
+  }
+
+  @Test
+  void amongManyNodesOnlyTheFirstAndTheLeaderBeginAtOnce() {
+    String nine =
+        IntStream.rangeClosed(1, 9)
+            .mapToObj("  a%1$d: {links: [127.0.1.%1$d], fence: [pdu]}\n"::formatted)
+            .collect(Collectors.joining());
+    rounds.use(Definers.recorded(YAML.replace("nodes:\n", "nodes:\n" + nine)).orElseThrow());
+    assertThat(clock.delays()).containsExactly(Duration.ofHours(9).dividedBy(11));
+
+    rounds.leads(true);
+    assertThat(clock.delays()).containsExactly(Duration.ofSeconds(13));
+    clock.wakeFirst();
+    assertThat(asked).hasSize(10);
+
+    rounds.leads(false);
+    rounds.leads(true);
+    assertThat(clock.delays()).containsExactly(Duration.ofHours(1));
   }
 
   @Test
