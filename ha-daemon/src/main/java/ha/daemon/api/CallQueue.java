@@ -7,12 +7,15 @@ import ha.model.MonoTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * Calls that are to be considered: one at a time of each lane, the others wait here, where they
- * hold nothing but their own text.
+ * hold nothing but their own text. Callers take turns, so that whoever asks much waits for
+ * themselves only.
  */
 final class CallQueue {
   /** Calls of a lane that may wait; what people and programs ask at the same time is far less. */
@@ -21,7 +24,9 @@ final class CallQueue {
   /** Characters of all that wait: a daemon has little memory. */
   static final long LONGEST = 8L << 20;
 
-  private final Map<Lane, Deque<Turn>> waiting = new EnumMap<>(Lane.class);
+  /** By caller, the one first whose turn it is. */
+  private final Map<Lane, SequencedMap<Asker, Deque<Turn>>> waiting = new EnumMap<>(Lane.class);
+
   private final Map<Lane, Present> present = new EnumMap<>(Lane.class);
   private long length;
 
@@ -44,24 +49,24 @@ final class CallQueue {
   /** A call that is being considered on that ground. */
   record Present(Turn turn, Ground ground) {}
 
-  CallQueue() {
-    for (Lane lane : Lane.values()) {
-      waiting.put(lane, new ArrayDeque<>());
-    }
-  }
+  /** Somebody's browser is another than their shell. */
+  private record Asker(String author, boolean inBrowser) {}
 
-  private Deque<Turn> of(Lane lane) {
-    return waiting.getOrDefault(lane, new ArrayDeque<>());
+  private SequencedMap<Asker, Deque<Turn>> of(Lane lane) {
+    return waiting.computeIfAbsent(lane, _ -> new LinkedHashMap<>());
   }
 
   /** Whether there was room for it. */
   boolean add(Turn turn) {
-    boolean full = of(turn.lane()).size() >= MOST || length + turn.call().body().length() > LONGEST;
-    // Whoever comes alone is taken, however long it is.
-    if (full && !of(turn.lane()).isEmpty()) {
+    SequencedMap<Asker, Deque<Turn>> lane = of(turn.lane());
+    Asker asker = new Asker(turn.call().author(), turn.call().browser().isPresent());
+    boolean many = lane.values().stream().mapToInt(Deque::size).sum() >= MOST;
+    boolean tooLong = length + turn.call().body().length() > LONGEST;
+    // Whoever comes alone is taken, however long it is; and nobody is kept out by others' many.
+    if ((many && lane.containsKey(asker)) || (tooLong && !lane.isEmpty())) {
       return false;
     }
-    of(turn.lane()).add(turn);
+    lane.computeIfAbsent(asker, _ -> new ArrayDeque<>()).add(turn);
     length += turn.call().body().length();
     return true;
   }
@@ -71,7 +76,11 @@ final class CallQueue {
     if (present.containsKey(lane) || of(lane).isEmpty()) {
       return Optional.empty();
     }
-    Turn turn = of(lane).remove();
+    Map.Entry<Asker, Deque<Turn>> first = of(lane).pollFirstEntry();
+    Turn turn = first.getValue().remove();
+    if (!first.getValue().isEmpty()) {
+      of(lane).putLast(first.getKey(), first.getValue());
+    }
     length -= turn.call().body().length();
     return Optional.of(turn);
   }

@@ -20,10 +20,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -40,6 +42,10 @@ final class ConsoleDoor extends Handler.Abstract {
   private static final String SESSION = "/v1/session";
   private static final String EVENTS = "/v1/events";
   private static final int LONGEST_LOGIN_BYTES = 1024;
+
+  /** Requests under way, of all together: whoever reaches the port cannot fill the memory. */
+  private static final int MOST_UNDER_WAY = 800;
+
   private static final String NEW_LINK = "on this node: hactl console";
 
   /** Without Strict-Transport-Security: that would hold for every other port of the machine. */
@@ -63,6 +69,7 @@ final class ConsoleDoor extends Handler.Abstract {
   private final Executor threads;
   private final ApiDoor api;
   private final Pages pages = new Pages();
+  private final Semaphore places = new Semaphore(MOST_UNDER_WAY);
 
   /** Cookies know no ports, and one machine may have several daemons. */
   private final String cookie;
@@ -79,6 +86,13 @@ final class ConsoleDoor extends Handler.Abstract {
   @Override
   public boolean handle(Request request, Response response, Callback callback) {
     response.getHeaders().add(GUARDS);
+    if (!places.tryAcquire()) {
+      // No body, which a reader could leave untaken.
+      response.setStatus(HttpStatus.TOO_MANY_REQUESTS_429);
+      callback.succeeded();
+      return true;
+    }
+    Request.addCompletionListener(request, _ -> places.release());
     String path = Request.getPathInContext(request);
     if (!path.startsWith("/v1/")) {
       pages.serve(request, response, callback);

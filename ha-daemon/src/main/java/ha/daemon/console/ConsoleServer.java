@@ -31,6 +31,7 @@ final class ConsoleServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ConsoleServer.class);
   private static final int THREADS = 6;
   private static final int MOST_CONNECTIONS = 400;
+  private static final int WINDOW_BYTES = 64 << 10;
 
   /** Who neither asks nor reads for so long is hung up on; longer than any answer takes. */
   private static final Duration SILENCE = ApiDoor.PATIENCE.plusSeconds(5);
@@ -60,7 +61,7 @@ final class ConsoleServer implements AutoCloseable {
             1,
             new SslConnectionFactory(tls, choice.getProtocol()),
             choice,
-            new HTTP2ServerConnectionFactory(http),
+            http2(http),
             new HttpConnectionFactory(http));
     connector.setIdleTimeout(SILENCE.toMillis());
     connector.setAcceptQueueSize(MOST_CONNECTIONS);
@@ -68,6 +69,14 @@ final class ConsoleServer implements AutoCloseable {
     server.addBean(new NetworkConnectionLimit(MOST_CONNECTIONS, connector));
     streams = new EventStreams(gate, beat);
     server.setHandler(new ConsoleDoor(gate, sessions, streams, threads));
+  }
+
+  /** Jetty would let each connection send a mebibyte that nobody has asked for. */
+  private static HTTP2ServerConnectionFactory http2(HttpConfiguration http) {
+    HTTP2ServerConnectionFactory factory = new HTTP2ServerConnectionFactory(http);
+    factory.setInitialSessionRecvWindow(2 * WINDOW_BYTES);
+    factory.setInitialStreamRecvWindow(WINDOW_BYTES);
+    return factory;
   }
 
   /**

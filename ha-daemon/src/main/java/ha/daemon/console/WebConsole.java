@@ -36,11 +36,12 @@ public final class WebConsole implements AutoCloseable {
   public static final String SESSIONS = "console-sessions";
 
   private static final String CERTIFICATE = "console-certificate.pem";
-  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
+  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(15);
   private static final Duration FAREWELL = Duration.ofSeconds(2);
 
   private final NodeConfig.Console config;
   private final Gate gate;
+  private final Duration beat;
   private final Sessions sessions;
   private final ConsoleIdentity identity;
   private final ScheduledExecutorService thread =
@@ -57,6 +58,17 @@ public final class WebConsole implements AutoCloseable {
   /** Opens the port soon if it is to be open. */
   public WebConsole(
       NodeConfig.Console config, Path stateDirectory, Gate gate, InstantSource clock) {
+    this(config, stateDirectory, gate, clock, EventStreams.BEAT);
+  }
+
+  /** With another time between two beats of a stream. */
+  WebConsole(
+      NodeConfig.Console config,
+      Path stateDirectory,
+      Gate gate,
+      InstantSource clock,
+      Duration beat) {
+    this.beat = beat;
     this.config = config;
     this.gate = gate;
     this.sessions = new Sessions(stateDirectory.resolve(SESSIONS), clock);
@@ -136,7 +148,7 @@ public final class WebConsole implements AutoCloseable {
     ServerCertificate certificate = identity.certificate();
     if (open.isEmpty()) {
       ConsoleServer server =
-          ConsoleServer.open(config.address(), certificate, gate, sessions, EventStreams.BEAT);
+          ConsoleServer.open(config.address(), certificate, gate, sessions, beat);
       LOG.info("the console is open at port {}", server.port());
       open = Optional.of(new Open(server, certificate));
     } else if (!open.get().certificate().certificate().equals(certificate.certificate())) {

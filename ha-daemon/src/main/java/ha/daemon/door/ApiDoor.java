@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpMethod;
@@ -33,13 +34,21 @@ public final class ApiDoor {
   /** The longest file of definitions fits in, written as JSON. */
   private static final int LONGEST_BODY_BYTES = 2 * YamlReader.LONGEST;
 
+  /** Of answers that users who are not root have not taken yet; a daemon has little memory. */
+  private static final long MOST_UNREAD_BYTES = 32 << 20;
+
   /** With the loop. */
   public static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final Function<ApiCall, CompletableFuture<ApiReply>> loop;
   private final Duration patience;
   private final Executor threads;
-  private final RequestMemory room = new RequestMemory(LONGEST_BODY_BYTES);
+
+  /** Root has room of its own: nobody else keeps it waiting by sending slowly. */
+  private final RequestMemory rootsRoom = new RequestMemory(LONGEST_BODY_BYTES);
+
+  private final RequestMemory othersRoom = new RequestMemory(LONGEST_BODY_BYTES);
+  private final AtomicLong unreadBytes = new AtomicLong();
 
   /** Before {@code loop}, which answers a call. */
   public ApiDoor(
@@ -59,21 +68,49 @@ public final class ApiDoor {
       Content.Source.consumeAll(request, Callback.from(() -> send(refusal, response, callback)));
       return;
     }
+    var _ =
+        caller.whenComplete((who, failure) -> {
+          if (failure == null) {
+            take(request, (int) length, who, response, callback);
+          } else {
+            send(failed(failure), response, callback);
+          }
+        });
+  }
+
+  private void take(
+      Request request, int length, Visitor who, Response response, Callback callback) {
+    boolean root = who.groups().isEmpty();
+    RequestMemory room = root ? rootsRoom : othersRoom;
     // Until there is room, what it sends stays with the kernel.
     room.enter(
         length,
         () -> {
           var _ =
-              body(request, (int) length)
-                  .thenCombine(caller, (body, who) -> call(request, body, who))
-                  .thenComposeAsync(this::ask, threads)
+              body(request, length)
+                  .thenComposeAsync(body -> ask(call(request, body, who)), threads)
                   .whenCompleteAsync(
                       (reply, failure) -> {
                         room.leave(length);
-                        send(failure == null ? reply : failed(failure), response, callback);
+                        if (failure != null || root) {
+                          send(failure == null ? reply : failed(failure), response, callback);
+                        } else {
+                          sendIfRoom(reply, response, callback);
+                        }
                       },
                       threads);
         });
+  }
+
+  private void sendIfRoom(ApiReply reply, Response response, Callback callback) {
+    int bytes = reply.body().length();
+    if (bytes > RequestMemory.NOTHING_BYTES && unreadBytes.get() > MOST_UNREAD_BYTES) {
+      String message = "too many long answers wait for their readers";
+      send(ApiReply.failed(ApiError.Kind.TIMED_OUT, message, "try again"), response, callback);
+    } else {
+      unreadBytes.addAndGet(bytes);
+      send(reply, response, Callback.from(callback, () -> unreadBytes.addAndGet(-bytes)));
+    }
   }
 
   /** The most that it brings; HTTP/2 need not say that it brings anything. */

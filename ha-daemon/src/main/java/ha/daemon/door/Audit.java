@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -91,22 +92,30 @@ public final class Audit implements AutoCloseable {
       ApiCall call, Function<ApiCall, CompletableFuture<ApiReply>> loop) {
     Deed deed = Deed.of(call);
     Optional<AccessRole> role = roles.apply(call);
-    boolean atWill = call.path().equals(Endpoints.CONSOLE.path());
+    BiConsumer<Result, String> note =
+        (result, detail) -> {
+          AuditEntry entry = entry(call.user(), call.browser(), role, deed, result, detail);
+          if (result == Result.ALLOWED && !call.path().equals(Endpoints.CONSOLE.path())) {
+            thread.execute(() -> write(changes, entry));
+          } else {
+            attempted(entry);
+          }
+        };
     CompletableFuture<ApiReply> answer = loop.apply(call);
+    // The loop's thread only hands its answer over.
+    CompletableFuture<ApiReply> noted =
+        answer.thenCompose(reply ->
+            deed.changes() || result(reply) == Result.REFUSED
+                ? CompletableFuture.runAsync(() -> note.accept(result(reply), detail(reply)))
+                    .thenApply(_ -> reply)
+                : CompletableFuture.completedFuture(reply));
     var _ =
-        answer.whenComplete((reply, failure) -> {
-          Result result = failure == null ? result(reply) : Result.FAILED;
-          if (deed.changes() || result == Result.REFUSED) {
-            String detail = failure == null ? detail(reply) : "no answer; it may have been done";
-            AuditEntry entry = entry(call.user(), call.browser(), role, deed, result, detail);
-            if (result == Result.ALLOWED && !atWill) {
-              thread.execute(() -> write(changes, entry));
-            } else {
-              attempted(entry);
-            }
+        noted.whenComplete((_, failure) -> {
+          if (failure != null && answer.cancel(false) && deed.changes()) {
+            note.accept(Result.FAILED, "no answer; it may have been done");
           }
         });
-    return answer;
+    return noted;
   }
 
   private static Result result(ApiReply reply) {

@@ -55,7 +55,9 @@ final class Bus {
 
   Plan plan = Plan.EMPTY;
   Decider decider = (definitions, snapshot, at) -> plan;
+  Decider imagining = (definitions, snapshot, at) -> Plan.EMPTY;
   final Meter meter = new Meter();
+  private final List<ApiReply> passedBack = new ArrayList<>();
   private final Set<String> running = new HashSet<>();
   private final Map<String, Optional<Definitions>> known = new HashMap<>();
   private final TreeMap<NodeName, NodeCore> cores = new TreeMap<>();
@@ -82,7 +84,7 @@ final class Bus {
               (d, snapshot, at) -> decider.decide(d, snapshot, at),
               this::known,
               new ApiHandler(
-                  (d, snapshot, at) -> Plan.EMPTY,
+                  (d, snapshot, at) -> imagining.decide(d, snapshot, at),
                   new ApplyHandler((label, text) -> new YamlReader().read(label, text))),
               new NodeCore.Seed(yaml, "root@" + name),
               mono,
@@ -122,13 +124,24 @@ final class Bus {
   }
 
   long call(NodeName at, Endpoint<?, ?> endpoint, String query, String body) {
+    return call(
+        at, new ApiCall(endpoint.method().name(), endpoint.path(), query, body, "root@" + at));
+  }
+
+  long call(NodeName at, ApiCall call) {
     long number = ++numbers;
     answers.put(number, new ArrayList<>());
-    ApiCall call =
-        new ApiCall(endpoint.method().name(), endpoint.path(), query, body, "root@" + at);
     step(at, new CoreEvent.Called(number, call));
     settle();
     return number;
+  }
+
+  /** What {@code to} answers to a call that {@code from} passes on unseen. */
+  List<ApiReply> passedOn(NodeName from, NodeName to, ApiCall call) {
+    passedBack.clear();
+    step(to, new CoreEvent.CallForwarded(from, ++numbers, call));
+    settle();
+    return List.copyOf(passedBack);
   }
 
   List<ApiReply> answers(long number) {
@@ -183,8 +196,10 @@ final class Bus {
           send(from, e.to(), new CoreEvent.ControllerSaid(from, e.message()));
       case CoreEffect.ForwardCall e ->
           send(from, e.to(), new CoreEvent.CallForwarded(from, e.number(), e.call()));
-      case CoreEffect.ForwardAnswer e ->
-          send(from, e.to(), new CoreEvent.CallAnswered(e.number(), e.reply()));
+      case CoreEffect.ForwardAnswer e -> {
+        passedBack.add(e.reply());
+        send(from, e.to(), new CoreEvent.CallAnswered(e.number(), e.reply()));
+      }
       case CoreEffect.Elsewhere e -> waiting.add(() -> step(from, e.work().get()));
       case CoreEffect.Answer e -> answers(e.number()).add(e.reply());
       case CoreEffect.AskNodes e -> {

@@ -1,0 +1,33 @@
+package ha.daemon.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.Endpoints;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.Lane;
+import ha.model.MonoTime;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Whoever asks much keeps nobody else waiting. */
+final class CallQueueTest {
+  private final CallQueue queue = new CallQueue();
+
+  private boolean add(String author) {
+    ApiCall call = new ApiCall("GET", Endpoints.STATUS.path(), "", "", author);
+    return queue.add(new CallQueue.Turn(0, call, Endpoints.STATUS, new MonoTime(0), 1));
+  }
+
+  @Test
+  void callersTakeTurnsAlsoWhenOneHasFilledTheQueue() {
+    for (int i = 0; i < CallQueue.MOST; i++) {
+      assertThat(add("carl@alice")).isTrue();
+    }
+    assertThat(add("carl@alice")).isFalse();
+    assertThat(add("root@alice")).isTrue();
+
+    assertThat(Stream.generate(() -> queue.next(Lane.SHORT).orElseThrow()).limit(3))
+        .map(turn -> turn.call().author())
+        .containsExactly("carl@alice", "root@alice", "carl@alice");
+  }
+}

@@ -1,0 +1,158 @@
+package ha.daemon.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.ApiError;
+import ha.api.ApplyRequest;
+import ha.api.Endpoint;
+import ha.api.Endpoints;
+import ha.api.Order;
+import ha.api.OrderRequest;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.json.Json;
+import ha.model.plan.PlannedAction.FenceMode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Every role with every question and command by every way, at whole nodes. */
+final class AccessTest {
+  private static final NodeName BOB = new NodeName("bob");
+  private static final ResourceId WEB = new ResourceId("web");
+  private static final String YAML =
+      """
+      cluster: {name: test}
+      nodes:
+        alice: {links: [127.0.0.1], fence: [pdu]}
+        bob: {links: [127.0.0.2], fence: [pdu]}
+      fence-devices:
+        pdu: {agent: fence_dummy}
+      access: {viewer: "group:viewer", operator: "group:operator", admin: "group:admin"}
+      resources:
+        web: {agent: dummy}
+      """;
+
+  /** Each may do what those before may. */
+  private static final List<String> WHO =
+      List.of("stranger", "viewer", "operator", "admin", "root");
+
+  /** What is not named here a viewer may. */
+  private static final String OF_OPERATORS =
+      "situation node-facts node-lacks config console/close dry-run MigrateOrder StandbyOrder"
+          + " MaintenanceOrder TargetRoleOrder RestartOrder CleanupOrder FenceOrder FenceTestOrder";
+
+  private static final String OF_ADMINS =
+      "restart-daemon node-secrets key/renew fence-password fence-peer audit apply TicketOrder"
+          + " ReplicaCurrentOrder FenceConfirmOrder LeadAloneOrder";
+
+  private static final String NOT_IN_A_BROWSER =
+      "node-lacks node-secrets key/renew fence-password fence-peer console console/close";
+
+  /** None is carried out: they name what is not there. */
+  private static final List<Order> ORDERS = orders(new NodeName("zoe"), new ResourceId("none"));
+
+  enum Way {
+    AT_THE_LEADER,
+    AT_A_FOLLOWER,
+    /** By a node that has not looked at the caller's rights. */
+    PASSED_ON
+  }
+
+  private record Asked(String name, Endpoint<?, ?> endpoint, String body) {}
+
+  private static List<Order> orders(NodeName node, ResourceId resource) {
+    return List.of(
+        new Order.MigrateOrder(resource, Optional.of(node), Optional.empty(), ""),
+        new Order.StandbyOrder(node, true, Optional.empty(), ""),
+        new Order.MaintenanceOrder(Optional.of(node), Optional.empty(), true, Optional.empty(), ""),
+        new Order.TargetRoleOrder(resource, Role.STOPPED, Optional.empty(), ""),
+        new Order.RestartOrder(resource, ""),
+        new Order.CleanupOrder(Optional.of(resource), Optional.empty(), ""),
+        new Order.TicketOrder("t", Order.TicketOrder.State.GRANTED, Optional.empty(), ""),
+        new Order.FenceOrder(node, FenceMode.REBOOT, ""),
+        new Order.FenceTestOrder(node, ""),
+        new Order.ReplicaCurrentOrder(resource, node, ""),
+        new Order.FenceConfirmOrder(node, ""),
+        new Order.LeadAloneOrder(List.of(node), ""));
+  }
+
+  private static Stream<Asked> all(Endpoint<?, ?> endpoint) {
+    if (endpoint.equals(Endpoints.ORDER) || endpoint.equals(Endpoints.PREVIEW)) {
+      return ORDERS.stream()
+          .map(o ->
+              new Asked(o.getClass().getSimpleName(), endpoint, Json.text(new OrderRequest(o))));
+    } else if (endpoint.equals(Endpoints.APPLY)) {
+      return Stream.of(true, false)
+          .map(dry ->
+              new Asked(
+                  dry ? "dry-run" : "apply",
+                  endpoint,
+                  Json.text(new ApplyRequest("f", "no definitions", dry, Optional.empty(), ""))));
+    }
+    return Stream.of(new Asked(endpoint.path().substring("/v1/".length()), endpoint, ""));
+  }
+
+  private static boolean names(String list, Asked asked) {
+    return List.of(list.split(" ")).contains(asked.name());
+  }
+
+  private static boolean may(String who, Asked asked, boolean inBrowser) {
+    String least =
+        names(OF_ADMINS, asked) ? "admin" : names(OF_OPERATORS, asked) ? "operator" : "viewer";
+    return WHO.indexOf(who) >= WHO.indexOf(least) && !(inBrowser && names(NOT_IN_A_BROWSER, asked));
+  }
+
+  private static boolean isRefused(Bus bus, Way way, String who, Asked asked, boolean inBrowser) {
+    NodeName at = way == Way.AT_THE_LEADER ? bus.leader() : bus.follower();
+    ApiCall call =
+        new ApiCall(
+            asked.endpoint().method().name(),
+            asked.endpoint().path(),
+            "",
+            asked.body(),
+            who + "@" + at,
+            who.equals("root") ? Optional.empty() : Optional.of(List.of(who)),
+            inBrowser ? Optional.of("192.0.2.1") : Optional.empty());
+    List<ApiReply> replies =
+        way == Way.PASSED_ON
+            ? bus.passedOn(at, bus.leader(), Json.read(Json.text(call), ApiCall.class))
+            : bus.answers(bus.call(at, call));
+    return replies.stream().anyMatch(reply -> reply.status() == ApiError.Kind.DENIED.httpStatus());
+  }
+
+  static Stream<Arguments> ways() {
+    return Stream.of(Way.values())
+        .flatMap(way -> Stream.of(Arguments.of(way, false), Arguments.of(way, true)));
+  }
+
+  @ParameterizedTest(name = "{0}, in a browser: {1}")
+  @MethodSource("ways")
+  void eachMayDoWhatTheirRoleSays(Way way, boolean inBrowser) {
+    Bus bus = new Bus(YAML, List.of(new NodeName("alice"), BOB));
+    bus.pass(Duration.ofSeconds(5));
+    List<String> wrong = new ArrayList<>();
+    for (String who : WHO) {
+      Endpoints.ALL.stream()
+          .flatMap(AccessTest::all)
+          .filter(asked -> isRefused(bus, way, who, asked, inBrowser) == may(who, asked, inBrowser))
+          .forEach(asked -> wrong.add(who + ": " + asked.name()));
+    }
+    assertThat(wrong).isEmpty();
+  }
+
+  @Test
+  void everyOrderIsTried() {
+    assertThat(orders(BOB, WEB).stream().map(Object::getClass))
+        .containsExactlyInAnyOrder(Order.class.getPermittedSubclasses());
+  }
+}
