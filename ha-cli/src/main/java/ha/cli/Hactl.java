@@ -31,21 +31,18 @@ public final class Hactl {
 
   /** Runs one command and exits with its {@link ExitCode}. */
   public static void main(String[] arguments) {
+    int code = runAsProcess(List.of(arguments));
+    // All is done, closed and flushed. System.exit would look for a logger in all jars: 15 ms.
+    Runtime.getRuntime().halt(code);
+  }
+
+  /** Runs one command with the streams and the environment of this process. */
+  static int runAsProcess(List<String> arguments) {
     Map<String, String> environment = System.getenv();
     Charset charset = Style.utf8(environment) ? StandardCharsets.UTF_8 : StandardCharsets.US_ASCII;
     PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), false, charset);
     PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), false, charset);
-    int code =
-        run(
-            List.of(arguments),
-            System.in,
-            out,
-            err,
-            environment,
-            Surroundings.ofProcess(environment));
-    // All is done, closed and flushed. System.exit would first look for a logger in all jars: 15
-    // ms.
-    Runtime.getRuntime().halt(code);
+    return run(arguments, System.in, out, err, environment, Surroundings.ofProcess(environment));
   }
 
   /** Runs one command away from any terminal and returns its {@link ExitCode}. */

@@ -1,0 +1,88 @@
+package ha.cli;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What is typed every day, run once against answers that a daemon once gave. {@code bin/hactl}
+ * makes its start-up cache from that, which so holds what reads and shows an answer, whether or not
+ * a daemon runs at that moment; and no order reaches a cluster.
+ */
+public final class DailyCommands {
+  private static final List<String> LINES =
+      List.of(
+          "status",
+          "status -o json",
+          "explain service",
+          "history",
+          "migrate service --to bob",
+          "migrate service --to bob --no-wait --yes");
+
+  private static final int LONGEST_REQUEST = 4096;
+
+  private DailyCommands() {}
+
+  /** Runs them, and ends in the ordinary way, at which the JVM writes the cache. */
+  public static void main(String[] arguments) throws IOException {
+    run();
+  }
+
+  /** Their exit codes. */
+  static List<Integer> run() throws IOException {
+    Path directory = Files.createTempDirectory("hactl-");
+    Path socket = directory.resolve("api.sock");
+    try (ServerSocketChannel daemon = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+      daemon.bind(UnixDomainSocketAddress.of(socket));
+      Thread.ofPlatform().daemon().start(() -> serve(daemon));
+      List<Integer> codes = new ArrayList<>();
+      for (String line : LINES) {
+        List<String> words = new ArrayList<>(List.of("--socket", socket.toString()));
+        words.addAll(List.of(line.split(" ")));
+        codes.add(Hactl.runAsProcess(words));
+      }
+      return codes;
+    } finally {
+      Files.deleteIfExists(socket);
+      Files.delete(directory);
+    }
+  }
+
+  private static void serve(ServerSocketChannel daemon) {
+    while (true) {
+      try (SocketChannel client = daemon.accept()) {
+        ByteBuffer request = ByteBuffer.allocate(LONGEST_REQUEST);
+        client.read(request); // It is written at once.
+        String path = new String(request.array(), StandardCharsets.UTF_8).split("[ ?]", 3)[1];
+        answer(path.substring(path.lastIndexOf('/') + 1)).writeTo(Channels.newOutputStream(client));
+      } catch (IOException e) {
+        return; // Closed. Or the command says what it has missed.
+      }
+    }
+  }
+
+  private static ByteArrayOutputStream answer(String name) throws IOException {
+    try (InputStream in = DailyCommands.class.getResourceAsStream("answers/" + name + ".json")) {
+      if (in == null) {
+        throw new IOException("no answer to " + name);
+      }
+      byte[] body = in.readAllBytes();
+      String head = "HTTP/1.1 200 OK\r\nContent-Length: " + body.length + "\r\n\r\n";
+      ByteArrayOutputStream answer = new ByteArrayOutputStream();
+      answer.writeBytes(head.getBytes(StandardCharsets.US_ASCII));
+      answer.writeBytes(body);
+      return answer;
+    }
+  }
+}

@@ -1,0 +1,14 @@
+package ha.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class DailyCommandsTest {
+  /** One that ends early leaves out of the start-up cache what it would have needed. */
+  @Test
+  void eachComesToItsEnd() throws IOException {
+    assertThat(DailyCommands.run()).containsOnly(ExitCode.OK);
+  }
+}
