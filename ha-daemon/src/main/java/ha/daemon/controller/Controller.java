@@ -367,7 +367,8 @@ public final class Controller {
         if (fromLeader(from)) {
           local.acknowledged(
               m.version(),
-              view.record().attributes().getOrDefault(self, Collections.emptySortedMap()));
+              view.record().attributes().getOrDefault(self, Collections.emptySortedMap()),
+              now);
         }
       }
       case ControllerMessage.Released ignored -> {

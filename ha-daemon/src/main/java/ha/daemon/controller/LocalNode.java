@@ -33,8 +33,11 @@ final class LocalNode {
   private static final Duration RESEND = Duration.ofMillis(500);
   private static final int REMEMBERED_ORDERS = 2000;
 
-  /** Changes that are said again with each new one, so that one that was lost costs no time. */
-  private static final int SAID_AGAIN = 50;
+  /**
+   * Changes that are said again with each new one, so that one that was lost costs no time. Few: a
+   * leader that is behind reads each of them so often, and falls further behind.
+   */
+  private static final int SAID_AGAIN = 3;
 
   private static final int LONGEST_REPORT = 500;
 
@@ -53,7 +56,10 @@ final class LocalNode {
   private Incarnation incarnation;
   private Term term = Term.NONE;
   private Optional<NodeName> leader = Optional.empty();
-  private MonoTime lastSent = new MonoTime(0);
+
+  /** When the oldest change was said, or the leader got on with them. */
+  private MonoTime waitingSince = new MonoTime(0);
+
   private long version;
   private int calls;
   private long retreats;
@@ -303,7 +309,7 @@ final class LocalNode {
   }
 
   void tick(Now now, Step step) {
-    if (!unacknowledged.isEmpty() && now.mono().since(lastSent).compareTo(RESEND) >= 0) {
+    if (!unacknowledged.isEmpty() && now.mono().since(waitingSince).compareTo(RESEND) >= 0) {
       report(now, step);
     }
   }
@@ -311,16 +317,17 @@ final class LocalNode {
   /**
    * Whoever leads has all changes up to a version; {@code record} is what it holds of this node.
    */
-  void acknowledged(long upTo, SortedMap<String, String> record) {
+  void acknowledged(long upTo, SortedMap<String, String> record, Now now) {
     attributes.acknowledged(upTo, record);
     while (!unacknowledged.isEmpty() && unacknowledged.peek().version() <= upTo) {
       unacknowledged.remove();
+      waitingSince = now.mono();
     }
   }
 
   private void report(Now now, Step step) {
     if (!unacknowledged.isEmpty()) {
-      lastSent = now.mono();
+      waitingSince = now.mono();
       List<Change> first = unacknowledged.stream().limit(LONGEST_REPORT).toList();
       send(new ControllerMessage.Report(term, incarnation, first), step);
     }

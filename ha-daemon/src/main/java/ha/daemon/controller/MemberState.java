@@ -4,7 +4,6 @@ import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.OperationKey;
 import ha.model.ResourceId;
-import ha.model.plan.PlannedAction;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** What the leader knows of one member of its term. */
 final class MemberState {
@@ -28,6 +28,7 @@ final class MemberState {
   private final Set<ResourceId> prepared = new TreeSet<>();
   private final Map<String, InFlight> inFlight = new LinkedHashMap<>();
   private final Map<String, Sent> unaccepted = new LinkedHashMap<>();
+  private int looks;
   private long version;
   private boolean leaving;
 
@@ -38,7 +39,7 @@ final class MemberState {
     this.incarnation = incarnation;
     history = new NodeHistory(report.history());
     arrivals = new Arrivals(report.arrivals());
-    report.inFlight().forEach(f -> inFlight.put(f.operationId(), f));
+    report.inFlight().forEach(this::began);
     version = report.version();
     leaving = report.leaving();
   }
@@ -123,15 +124,16 @@ final class MemberState {
   // ---- operations ----------------------------------------------------------------------------
 
   void began(InFlight operation) {
-    inFlight.put(operation.operationId(), operation);
+    count(operation, 1);
+    count(inFlight.put(operation.operationId(), operation), -1);
+  }
+
+  private void count(@Nullable InFlight operation, int more) {
+    looks += operation != null && isLook(operation.operation()) ? more : 0;
   }
 
   Optional<InFlight> inFlight(String operationId) {
     return Optional.ofNullable(inFlight.get(operationId));
-  }
-
-  boolean isInFlight(PlannedAction.Operation action) {
-    return inFlight.values().stream().anyMatch(f -> f.is(action));
   }
 
   /**
@@ -139,9 +141,7 @@ final class MemberState {
    * are many at once after a boot.
    */
   boolean hasRoomFor(boolean look) {
-    return inFlight.size() < MOST_AT_ONCE
-        || inFlight.values().stream().filter(f -> isLook(f.operation()) == look).count()
-            < MOST_AT_ONCE;
+    return (look ? looks : inFlight.size() - looks) < MOST_AT_ONCE;
   }
 
   static boolean isLook(String operation) {
@@ -155,7 +155,7 @@ final class MemberState {
   }
 
   void ended(String operationId) {
-    inFlight.remove(operationId);
+    count(inFlight.remove(operationId), -1);
     unaccepted.remove(operationId);
   }
 

@@ -138,6 +138,9 @@ final class OverrideKeeper {
   }
 
   private static String arrived(OperatorOverride.Move move, Plan plan) {
+    if (plan.placement().stream().noneMatch(p -> isOf(move.resource(), p))) {
+      return move.resource() + " stays where it is without it"; // A group has no place of its own.
+    }
     return plan.placement().stream()
         .filter(p -> isOf(move.resource(), p) && p.role().isActive())
         .flatMap(p -> p.node().stream())

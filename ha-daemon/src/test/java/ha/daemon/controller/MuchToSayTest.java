@@ -40,6 +40,17 @@ final class MuchToSayTest {
   }
 
   @Test
+  void leaderThatGetsOnIsNotToldAgain() {
+    alice.follow(BOB);
+    IntStream.range(1, 100).forEach(this::changes);
+
+    for (int version = 1; version < 10; version++) {
+      alice.hear(BOB, new ControllerMessage.ReportReceived(alice.term(), version));
+      assertThat(reports(alice.pass(Duration.ofMillis(300)))).isEmpty();
+    }
+  }
+
+  @Test
   void aPlanIsToldByItsFirstTwentyThings() {
     List<String> names = IntStream.range(0, 1000).mapToObj(i -> "d" + i).toList();
     assertThat(Results.few(names, ", ")).endsWith("d18, d19 and 980 more");
