@@ -1,6 +1,7 @@
 package ha.api;
 
 import ha.api.ApiError.Kind;
+import ha.model.json.QuickJson;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -160,13 +161,18 @@ public final class ApiClient {
   private <Q extends Record, A> Reply<A> read(Endpoint<Q, A> endpoint, HttpAnswer answer) {
     try {
       if (answer.status() == 200) {
-        return new Reply.Done<>(ApiJson.read(answer.body(), endpoint.answer()));
+        return new Reply.Done<>(body(answer, endpoint.answer()));
       }
-      return new Reply.Failed<>(ApiJson.read(answer.body(), ApiError.class));
+      return new Reply.Failed<>(body(answer, ApiError.class));
     } catch (IllegalArgumentException e) {
       return new Reply.Failed<>(
           broken("status " + answer.status() + " with an answer that is " + e.getMessage()));
     }
+  }
+
+  private static <T> T body(HttpAnswer answer, Class<T> type) {
+    byte[] json = answer.body();
+    return QuickJson.read(json, type).orElseGet(() -> ApiJson.read(json, type));
   }
 
   private ApiError broken(String how) {

@@ -1,6 +1,7 @@
 package ha.api;
 
 import ha.model.json.Json;
+import ha.model.json.QuickJson;
 import java.nio.charset.StandardCharsets;
 
 /** Requests as bytes, HTTP/1.1 (RFC 9112). */
@@ -15,7 +16,7 @@ final class HttpRequest {
         yield head("GET", target, "").getBytes(StandardCharsets.US_ASCII);
       }
       case POST -> {
-        byte[] body = Json.bytes(request);
+        byte[] body = QuickJson.bytes(request).orElseGet(() -> Json.bytes(request));
         String about = "Content-Type: application/json\r\nContent-Length: " + body.length + "\r\n";
         // By the URL a daemon knows for which node a call is, whatever it holds.
         String target =

@@ -1,6 +1,7 @@
 package ha.api;
 
 import ha.model.json.Json;
+import ha.model.json.QuickJson;
 import java.lang.reflect.RecordComponent;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -17,12 +18,12 @@ public final class QueryString {
 
   /** {@code query}'s components that are set, joined by {@code &}; empty if none is. */
   public static String of(Record query) {
-    Map<?, ?> values = Json.read(Json.bytes(query), LinkedHashMap.class);
+    Map<?, ?> values =
+        QuickJson.parts(query)
+            .orElseThrow(() -> new IllegalStateException(query + " is no plain record"));
     List<String> parts = new ArrayList<>();
     values.forEach((name, value) -> {
-      if (value != null) {
-        parts.add(name + "=" + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8));
-      }
+      parts.add(name + "=" + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8));
     });
     return String.join("&", parts);
   }

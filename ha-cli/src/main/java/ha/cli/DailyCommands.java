@@ -24,7 +24,6 @@ public final class DailyCommands {
   private static final List<String> LINES =
       List.of(
           "status",
-          "status -o json",
           "explain service",
           "history",
           "migrate service --to bob",
@@ -34,13 +33,17 @@ public final class DailyCommands {
 
   private DailyCommands() {}
 
-  /** Runs them, and ends in the ordinary way, at which the JVM writes the cache. */
+  /**
+   * Runs them, and ends in the ordinary way, at which the JVM writes the cache.
+   *
+   * @param arguments options with which each is run a second time
+   */
   public static void main(String[] arguments) throws IOException {
-    run();
+    run(List.of(arguments));
   }
 
   /** Their exit codes. */
-  static List<Integer> run() throws IOException {
+  static List<Integer> run(List<String> options) throws IOException {
     Path directory = Files.createTempDirectory("hactl-");
     Path socket = directory.resolve("api.sock");
     try (ServerSocketChannel daemon = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -51,6 +54,10 @@ public final class DailyCommands {
         List<String> words = new ArrayList<>(List.of("--socket", socket.toString()));
         words.addAll(List.of(line.split(" ")));
         codes.add(Hactl.runAsProcess(words));
+        if (!options.isEmpty()) {
+          words.addAll(options);
+          codes.add(Hactl.runAsProcess(words));
+        }
       }
       return codes;
     } finally {

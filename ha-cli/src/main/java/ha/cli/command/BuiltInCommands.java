@@ -87,7 +87,7 @@ public final class BuiltInCommands implements CommandCatalog {
               new ConfigDiffCommand(context),
               new ConfigHistoryCommand(context),
               new ConfigRollbackCommand(context));
-      case "migrate" -> new MigrateCommand(context);
+      case "migrate" -> new MigrateCommand(context).spec();
       case "start" -> new StartCommand(context);
       case "stop" -> new StopCommand(context);
       case "restart" -> new RestartCommand(context);

@@ -6,47 +6,56 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** {@code hactl migrate}. */
-@Command(
-    name = "migrate",
-    description = {
-      "Moves a resource to another node: live where it can, else stopped and started there.",
-      "Leaves nothing behind: no constraint, no preference."
-    })
 final class MigrateCommand implements Callable<Integer> {
   private final Context context;
 
-  @Mixin private final OrderOptions options = new OrderOptions();
-
-  @Parameters(
-      paramLabel = "RESOURCE",
-      converter = Converters.OfResource.class,
-      description = "What to move.")
-  private ResourceId resource = new ResourceId("none");
-
-  @Option(
-      names = "--to",
-      paramLabel = "NODE",
-      converter = Converters.OfNode.class,
-      description = "Where to (else wherever is best).")
-  private @Nullable NodeName to;
+  private final OrderOptions options = new OrderOptions();
+  private final PositionalParamSpec what =
+      PositionalParamSpec.builder()
+          .type(ResourceId.class)
+          .converters(new Converters.OfResource())
+          .required(true)
+          .paramLabel("RESOURCE")
+          .description("What to move.")
+          .build();
+  private final OptionSpec to =
+      OptionSpec.builder("--to")
+          .type(NodeName.class)
+          .converters(new Converters.OfNode())
+          .paramLabel("NODE")
+          .description("Where to (else wherever is best).")
+          .build();
 
   MigrateCommand(Context context) {
     this.context = context;
   }
 
+  /** The command with its options. */
+  CommandSpec spec() {
+    CommandSpec spec = CommandSpec.wrapWithoutInspection(this).name("migrate");
+    spec.usageMessage()
+        .description(
+            "Moves a resource to another node: live where it can, else stopped and started there.",
+            "Leaves nothing behind: no constraint, no preference.");
+    options.addTo(spec);
+    return spec.addPositional(what).addOption(to);
+  }
+
   @Override
   public Integer call() {
     OrderRunner runner = new OrderRunner(context, options);
-    Optional<NodeName> target = Optional.ofNullable(to);
-    SortedSet<NodeName> before = Verdict.running(runner.session().status(), resource);
+    ResourceId resource = what.getValue();
+    Optional<NodeName> target = Optional.ofNullable(to.getValue());
+    // Where it ran counts only if any other place will do.
+    SortedSet<NodeName> before =
+        target.isPresent() ? new TreeSet<>() : Verdict.running(runner.session().status(), resource);
     return runner.run(
         new Order.MigrateOrder(resource, target, Optional.empty(), options.reason()),
         Verdict.moved(resource, target, before));

@@ -1,44 +1,62 @@
 package ha.cli.command;
 
 import java.time.Duration;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
-/** Options of every command that changes something. */
+/** Options of every command that changes something; in code, for those that must start at once. */
 final class OrderOptions {
-  @Option(
-      names = {"-y", "--yes"},
-      description = "Do not ask.")
-  private boolean yes;
+  private final OptionSpec yes =
+      OptionSpec.builder("-y", "--yes")
+          .type(boolean.class)
+          .initialValue(false)
+          .description("Do not ask.")
+          .build();
+  private final OptionSpec reason =
+      OptionSpec.builder("--reason")
+          .type(String.class)
+          .initialValue("")
+          .paramLabel("TEXT")
+          .description("Why; kept in the history for whoever wonders later.")
+          .build();
+  private final OptionSpec noWait =
+      OptionSpec.builder("--no-wait")
+          .type(boolean.class)
+          .initialValue(false)
+          .description("Do not wait until the cluster has settled.")
+          .build();
+  private final OptionSpec timeout =
+      OptionSpec.builder("--timeout")
+          .type(Duration.class)
+          .initialValue(Duration.ofMinutes(2))
+          .converters(new Converters.OfDuration())
+          .paramLabel("TIME")
+          .description("How long to wait for that (default: 2min).")
+          .build();
 
-  @Option(
-      names = "--reason",
-      paramLabel = "TEXT",
-      description = "Why; kept in the history for whoever wonders later.")
-  private String reason = "";
+  @Mixin
+  private final CommandSpec all =
+      CommandSpec.create().addOption(yes).addOption(reason).addOption(noWait).addOption(timeout);
 
-  @Option(names = "--no-wait", description = "Do not wait until the cluster has settled.")
-  private boolean noWait;
-
-  @Option(
-      names = "--timeout",
-      paramLabel = "TIME",
-      converter = Converters.OfDuration.class,
-      description = "How long to wait for that (default: 2min).")
-  private Duration timeout = Duration.ofMinutes(2);
+  /** For a command that is described in code; the others make this a {@link Mixin}. */
+  void addTo(CommandSpec command) {
+    all.options().forEach(command::addOption);
+  }
 
   boolean yes() {
-    return yes;
+    return yes.getValue();
   }
 
   String reason() {
-    return reason;
+    return reason.getValue();
   }
 
   boolean waits() {
-    return !noWait;
+    return !noWait.<Boolean>getValue();
   }
 
   Duration timeout() {
-    return timeout;
+    return timeout.getValue();
   }
 }

@@ -52,9 +52,11 @@ final class OrderRunner {
 
   /** Orders what harms nothing as a rule; asks only if risks are known. */
   int run(Order order, Verdict.Test test) {
-    PlanSummary plan = session.ask(Endpoints.PREVIEW, new OrderRequest(order));
-    if (!plan.risks().isEmpty()) {
-      consent().ask(page -> PlanView.onto(page, plan), "Go on?");
+    if (!options.yes()) {
+      PlanSummary plan = session.ask(Endpoints.PREVIEW, new OrderRequest(order));
+      if (!plan.risks().isEmpty()) {
+        consent().ask(page -> PlanView.onto(page, plan), "Go on?");
+      }
     }
     return carryOut(order, test);
   }

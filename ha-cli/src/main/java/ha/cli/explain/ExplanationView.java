@@ -105,7 +105,7 @@ final class ExplanationView {
     Tone tone = remedy.kind() == Remedy.Kind.COMMAND ? Tone.COMMAND : Tone.PLAIN;
     Line text = Line.of(tone, remedy.text());
     boolean elsewhere =
-        !remedy.position().equals(SourcePosition.NONE) && remedy.kind() == Remedy.Kind.EDIT;
+        remedy.kind() == Remedy.Kind.EDIT && !remedy.position().equals(SourcePosition.NONE);
     Line start = Line.of(Tone.FAINT, indent + label + " ".repeat(LABEL - label.length()));
     page.add(start, elsewhere ? Line.of(remedy.position() + ": ").plus(text) : text);
   }

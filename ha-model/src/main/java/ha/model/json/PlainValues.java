@@ -1,12 +1,5 @@
 package ha.model.json;
 
-import ha.model.DeviceId;
-import ha.model.Incarnation;
-import ha.model.MonoTime;
-import ha.model.NodeName;
-import ha.model.ResourceId;
-import ha.model.Score;
-import ha.model.Term;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import tools.jackson.core.JacksonException;
@@ -19,7 +12,7 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.module.SimpleModule;
 
-/** Records of one value, written as that value, also as keys of objects. */
+/** Tells Jackson of each {@link PlainValue}, also as a key of an object. */
 final class PlainValues {
   private final SimpleModule module = new SimpleModule("plain-values");
 
@@ -27,31 +20,25 @@ final class PlainValues {
 
   static SimpleModule module() {
     PlainValues values = new PlainValues();
-    values.text(NodeName.class, NodeName::value, NodeName::new);
-    values.text(ResourceId.class, ResourceId::value, ResourceId::new);
-    values.text(DeviceId.class, DeviceId::value, DeviceId::new);
-    values.text(Score.class, Score::toString, Score::parse);
-    values.text(JsonText.class, JsonText::text, JsonText::written);
-    values.number(Term.class, Term::number, Term::new);
-    values.number(Incarnation.class, Incarnation::number, Incarnation::new);
-    values.number(MonoTime.class, MonoTime::nanos, MonoTime::new);
+    PlainValue.TEXTS.forEach(values::text);
+    PlainValue.NUMBERS.forEach(values::number);
     return values.module;
   }
 
-  private <T> void text(Class<T> type, Function<T, String> write, Function<String, T> read) {
+  private <T> void text(PlainValue<T, String> plain) {
     values(
-        type,
-        (json, value) -> json.writeString(write.apply(value)),
-        json -> read.apply(json.getValueAsString("")));
-    keys(type, write, read);
+        plain.type(),
+        (json, value) -> json.writeString(plain.written(value)),
+        json -> plain.read().apply(json.getValueAsString("")));
+    keys(plain.type(), plain.write(), plain.read());
   }
 
-  private <T> void number(Class<T> type, Function<T, Long> write, Function<Long, T> read) {
+  private <T> void number(PlainValue<T, Long> plain) {
     values(
-        type,
-        (json, value) -> json.writeNumber(write.apply(value)),
-        json -> read.apply(json.getLongValue()));
-    keys(type, value -> Long.toString(write.apply(value)), key -> read.apply(Long.valueOf(key)));
+        plain.type(),
+        (json, value) -> json.writeNumber(plain.written(value)),
+        json -> plain.read().apply(json.getLongValue()));
+    keys(plain.type(), plain.write().andThen(String::valueOf), plain.read().compose(Long::valueOf));
   }
 
   private <T> void values(
