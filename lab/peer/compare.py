@@ -6,13 +6,15 @@ compare.py [--crash 5] [--cut 3] [--move 3] [--token 1000] [--fence ns|ipmi] [--
 
 Two labs of two nodes stand side by side: the same namespaces, the same power daemon, the same OCF
 scripts (IPaddr2, then a Dummy), the same fence agent, the same observer (ICMP echo to the service address
-from outside the nodes, every 20 ms; every 10 ms in moves). Each fault hits one stack, then the other.
+from outside the nodes, every 20 ms; every 10 ms in moves). Each fault hits one stack, then the other,
+and only when the node that the former took is back: both labs share the processors.
 
 Needs root, HA_HOME (an unpacked distribution; default: packaging/target/ha) and the peer's lab in
 PEER_LAB (default: lab/peer in a directory "shared" beside the checkout). Raw figures go to FILE as JSON,
 a table to standard output. Exit status 1 if a service started before its old node's power was off.
 """
 import argparse
+import glob
 import json
 import os
 import pathlib
@@ -38,7 +40,9 @@ import obs  # noqa: E402
 import prepare  # noqa: E402
 
 mono = time.monotonic
-REBOOT_DELAY_S = 4  # a fenced node comes back after the recovery that is being timed
+REBOOT_DELAY_S = 2  # a fenced node comes back after the recovery that is being timed
+UNWATCHED_S = 0.6  # reading logs during a move would take a processor from it
+EXECUTES_START = r"executing - rsc:vip action:start"
 
 
 def lab_command(*arguments):
@@ -130,7 +134,7 @@ class Had:
         )
         self.lab = peer_lab.Lab(self.lab_name)
         fix_address(self.lab)
-        timings = {k: getattr(self.arguments, k.replace("-", "_")) for k in prepare.DEFAULTS}
+        timings = {k: getattr(self.arguments, k.replace("-", "_")) for k in prepare.TIMINGS}
         prepare.prepare(self.lab.dir, self.arguments.fence, timings)
         if self.arguments.fence == "ipmi":
             import ipmi
@@ -144,14 +148,33 @@ class Had:
         self.address = f"10.77.{self.lab.cfg['subnet']}.100"
 
     def status(self, node):
+        return self.ask(node, "status")
+
+    def ask(self, node, what):
         answer = self.lab.run(
             node, "curl", "-s", "-m", "5", "--unix-socket", "/run/had/api.sock",
-            "http://had/v1/status", check=False,
+            "http://had/v1/" + what, check=False,
         )
         try:
             return json.loads(answer.stdout)
         except ValueError:
             return None
+
+    def ready(self):
+        """Until both run, with the start-up caches that each server has after its first minute."""
+        self.settle(self.victim)
+        self.lab.run(self.stays, os.environ["HA_HOME"] + "/bin/hactl", "status")
+        making = "/var/cache/ha/*" + os.environ["HA_HOME"].replace("/", "-") + ".aot.making"
+        end = mono() + 120
+        while glob.glob(making) and mono() < end:
+            time.sleep(0.2)
+
+    def start_began(self, log):
+        """When the executor of the node that stays began the address's start, by its history."""
+        history = self.ask(self.stays, "situation")["snapshot"]["nodes"][self.stays]["history"]
+        began = next(r["lastRun"] for r in history if (r["resource"], r["operation"]) == ("vip", "start"))
+        wall = datetime.strptime(began[:26].rstrip("Z"), "%Y-%m-%dT%H:%M:%S.%f")
+        return wall.replace(tzinfo=timezone.utc).timestamp() - log.offset
 
     def place(self):
         """Where the address runs, once everything has settled; else None."""
@@ -176,14 +199,14 @@ class Had:
             good = good + 1 if place and want in (None, place) else 0
             if good >= 2:
                 return True
-            time.sleep(0.6)
+            time.sleep(0.3)
         return False
 
     def fault(self, kind):
         lab, victim = self.lab, self.victim
         if not self.settle(victim):
             return {"error": "not settled"}
-        time.sleep(random.uniform(1.0, 2.0))
+        time.sleep(random.uniform(0, 0.3))  # anywhere between two beats
         log, other = HadLog(lab, self.stays), HadLog(lab, victim)
         ping = obs.Ping(lab.br, self.address)
         time.sleep(0.3)
@@ -194,14 +217,16 @@ class Had:
         ping.stop()
         gap = ping.gap(t0)
         off = power_off_at(lab, victim, t0)
-        began = log.first(r"plan: start vip", t0)
+        confirmed = log.first(r"OFF: (ALREADY_OFF|OFF_CONFIRMED)", t0)
+        began = self.start_began(log)
+        self.settle(victim)
         return {
             "load1": load,
             "lease_out": since(log.first(r"no authority: the lease ran out", t0), t0),
             "detected": since(log.first(rf"{victim} is lost|Left term \d+: lost {victim}", t0), t0),
-            "fenced": since(log.first(rf"last man: {victim}|{victim} is off", t0), t0),
+            "fenced": since(confirmed, t0),
             "term_open": since(log.first(r"this node leads term", t0), t0),
-            "start_begins": since(began, t0),
+            "off_to_start": since(began, confirmed),
             "vip_started": since(log.first(r"start of vip on \S+: ok", t0), t0),
             "all_started": since(done, t0),
             "service_gap": round(gap[0], 3),
@@ -214,32 +239,29 @@ class Had:
 
     def move(self):
         lab = self.lab
-        if not self.settle():
-            return {"error": "not settled"}
         source = self.place()
         target = self.victim if source == self.stays else self.stays
         logs = [HadLog(lab, n) for n in lab.nodes]
         ping = obs.Ping(lab.br, self.address, 0.01)
-        time.sleep(0.5)
+        time.sleep(0.2)
         load, t0 = os.getloadavg()[0], mono()
         home = os.environ["HA_HOME"]
         lab.run(source, home + "/bin/hactl", "migrate", "service", "--to", target, "--no-wait", "--yes")
-        returned, pattern = mono(), rf"start of vip on {target}: ok"
-        end, done = mono() + 30, None
-        while mono() < end and done is None:
-            done = min(filter(None, (log.first(pattern, t0) for log in logs)), default=None)
-            time.sleep(0.05)
-        time.sleep(0.5)
+        returned = mono()
+        time.sleep(UNWATCHED_S)
+        if not self.settle(target):
+            return {"error": "not settled"}
         ping.stop()
-        stop = rf"stop of vip on {source}: ok"
+
+        def seen(pattern):
+            return since(min(filter(None, (log.first(pattern, t0) for log in logs)), default=None), t0)
+
         return {
             "load1": load,
             "command": since(returned, t0),
-            "ordered": since(
-                min(filter(None, (l.first(r"plan: move vip", t0) for l in logs)), default=None), t0
-            ),
-            "stopped": since(min(filter(None, (l.first(stop, t0) for l in logs)), default=None), t0),
-            "vip_started": since(done, t0),
+            "stopped": seen(r"stop of vip on \S+: ok"),
+            "vip_started": seen(r"start of vip on \S+: ok"),
+            "all_started": seen(r"start of d1 on \S+: ok"),
             "service_gap": round(ping.gap(t0)[0], 3),
         }
 
@@ -283,8 +305,12 @@ class Peer:
         measure.say = lambda *a: None
         measure.settle()
 
+    def ready(self):
+        measure.fault("crash", 0, fencer=self.arguments.fence)  # no run: only the definitions
+        measure.settle({"vip": None, "d1": None})
+
     def fault(self, kind):
-        began = mono()
+        began, logs = mono(), measure.logs(self.lab.nodes)
         measure.fault(kind, 1, fencer=self.arguments.fence)
         figures = dict(measure.OUT.newest)
         victim = figures.get("victim")
@@ -295,17 +321,34 @@ class Peer:
         # daemon's record has it.
         figures["detected"] = figures.pop("membership")
         figures["power_off_seen"] = off is not None
+        confirmed = measure.first(logs, rf"Peer {victim} was terminated")
+        start = measure.first(logs, EXECUTES_START, confirmed, nodes=set(logs) - {victim})
+        figures["off_to_start"] = since(start, confirmed)
+        self.lab.ask("on " + victim)
+        measure.settle({"vip": victim, "d1": victim})
         return figures
 
     def move(self):
-        measure.move(1, "movevip")
-        figures = dict(measure.OUT.newest)
+        lab = self.lab
+        source = measure.where(measure.mon())["vip"]
+        target = next(node for node in lab.nodes if node != source)
+        logs, ping = measure.logs(lab.nodes), obs.Ping(lab.br, measure.vip(), 0.01)
+        time.sleep(0.2)
+        load, t0 = os.getloadavg()[0], mono()
+        lab.run(source, "crm_resource", "--move", "-r", "g", "--node", target)
+        returned = mono()
+        time.sleep(UNWATCHED_S)
+        done = measure.waitfor(logs, rf"Result of start operation for d1 on {target}: ok", 30)
+        await_answer(ping, mono(), 5)
+        ping.stop()
+        measure.settle({"vip": target, "d1": target})
         return {
-            "load1": figures["load1"],
-            "command": figures["cli"],
-            "stopped": figures["src_op"],
-            "vip_started": figures["dst_op"],
-            "service_gap": figures["service_gap"],
+            "load1": load,
+            "command": since(returned, t0),
+            "stopped": since(measure.first(logs, r"Result of stop operation for vip .*: ok"), t0),
+            "vip_started": since(measure.first(logs, r"Result of start operation for vip .*: ok"), t0),
+            "all_started": since(done, t0),
+            "service_gap": round(ping.gap(t0)[0], 3),
         }
 
     def down(self, keep):
@@ -319,18 +362,20 @@ def unsafe(off, began, answered):
     return any(t is not None and t < off for t in (began, answered))
 
 
+FAILOVER = ["detected", "fenced", "off_to_start", "vip_started", "all_started", "service_gap"]
 STAGES = {
-    "crash": ["detected", "fenced", "vip_started", "all_started", "service_gap"],
-    "cut": ["detected", "fenced", "vip_started", "all_started", "service_gap"],
-    "move": ["command", "ordered", "stopped", "vip_started", "service_gap"],
+    "crash": FAILOVER,
+    "cut": FAILOVER,
+    "move": ["command", "stopped", "vip_started", "all_started", "service_gap"],
 }
+WORDS = {"off_to_start": "first start begins after off confirmed"}
 
 
 def spread(values):
     values = [v for v in values if v is not None]
     if not values:
         return "-"
-    return f"{statistics.median(values):.2f} ({min(values):.2f} .. {max(values):.2f})"
+    return f"{statistics.median(values):.3f} ({min(values):.3f} .. {max(values):.3f})"
 
 
 def table(runs):
@@ -349,7 +394,8 @@ def table(runs):
                 medians = [statistics.median(filter(None, x)) for x in (theirs, own)]
                 ratio = f"{medians[0] / medians[1]:.1f}"
             counted = f"{kind} ({len(own)} / {len(theirs)})"
-            lines.append(f"| {counted} | {stage} | {spread(own)} | {spread(theirs)} | {ratio} |")
+            cells = (counted, WORDS.get(stage, stage), spread(own), spread(theirs), ratio)
+            lines.append("| " + " | ".join(cells) + " |")
     loads = [r["load1"] for r in runs if "load1" in r]
     lines.append("")
     lines.append(f"Load (1 min): {spread(loads)}.")
@@ -386,8 +432,8 @@ def main():
     parser.add_argument("--only", choices=("had", "peer"))
     parser.add_argument("--keep", action="store_true", help="keep the logs")
     parser.add_argument("--out", default="compare.json")
-    for name, value in prepare.DEFAULTS.items():
-        parser.add_argument("--" + name, default=value)
+    for name in prepare.TIMINGS:
+        parser.add_argument("--" + name)
     arguments = parser.parse_args()
     os.makedirs(os.environ["PEERLAB_DIR"], exist_ok=True)
     stacks = [s(arguments) for s in (Had, Peer) if arguments.only in (None, s.name)]
@@ -396,6 +442,8 @@ def main():
         for stack in stacks:
             started.append(stack)
             stack.up()
+        for stack in stacks:
+            stack.ready()
         runs = run(stacks, arguments)
     finally:
         for stack in started:

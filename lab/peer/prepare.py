@@ -12,7 +12,7 @@ import os
 import pathlib
 import subprocess
 
-DEFAULTS = {"heartbeat": "100ms", "detection": "1s", "lease": "800ms", "fence-delay": "1s"}
+TIMINGS = ("heartbeat", "detection", "lease", "fence-delay")  # where not given, as had has them
 
 
 def nodes_of(lab):
@@ -38,7 +38,7 @@ def definitions(lab, kind, timings, victim, dummies):
     nodes, net = nodes_of(lab)
     victim = victim or nodes[-1]
     lines = ["cluster:", "  name: lab"]
-    lines += [f"  {key}: {value}" for key, value in timings.items()]
+    lines += [f"  {key}: {value}" for key, value in timings.items() if value]
     lines.append("nodes:")
     for i, node in enumerate(nodes):
         preference = 0 if node == victim else 1
@@ -76,7 +76,7 @@ def prepare(lab, kind="ns", timings=None, victim=None, dummies=0, home=None):
     password = shared / "bmc-password"
     password.write_text("secret")
     password.chmod(0o600)
-    text = definitions(lab, kind, {**DEFAULTS, **(timings or {})}, victim, dummies)
+    text = definitions(lab, kind, timings or {}, victim, dummies)
     (shared / "cluster.yaml").write_text(text)
     for node in nodes_of(lab)[0]:
         own = lab / node / "had"
@@ -96,10 +96,10 @@ def main():
     parser.add_argument("--fence", choices=("ns", "ipmi"), default="ns")
     parser.add_argument("--victim", help="node that the service prefers (default: the last)")
     parser.add_argument("--dummies", type=int, default=0, help="so many Dummies instead of the service")
-    for name, value in DEFAULTS.items():
-        parser.add_argument(f"--{name}", default=value)
+    for name in TIMINGS:
+        parser.add_argument(f"--{name}")
     a = parser.parse_args()
-    timings = {name: getattr(a, name.replace("-", "_")) for name in DEFAULTS}
+    timings = {name: getattr(a, name.replace("-", "_")) for name in TIMINGS}
     prepare(a.lab, a.fence, timings, a.victim, a.dummies)
 
 
