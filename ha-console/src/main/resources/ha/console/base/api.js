@@ -1,0 +1,59 @@
+// Calls of the daemon that served this page.
+
+/** No foreign page can send this along with our cookie. */
+export const HEADERS = { "X-Ha-Console": "1" };
+
+/** A little longer than the daemon takes to give a call up. */
+const PATIENCE_MS = 50_000;
+
+/** A call that was not answered as wanted, in the daemon's words. */
+export class Refusal extends Error {
+  /** @param {number} status of HTTP; 0: no answer @param {Partial<ApiError>} error */
+  constructor(status, error) {
+    super(error.message ?? `the daemon answered with status ${status}`);
+    this.status = status;
+    this.remedy = error.remedy ?? "";
+  }
+}
+
+/** @param {string} method @param {string} path @param {object} [body] */
+async function call(method, path, body) {
+  let response;
+  try {
+    response = await fetch(`/v1/${path}`, {
+      method,
+      headers: body ? { ...HEADERS, "Content-Type": "application/json" } : HEADERS,
+      body: body && JSON.stringify(body),
+      signal: AbortSignal.timeout(PATIENCE_MS),
+    });
+  } catch {
+    throw new Refusal(0, { message: "the daemon does not answer" });
+  }
+  if (!response.ok) throw new Refusal(response.status, await response.json().catch(() => ({})));
+  return method === "DELETE" ? undefined : response.json();
+}
+
+/**
+ * @template {keyof Answers} P
+ * @param {P} path
+ * @param {Record<string, string | number | undefined>} [query]
+ * @returns {Promise<Answers[P]>}
+ */
+export function get(path, query = {}) {
+  const given = Object.entries(query).filter(([, value]) => value !== undefined);
+  const text = given
+    .map(([name, value]) => `${name}=${encodeURIComponent(String(value))}`)
+    .join("&");
+  return call("GET", text ? `${path}?${text}` : path);
+}
+
+/**
+ * @template {keyof Answers} P
+ * @param {P} path
+ * @param {object} body
+ * @returns {Promise<Answers[P]>}
+ */
+export const post = (path, body) => call("POST", path, body);
+
+/** @param {keyof Answers} path */
+export const remove = (path) => call("DELETE", path);

@@ -1,0 +1,123 @@
+// Who is logged in, what the daemon said last, and whether that is still to be believed.
+
+import { get, HEADERS, post, Refusal, remove } from "./api.js";
+import { Cell } from "./cell.js";
+import { now, pause, setClock } from "./time.js";
+
+/** The daemon beats every 2 s. */
+const STALE_AFTER_MS = 6000;
+const AGAIN_AFTER_MS = 1500;
+
+/** Undefined until the daemon has said; a refusal where nobody is logged in. */
+export const session = new Cell(/** @type {Session | Error | undefined} */ (undefined));
+
+export const status = new Cell(/** @type {ClusterStatus | undefined} */ (undefined));
+
+/** When the daemon was heard last, if that is too long ago. */
+export const silentSince = new Cell(/** @type {number | undefined} */ (undefined));
+
+let heard = now();
+let lastBeat = "";
+let staleSoon = 0;
+let listening = new AbortController();
+
+/** Who is logged in; for what is only drawn while somebody is. */
+export const me = () => /** @type {Session} */ (session.value);
+
+/** Whether the role of who is logged in includes that one. @param {AccessRole} role */
+export function may(role) {
+  const rising = ["VIEWER", "OPERATOR", "ADMIN"];
+  return rising.indexOf(me().role.toUpperCase()) >= rising.indexOf(role);
+}
+
+/** @param {string} [token] without one the cookie has to do */
+export async function logIn(token) {
+  try {
+    // A link that is opened twice is used up, but its session goes on.
+    const refusal =
+      token &&
+      (await post("session", { token }).then(
+        () => undefined,
+        (e) => e,
+      ));
+    session.set(await get("session").catch((e) => Promise.reject(refusal || e)));
+    listen();
+  } catch (refusal) {
+    session.set(/** @type {Error} */ (refusal));
+  }
+}
+
+export async function logOut() {
+  await remove("session");
+  end(new Error("you have logged out"));
+}
+
+/** @param {Error} why */
+function end(why) {
+  listening.abort();
+  clearTimeout(staleSoon);
+  session.set(why);
+  status.set(undefined);
+}
+
+async function listen() {
+  listening.abort();
+  const { signal } = (listening = new AbortController());
+  while (!signal.aborted) {
+    await readEvents(signal).catch(() => {});
+    if (signal.aborted) return;
+    silentSince.set(heard);
+    await pause(AGAIN_AFTER_MS);
+    // The session may have ended, or its role changed.
+    await get("session").then(
+      (still) => signal.aborted || session.set(still),
+      (e) => !signal.aborted && e instanceof Refusal && [401, 403].includes(e.status) && end(e),
+    );
+  }
+}
+
+/**
+ * Reads server-sent events until they end or fall silent. EventSource could neither send our
+ * header nor notice a machine that has lost its power.
+ * @param {AbortSignal} ended
+ */
+async function readEvents(ended) {
+  const silent = new AbortController();
+  let watch = setTimeout(() => silent.abort(), STALE_AFTER_MS);
+  const signal = AbortSignal.any([ended, silent.signal]);
+  const response = await fetch("/v1/events", { headers: HEADERS, signal });
+  if (!response.ok || !response.body) return;
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = "";
+  lastBeat = "";
+  for (let part = await reader.read(); !part.done; part = await reader.read()) {
+    clearTimeout(watch);
+    watch = setTimeout(() => silent.abort(), STALE_AFTER_MS);
+    const events = (rest + part.value).split("\n\n");
+    rest = events.pop() ?? "";
+    events.forEach(take);
+  }
+}
+
+/** @param {string} event */
+function take(event) {
+  const data = [...event.matchAll(/(?:^|\n)data:([^\n]*)/g)].map((line) => line[1]).join("\n");
+  if (/^event: ?status$/m.test(event)) {
+    /** @type {ClusterStatus} */
+    const told = JSON.parse(data);
+    setClock(told.at);
+    status.set(told);
+    hear();
+  } else if (data !== lastBeat) {
+    // A beat says when the status was last found unchanged: a daemon may beat and have no answer.
+    if (lastBeat) hear();
+    lastBeat = data;
+  }
+}
+
+function hear() {
+  heard = now();
+  if (silentSince.value) silentSince.set(undefined);
+  clearTimeout(staleSoon);
+  staleSoon = setTimeout(() => silentSince.set(heard), STALE_AFTER_MS);
+}

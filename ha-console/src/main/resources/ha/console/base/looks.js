@@ -1,0 +1,128 @@
+// The status at one glance, with the signs and words of "hactl status".
+
+import { counted } from "./dom.js";
+
+/** @type {Sign[]} */
+const FROM_GOOD_TO_BAD = ["off", "well", "promoted", "busy", "doubtful", "bad"];
+
+/** @type {(sign: Sign, words: string) => Look} */
+const look = (sign, words) => ({ sign, words });
+
+/** @param {ClusterStatus} status */
+export function clusterLook(status) {
+  const errors = status.problems.filter((p) => p.severity === "ERROR").length;
+  if (!status.quorum.held) return look("bad", "No quorum");
+  if (errors) return look("bad", counted(errors, "problem"));
+  if (status.maintenance) return look("doubtful", "Maintenance: hands off");
+  if (status.problems.length) return look("doubtful", counted(status.problems.length, "warning"));
+  const away = status.nodes.filter((node) => node.standing !== "MEMBER").map((node) => node.name);
+  if (status.settled && away.length)
+    return look(
+      "doubtful",
+      `Running without ${away.length > 2 ? counted(away.length, "node") : away.join(" and ")}`,
+    );
+  return status.settled ? look("ok", "All is well") : look("busy", "Working");
+}
+
+const STANDINGS = {
+  MEMBER: look("well", "member"),
+  JOINING: look("busy", "joining"),
+  LEAVING: look("busy", "leaving"),
+  LEFT: look("off", "left"),
+  LOST: look("bad", "lost"),
+  FENCED: look("off", "off (fenced)"),
+  UNSEEN: look("off", "never seen"),
+};
+
+/** @param {NodeStatus} node @param {ClusterStatus} status */
+export function nodeLook(node, status) {
+  const { sign, words } = STANDINGS[node.standing];
+  const more = [
+    status.leader === node.name && "leader",
+    status.witnesses.includes(node.name) && "witness",
+    node.standby && "standby",
+    node.maintenance && "maintenance",
+    node.pending?.text !== words && node.pending?.text,
+  ].filter(Boolean);
+  const apart =
+    sign === "well" ? node.standby || node.maintenance : sign === "off" && node.keeps.length;
+  return look(
+    apart ? "doubtful" : sign,
+    (sign === "well" && more.length ? more : [words, ...more]).join(", "),
+  );
+}
+
+/** @param {NodeStatus} node */
+export function fencingLook({ fenceDevices }) {
+  if (!fenceDevices.length) return look("doubtful", "no fence device");
+  if (fenceDevices.some((d) => d.state === "FAILED")) return look("bad", "fence check failed");
+  const unchecked = fenceDevices.some((d) => d.state === "UNCHECKED");
+  return unchecked ? look("doubtful", "fencing not checked") : look("ok", "can be fenced");
+}
+
+const STATES = {
+  STOPPED: look("off", "stopped"),
+  STARTED: look("well", "started"),
+  UNPROMOTED: look("well", "unpromoted"),
+  PROMOTED: look("promoted", "promoted"),
+  FAILED: look("bad", "failed"),
+  UNKNOWN: look("doubtful", "unknown"),
+};
+
+/** @type {Record<string, string>} */
+const DOING = {
+  start: "starting",
+  stop: "stopping",
+  promote: "being promoted",
+  demote: "being demoted",
+  migrate_to: "migrating",
+  migrate_from: "migrating",
+  monitor: "being probed",
+  reload: "reloading",
+};
+
+/** @param {Instance} instance */
+export function instanceLook({ state, running }) {
+  return running
+    ? look("busy", DOING[running.operation] ?? `in ${running.operation}`)
+    : STATES[state];
+}
+
+/** It and all that it holds, parents first. @type {(resource: ResourceStatus) => ResourceStatus[]} */
+export const withParts = (resource) => [resource, ...resource.children.flatMap(withParts)];
+
+/** @param {ClusterStatus} status */
+export const allResources = (status) => status.resources.flatMap(withParts);
+
+/** Of a copy, "disk:1", the name of its resource. @param {string} id */
+export const baseOf = (id) => id.replace(/:\d+$/, "");
+
+/** A clone, "disk-clone", is called by the name of what it copies. @param {ResourceStatus} resource */
+export const nameOf = ({ id, instances }) => baseOf(instances[0]?.id ?? id);
+
+/** All names by which the daemon may speak of it or of its parts. @param {ResourceStatus} resource */
+export const namesIn = (resource) => withParts(resource).flatMap((part) => [part.id, nameOf(part)]);
+
+/** The nodes on which some of it is. @param {ResourceStatus} resource */
+export const nodesOf = (resource) => [
+  ...new Set(withParts(resource).flatMap((r) => r.instances.flatMap((i) => i.node ?? []))),
+];
+
+/** Its worst part says how it is, and where. @param {ResourceStatus} resource @returns {Look} */
+export function resourceLook(resource) {
+  const parts = withParts(resource);
+  if (parts.some((part) => part.blocked)) return look("bad", "blocked");
+  const instances = parts.flatMap((part) => part.instances);
+  const isMissing = (/** @type {ResourceStatus} */ part) =>
+    part.targetRole !== "STOPPED" &&
+    !part.children.length &&
+    part.instances.every((i) => instanceLook(i).sign === "off");
+  const sign =
+    FROM_GOOD_TO_BAD.findLast((s) => instances.some((i) => instanceLook(i).sign === s)) ?? "off";
+  if (parts.some(isMissing)) return look("bad", sign === "off" ? "not running" : "partly running");
+  const worst = instances.filter((i) => instanceLook(i).sign === sign);
+  const nodes = [...new Set(worst.flatMap((i) => i.node ?? []))];
+  const where = nodes.length > 2 ? counted(nodes.length, "node") : nodes.join(", ");
+  const words = worst.length ? instanceLook(worst[0]).words : "stopped";
+  return look(sign === "promoted" ? "well" : sign, where ? `${words} on ${where}` : words);
+}

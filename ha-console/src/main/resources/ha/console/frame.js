@@ -1,0 +1,103 @@
+// What stands around every page, and what stands in its place while nobody is logged in.
+
+import { capital, el, h, useLayoutEffect, useRef } from "./base/dom.js";
+import * as live from "./base/live.js";
+import { clusterLook } from "./base/looks.js";
+import { shortcuts, theme } from "./base/preferences.js";
+import { address, route } from "./base/route.js";
+import { PAGES } from "./pages/pages.js";
+import { CommandDialog } from "./parts/command-dialog.js";
+import { line } from "./parts/offer.js";
+import { Alone, heading } from "./parts/panel.js";
+import { Settings } from "./parts/settings.js";
+import { state } from "./parts/signs.js";
+import { Announcer, Truth } from "./parts/truth.js";
+
+const logo = () => el("img", { src: "icon.svg", alt: "", width: 28, height: 28 });
+
+export function Frame() {
+  const [session, status, silent] = [live.session.use(), live.status.use(), live.silentSince.use()];
+  document.documentElement.dataset.theme = theme.use();
+  if (session instanceof Error) return door(session);
+  if (!session || !status)
+    return el(
+      "main.door",
+      logo(),
+      el("h1", silent ? "The daemon tells no status. Trying again…" : "Connecting…"),
+    );
+  return h(Console, { status, stale: silent !== undefined });
+}
+
+/** @param {Error} why */
+const door = (why) =>
+  el(
+    "main.door",
+    logo(),
+    el("h1", "Not logged in"),
+    el("p.faint", capital(why.message), "."),
+    el("p", "On any node, this prints a link that lets you in once:"),
+    line("hactl console"),
+  );
+
+function toContent() {
+  /** @type {HTMLElement | null} */ (document.querySelector("main h1"))?.focus({
+    preventScroll: true,
+  });
+}
+
+/** @param {{ status: ClusterStatus, stale: boolean }} props */
+function Console({ status, stale }) {
+  const [path, name = ""] = route.use();
+  const keys = shortcuts.use() === "on";
+  const pages = PAGES.filter((page) => live.may(page.role ?? "VIEWER"));
+  const tabs = pages.filter((page) => page.label);
+  const page = pages.find((one) => one.path === path);
+  const first = useRef(true);
+  useLayoutEffect(() => {
+    if (!first.current) toContent();
+    first.current = false;
+    scrollTo(0, 0);
+  }, [path, name]);
+  return [
+    el(
+      "header.top",
+      el("button.skip", { onClick: toContent }, "Skip to the content"),
+      el(
+        "div.bar",
+        el("a.brand", { href: address() }, logo(), status.cluster || "ha"),
+        el(
+          "nav",
+          tabs.map((tab, i) =>
+            el(
+              "a",
+              {
+                href: address(tab.path),
+                "aria-current": tab === page ? "page" : undefined,
+                "aria-keyshortcuts": keys ? i + 1 : undefined,
+              },
+              tab.label,
+              tab.path === "orders" &&
+                status.overrides.length > 0 &&
+                el("span.count", status.overrides.length),
+            ),
+          ),
+        ),
+        path !== "" && !stale && el("a.health", { href: address() }, state(clusterLook(status))),
+        h(Settings, { tabs }),
+      ),
+      h(Alone, {}, h(Truth, { status }), h(Announcer, { status })),
+    ),
+    el(
+      "main",
+      { class: stale && "stale" },
+      h(
+        Alone,
+        { key: `${path}/${name}` },
+        page
+          ? h(page.view, { status, name })
+          : heading("No such page", "There is none at this address, or your role may not see it."),
+      ),
+    ),
+    h(CommandDialog, { status }),
+  ];
+}

@@ -1,0 +1,107 @@
+// One node: may it be rebooted, what if it dies, why is it as it is.
+
+import { useAnswer } from "../base/answer.js";
+import { get } from "../base/api.js";
+import { confirmOff, fence, fenceTest, maintenance } from "../base/commands.js";
+import { el, h } from "../base/dom.js";
+import { nodeLook } from "../base/looks.js";
+import { age, ago } from "../base/time.js";
+import { Lately } from "../parts/events.js";
+import { Explanation } from "../parts/explanation.js";
+import { FenceChecks } from "../parts/fence-checks.js";
+import { offer } from "../parts/offer.js";
+import { OverrideList, overridesOf } from "../parts/overrides.js";
+import { answered, heading, panel } from "../parts/panel.js";
+import { Problems } from "../parts/problems.js";
+import { MayReboot } from "../parts/reboot.js";
+import { signed, state } from "../parts/signs.js";
+import { fates, useWhatIf, verdict } from "../parts/what-if.js";
+
+/** @type {Record<NodeStatus["links"][0]["state"], Sign>} */
+const LINKS = { UP: "ok", DOWN: "bad", UNKNOWN: "off" };
+
+/** @param {{ status: ClusterStatus, name: string }} props */
+export function NodePage({ status, name }) {
+  const node = status.nodes.find((n) => n.name === name);
+  const member = node?.standing === "MEMBER";
+  const whatIf = useWhatIf(member ? [name] : []);
+  if (!node) return heading(name, "The cluster has no such node.");
+  const holds = !status.witnesses.includes(name);
+  const problems = status.problems.filter((p) => p.node === name);
+  const overrides = overridesOf(status, "node", [name]);
+  return [
+    heading(
+      name,
+      [
+        state(nodeLook(node, status)),
+        node.since && [member ? " · in the cluster for " : " for ", age(node.since)],
+        node.detail && ` · ${node.detail}`,
+      ],
+      holds && [
+        offer(maintenance(!node.maintenance, { node: name })),
+        offer(node.standing === "LOST" && confirmOff(name)),
+        offer(fence(name)),
+      ],
+    ),
+    problems.length > 0 && panel("Problems", Problems, { problems }),
+    el(
+      "div.columns.even",
+      el(
+        "div.stack",
+        panel("May I reboot it now?", MayReboot, { node, status, whatIf }),
+        overrides.length > 0 && panel("Orders in force", OverrideList, { overrides }),
+        member && panel("If it dies now", IfItDies, { whatIf }),
+        panel("What runs here, and what may not", Explanation, { name, ofNode: true }),
+      ),
+      el(
+        "div.stack",
+        holds && panel("Fencing", FenceChecks, { name }, offer(fenceTest(name))),
+        panel("Machine", Machine, { node, status }),
+        panel("Lately", Lately, { node: name }),
+      ),
+    ),
+  ];
+}
+
+/** @param {{ whatIf: ReturnType<typeof useWhatIf> }} props */
+function IfItDies({ whatIf }) {
+  return answered(
+    whatIf,
+    (answer) => answer && [el("p", el("strong", verdict(answer))), fates(answer)],
+  );
+}
+
+/** @param {{ node: NodeStatus, status: ClusterStatus }} props */
+function Machine({ node, status }) {
+  const links = node.links.map(({ address, state, lostPercent }) =>
+    el(
+      "div",
+      signed(
+        lostPercent ? "doubtful" : LINKS[state],
+        `${address} ${state.toLowerCase()}`,
+        lostPercent && `, loses ${lostPercent} %`,
+      ),
+    ),
+  );
+  return el(
+    "dl.facts",
+    links.length > 0 && [
+      el("dt", "Links"),
+      el("dd", links, el("span.aside", `as ${status.answeredBy} sees them`)),
+    ],
+    node.version && [
+      el("dt", "Version"),
+      el("dd", node.version, node.installed && `; ${node.installed} is installed`),
+    ],
+    el("dt", "Last end"),
+    el("dd", h(LastEnd, { name: node.name })),
+  );
+}
+
+/** @param {{ name: string }} props */
+function LastEnd({ name }) {
+  return answered(
+    useAnswer(() => get("why-rebooted", { node: name }), name),
+    ({ verdict, at }) => [verdict, at && el("span.aside", ago(at))],
+  );
+}

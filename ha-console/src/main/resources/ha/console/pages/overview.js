@@ -1,0 +1,137 @@
+// The first page: is all well, what runs where, and what would happen if a node died.
+
+import { useAnswer } from "../base/answer.js";
+import { get } from "../base/api.js";
+import { counted, el, h, useState } from "../base/dom.js";
+import { silentSince } from "../base/live.js";
+import {
+  allResources,
+  clusterLook,
+  nameOf,
+  nodesOf,
+  resourceLook,
+  withParts,
+} from "../base/looks.js";
+import { lastVisit } from "../base/preferences.js";
+import { address } from "../base/route.js";
+import { ago, HOUR_MS, now } from "../base/time.js";
+import { eventList, isByPerson, isTrouble } from "../parts/events.js";
+import { NodeMap } from "../parts/map.js";
+import { OverrideList } from "../parts/overrides.js";
+import { Alone, answered, choice, nothing, panel, search } from "../parts/panel.js";
+import { Problems } from "../parts/problems.js";
+import { sign, signed } from "../parts/signs.js";
+import { useWhatIf, verdict } from "../parts/what-if.js";
+
+/** @param {{ status: ClusterStatus }} props */
+export function Overview({ status }) {
+  const link = (/** @type {string} */ page, /** @type {string} */ text) =>
+    el("a", { href: address(page) }, text);
+  return [
+    h(Alone, {}, h(Verdict, { status })),
+    el(
+      "div.columns",
+      { class: status.nodes.length > 5 && "stacked" },
+      panel("What runs where", Placement, { status }),
+      el(
+        "div.stack",
+        panel(
+          "Orders in force",
+          OverrideList,
+          { overrides: status.overrides },
+          link("orders", "All orders"),
+        ),
+        panel("What happened", Recent, {}, link("timeline", "Timeline")),
+      ),
+    ),
+  ];
+}
+
+/** @param {{ status: ClusterStatus }} props */
+function Verdict({ status }) {
+  const look = clusterLook(status);
+  const members = status.nodes.filter((node) => node.standing === "MEMBER").length;
+  const wanted = allResources(status).filter(
+    (r) => !r.children.length && r.targetRole !== "STOPPED",
+  );
+  const running = wanted.filter((r) =>
+    r.instances.some((i) => ["STARTED", "UNPROMOTED", "PROMOTED"].includes(i.state)),
+  );
+  const counts = `${members} of ${counted(status.nodes.length, "node")} in the cluster · ${running.length} of ${counted(wanted.length, "resource")} running`;
+  return el(
+    `div.verdict.is-${look.sign}`,
+    el(
+      "header",
+      el("span.emblem", sign(silentSince.value ? "off" : look.sign)),
+      el(
+        "div",
+        el("h1", { tabIndex: -1 }, silentSince.value && "Last known: ", look.words),
+        el("p", status.revision ? counts : "No definitions yet: hactl apply FILE"),
+      ),
+    ),
+    h(Problems, { problems: status.problems }),
+  );
+}
+
+/** @param {{ status: ClusterStatus }} props */
+function Placement({ status }) {
+  const [lost, setLost] = useState(/** @type {string[]} */ ([]));
+  const [text, setText] = useState("");
+  const [shown, setShown] = useState("all");
+  const asked = useWhatIf(lost);
+  const toggle = (/** @type {string} */ node) =>
+    setLost(lost.includes(node) ? lost.filter((n) => n !== node) : [...lost, node]);
+  const changing = new Set(
+    asked.answer?.resources.filter((fate) => fate.outcome !== "STAYS").map((fate) => fate.name),
+  );
+  const resources = status.resources.filter((top) => {
+    const parts = withParts(top);
+    const names = [...parts.flatMap((r) => [r.id, r.agent]), ...nodesOf(top)];
+    const remarkable = () =>
+      resourceLook(top).sign !== "well" ||
+      parts.some((r) => r.failures.length || changing.has(nameOf(r)));
+    return (
+      names.some((name) => name.toLowerCase().includes(text.toLowerCase())) &&
+      (shown === "all" || remarkable())
+    );
+  });
+  return [
+    el(
+      "div.tools",
+      search("Find resource, agent, node", text, setText),
+      choice("Resources shown", ["all", "needing a look"], shown, setShown),
+    ),
+    el(
+      "div",
+      { role: "status" },
+      lost.length > 0 &&
+        el(
+          "div.imagined",
+          el(
+            "div",
+            el("strong", "Only imagined; nothing is done"),
+            answered(asked, (whatIf) => whatIf && el("p", verdict(whatIf))),
+          ),
+          el("button", { onClick: () => setLost([]) }, "Back to now"),
+        ),
+    ),
+    h(NodeMap, { status, resources, lost, whatIf: asked.answer ?? undefined, toggle }),
+    !resources.length &&
+      nothing(status.resources.length ? "No resource is like that." : "No resources are defined."),
+  ];
+}
+
+function Recent() {
+  const visit = lastVisit.use();
+  const asked = useAnswer(
+    () =>
+      get("history", { since: new Date(visit ?? now() - 24 * HOUR_MS).toISOString(), limit: 1000 }),
+    String(visit),
+  );
+  return answered(asked, ({ events }) => [
+    el("p.faint", visit ? ["Since your last visit, ", ago(visit)] : "In the last 24 hours"),
+    events.some(isTrouble) &&
+      el("p", el("strong", signed("bad", counted(events.filter(isTrouble).length, "failure")))),
+    eventList(events.filter((event) => event.gravity !== "ROUTINE" || isByPerson(event)).slice(-6)),
+  ]);
+}

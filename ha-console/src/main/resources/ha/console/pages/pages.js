@@ -1,0 +1,30 @@
+// All pages, by the first word of their address.
+
+import { Definitions } from "./definitions.js";
+import { Dependencies } from "./dependencies.js";
+import { Fencing } from "./fencing.js";
+import { NodePage } from "./node.js";
+import { Orders } from "./orders.js";
+import { Overview } from "./overview.js";
+import { ResourcePage } from "./resource.js";
+import { Timeline } from "./timeline.js";
+
+/**
+ * @typedef {object} Page
+ * @property {string} path
+ * @property {import("preact").FunctionComponent<{ status: ClusterStatus, name: string }>} view
+ * @property {string} [label] in the navigation
+ * @property {AccessRole} [role] that it takes
+ */
+
+/** @type {Page[]} */
+export const PAGES = [
+  { path: "", view: Overview, label: "Overview" },
+  { path: "timeline", view: Timeline, label: "Timeline" },
+  { path: "dependencies", view: Dependencies, label: "Dependencies" },
+  { path: "fencing", view: Fencing, label: "Fencing" },
+  { path: "orders", view: Orders, label: "Orders" },
+  { path: "definitions", view: Definitions, label: "Definitions", role: "OPERATOR" },
+  { path: "node", view: NodePage },
+  { path: "resource", view: ResourcePage },
+];

@@ -1,0 +1,166 @@
+// A command before it is given: what it means, what it would cause, and its line of hactl.
+
+import { useAnswer } from "../base/answer.js";
+import { post, Refusal } from "../base/api.js";
+import { shellLine } from "../base/commands.js";
+import { counted, el, h, some, useState } from "../base/dom.js";
+import { silentSince } from "../base/live.js";
+import { duration, HOUR_MS, now, rough } from "../base/time.js";
+import { closeButton, Modal } from "./modal.js";
+import { considered, line } from "./offer.js";
+import { Alone, answered, choice, nothing, refused } from "./panel.js";
+import { Progress } from "./progress.js";
+import { signed } from "./signs.js";
+
+const ENDS = ["never", "1h", "4h", "24h"];
+
+/** @param {{ status: ClusterStatus }} props */
+export function CommandDialog({ status }) {
+  const command = considered.use();
+  return (
+    command &&
+    h(
+      Modal,
+      { title: command.title, onClose: () => considered.set(undefined) },
+      h(Alone, {}, h(Steps, { command, status })),
+    )
+  );
+}
+
+/** @param {{ command: Command, status: ClusterStatus }} props */
+function Steps({ command, status }) {
+  const [accepted, onAccepted] = useState(/** @type {Answers["orders"] | undefined} */ (undefined));
+  return accepted
+    ? h(Progress, { accepted, command, status })
+    : h(Form, { command, status, onAccepted });
+}
+
+/** @param {{ command: Command, status: ClusterStatus, onAccepted: (accepted: Answers["orders"]) => void }} props */
+function Form({ command, status, onAccepted }) {
+  const [reason, setReason] = useState("");
+  const [end, setEnd] = useState("never");
+  const [typed, setTyped] = useState("");
+  const [sent, setSent] = useState(/** @type {boolean | Error} */ (false));
+  const unforeseeable = command.withoutLeader && !status.leader;
+  const preview = useAnswer(async () =>
+    unforeseeable
+      ? null
+      : post("orders/preview", { order: { ...command.order, reason: "preview" } }),
+  );
+  const meant = !command.typed || (typed === command.typed && reason.trim() !== "");
+  const ready = preview.answer !== undefined && meant && sent !== true && !silentSince.value;
+
+  const onSubmit = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    if (!ready) return;
+    setSent(true);
+    const until = end === "never" ? undefined : new Date(now() + parseInt(end) * HOUR_MS);
+    post("orders", { order: { ...command.order, reason, until } }).then(onAccepted, (e) =>
+      setSent(uncertain(e)),
+    );
+  };
+  // The second click of a double click on the button that opened this may fall here.
+  const onClick = (/** @type {MouseEvent} */ event) => event.detail > 1 && event.preventDefault();
+
+  return el(
+    "form",
+    { onSubmit },
+    el("p", { class: command.typed ? "grave" : "faint" }, command.meaning),
+    el(
+      "div.preview",
+      { "aria-live": "polite", tabIndex: 0, role: "group", "aria-label": "Effect" },
+      answered(preview, effect),
+    ),
+    field(
+      command.typed ? "Reason, for the history" : "Reason, for the history (optional)",
+      reason,
+      setReason,
+    ),
+    command.expires &&
+      el("div.field", "Ends by itself after", choice("Ends by itself after", ENDS, end, setEnd)),
+    command.typed && field(["Type ", el("strong", command.typed), " to go on"], typed, setTyped),
+    el(
+      "div.field",
+      "The same in a terminal",
+      line(
+        shellLine([
+          ...command.line,
+          ...(end === "never" ? [] : ["--until", end]),
+          ...(reason ? ["--reason", reason] : []),
+        ]),
+      ),
+    ),
+    el("div", { role: "alert" }, sent instanceof Error && refused(sent)),
+    el(
+      "div.buttons",
+      closeButton("Cancel"),
+      el(
+        "button.primary",
+        { class: command.typed && "grave", disabled: !ready, onClick },
+        command.title,
+      ),
+    ),
+  );
+}
+
+/** An order without an answer may have been taken. @param {Refusal} refusal */
+const uncertain = (refusal) =>
+  refusal.status
+    ? refusal
+    : new Refusal(0, {
+        message: refusal.message,
+        remedy: "The order may have been taken all the same: see the timeline.",
+      });
+
+/** @param {Content} label @param {string} value @param {(text: string) => void} change */
+const field = (label, value, change) =>
+  el(
+    "label.field",
+    el("span", label),
+    el("input", {
+      value,
+      autocomplete: "off",
+      autocapitalize: "off",
+      spellcheck: false,
+      onInput: (/** @type {{ currentTarget: HTMLInputElement }} */ e) =>
+        change(e.currentTarget.value),
+    }),
+  );
+
+/** @param {PlanSummary | null} plan */
+function effect(plan) {
+  if (!plan) return nothing("Nobody leads, so nobody can say beforehand what will be started.");
+  const away = plan.downtime.map(({ resource, estimate }) => {
+    const ms = duration(estimate);
+    return ms ? `${resource} (about ${rough(Math.max(ms, 1000))})` : resource;
+  });
+  return [
+    plan.risks.map((risk) => el("p", signed("doubtful", el("strong", risk)))),
+    away.length > 0 && el("p", el("strong", "Not available meanwhile: "), some(away)),
+    el(
+      "h3",
+      plan.steps.length
+        ? `What will be done: ${counted(plan.steps.length, "step")}`
+        : "What will be done",
+    ),
+    plan.steps.length
+      ? el("ul.plain", plan.steps.map(step))
+      : nothing("Nothing is started, stopped or moved."),
+  ];
+}
+
+/** @param {PlanSummary["steps"][0]} step */
+function step({ action, subject, from, to, reason }) {
+  const way =
+    from && to && from !== to ? ` from ${from} to ${to}` : from || to ? ` on ${from ?? to}` : "";
+  return el(
+    "li",
+    signed(
+      "next",
+      `${action} `,
+      el("strong", subject),
+      way,
+      el("span.faint", reason && ` · ${reason}`),
+    ),
+  );
+}

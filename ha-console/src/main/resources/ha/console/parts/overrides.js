@@ -1,0 +1,99 @@
+// What people ordered beyond the definitions: what, who, why, until when, and how to end it.
+
+import { maintenance, revoke, start, stop, unstandby } from "../base/commands.js";
+import { el, table } from "../base/dom.js";
+import { may } from "../base/live.js";
+import { nodeLink, resourceLink } from "../base/route.js";
+import { ago, ahead } from "../base/time.js";
+import { offer } from "./offer.js";
+import { nothing } from "./panel.js";
+import { signed } from "./signs.js";
+
+/** @param {OperatorOverride} o @returns {{ what: Content, end?: Command }} */
+function read(o) {
+  switch (o.type) {
+    case "Standby":
+      return { what: [nodeLink(o.node), " is in standby"], end: unstandby(o.node) };
+    case "NodeMaintenance":
+      return { what: [nodeLink(o.node), " is in maintenance"], end: maintenance(false, o) };
+    case "ClusterMaintenance":
+      return { what: "The cluster is in maintenance", end: maintenance(false) };
+    case "Unmanaged":
+      return { what: [resourceLink(o.resource), " is in maintenance"], end: maintenance(false, o) };
+    case "TargetRole":
+      return {
+        what: [resourceLink(o.resource), ` is to be ${o.role.toLowerCase()}`],
+        end: (o.role === "STARTED" ? stop : start)(o.resource),
+      };
+    case "Move":
+      return { what: [resourceLink(o.resource), " moves", o.to && [" to ", nodeLink(o.to)]] };
+    case "Restart":
+      return { what: [resourceLink(o.resource), " restarts"] };
+    case "FenceWanted":
+      return { what: [nodeLink(o.node), " is to be fenced"] };
+    case "ReplicaBehind":
+      return {
+        what: [
+          resourceLink(o.resource),
+          " is not promoted on ",
+          nodeLink(o.node),
+          ", whose replica is behind",
+        ],
+      };
+    case "Ticket":
+      return {
+        what: `This site holds the ticket ${o.ticket}${o.standby ? ", on standby" : ""}`,
+        end: revoke(o.ticket),
+      };
+    default: // The leader may be newer than the daemon that served this page.
+      return { what: JSON.stringify(o) };
+  }
+}
+
+const NONE = "None: the cluster goes by its definitions alone.";
+
+/** @param {OperatorOverride} override */
+const ends = ({ expires }) => (expires ? ahead(expires) : "when lifted");
+
+/** @param {{ overrides: OverrideFact[] }} props */
+export function OverrideTable({ overrides }) {
+  if (!overrides.length) return nothing(NONE);
+  return table(
+    ["What", "By", "Why", "Since", "Ends", ...(may("OPERATOR") ? ["End it"] : [])],
+    overrides.map(({ override, author, reason, since }) => {
+      const { what, end } = read(override);
+      return [
+        el("strong", what),
+        author,
+        reason || "no reason given",
+        ago(since),
+        ends(override),
+        ...(may("OPERATOR") ? [offer(end)] : []),
+      ];
+    }),
+  );
+}
+
+/** The same where there is little room. @param {{ overrides: OverrideFact[] }} props */
+export function OverrideList({ overrides }) {
+  if (!overrides.length) return nothing(NONE);
+  return el(
+    "ul.plain.bounded",
+    overrides.map(({ override, author, reason }) =>
+      el(
+        "li",
+        signed(
+          "person",
+          read(override).what,
+          el("span.aside", reason && `“${reason}” · `, `${author} · ends `, ends(override)),
+        ),
+      ),
+    ),
+  );
+}
+
+/** Those about a node or a resource. @param {ClusterStatus} status @param {"node" | "resource"} kind @param {string[]} names */
+export const overridesOf = (status, kind, names) =>
+  status.overrides.filter(({ override }) =>
+    names.some((name) => Reflect.get(override, kind) === name),
+  );

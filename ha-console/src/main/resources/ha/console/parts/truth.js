@@ -1,0 +1,69 @@
+// How true this page is: who tells it, with what quorum, and how long ago.
+
+import { el, joined, useEffect, useRef, useState } from "../base/dom.js";
+import { me, silentSince } from "../base/live.js";
+import { clusterLook } from "../base/looks.js";
+import { age, clock } from "../base/time.js";
+import { signed, state } from "./signs.js";
+
+/** A screen reader is not interrupted more often. */
+const ANNOUNCE_EVERY_MS = 4000;
+
+/** @param {{ status: ClusterStatus }} props */
+export function Truth({ status }) {
+  const { quorum, leader, answeredBy } = status;
+  const silent = silentSince.value;
+  const here = me().node;
+  if (silent) {
+    const others = status.nodes.map((node) => node.name).filter((name) => name !== here);
+    return el(
+      "div.truth.silent",
+      signed(
+        "doubtful",
+        el("strong", `No news from ${here} for `, age(silent), "."),
+        ` This is how it was at ${clock(silent)}. Trying again. `,
+        others.length > 0 && [
+          "The cluster may be well: run ",
+          el("code", "hactl console"),
+          ` on ${others.slice(0, 2).join(" or ")}.`,
+        ],
+      ),
+    );
+  }
+  const votes = `${quorum.votes} of ${quorum.total} votes`;
+  if (!leader || !quorum.held) {
+    return el(
+      "div.truth.partial",
+      signed(
+        "doubtful",
+        el("strong", `Only what ${answeredBy} sees.`),
+        ` Nobody leads here (${votes}, ${quorum.needed} needed); other nodes may know more.`,
+      ),
+    );
+  }
+  const facts = [
+    `from ${here}`,
+    `leader ${leader}`,
+    `quorum with ${votes}`,
+    `revision ${status.revision}`,
+  ];
+  return el("div.truth", state({ sign: "well", words: "Live" }), el("span", joined(facts, " · ")));
+}
+
+/** Tells screen readers and the tab's title how the cluster is. @param {{ status: ClusterStatus }} props */
+export function Announcer({ status }) {
+  const words = silentSince.value ? "No news" : clusterLook(status).words;
+  const sentence = silentSince.value
+    ? `No news from ${me().node}`
+    : `${words}. ${status.problems[0]?.text ?? ""}`;
+  const [said, setSaid] = useState(sentence);
+  const newest = useRef(sentence);
+  newest.current = sentence;
+  useEffect(() => {
+    const timer = setInterval(() => setSaid(newest.current), ANNOUNCE_EVERY_MS);
+    return () => (clearInterval(timer), (document.title = "ha"));
+  }, []);
+  // Not an effect: those wait for a frame, which a tab in the background does not draw.
+  document.title = `${words} · ${status.cluster}`;
+  return el("div.spoken", { role: "status" }, said);
+}

@@ -1,0 +1,202 @@
+// What the pages read of the API. The records in ha.api say what each field means.
+
+type Instant = string;
+type AccessRole = "VIEWER" | "OPERATOR" | "ADMIN";
+type Session = { user: string; role: AccessRole; node: string; cluster: string };
+type ApiError = { kind: string; message: string; remedy: string };
+type SourcePosition = { file: string; line: number; column: number };
+
+type ClusterStatus = {
+  at: Instant;
+  cluster: string;
+  answeredBy: string;
+  leader: string | null;
+  quorum: {
+    held: boolean;
+    votes: number;
+    needed: number;
+    total: number;
+    reason: string;
+    waiting: { nodes: string[] } | null;
+  };
+  revision: number;
+  maintenance: boolean;
+  settled: boolean;
+  nodes: NodeStatus[];
+  witnesses: string[];
+  resources: ResourceStatus[];
+  overrides: OverrideFact[];
+  problems: StatusProblem[];
+};
+
+type CheckState = "UNCHECKED" | "OK" | "FAILED";
+
+type NodeStatus = {
+  name: string;
+  standing: "MEMBER" | "JOINING" | "LEAVING" | "LEFT" | "LOST" | "FENCED" | "UNSEEN";
+  since: Instant | null;
+  detail: string;
+  standby: boolean;
+  maintenance: boolean;
+  links: { address: string; state: "UP" | "DOWN" | "UNKNOWN"; lostPercent: number | null }[];
+  fenceDevices: { id: string; state: CheckState; checked: Instant | null }[];
+  pending: { text: string; since: Instant } | null;
+  keeps: string[];
+  version: string | null;
+  installed: string | null;
+};
+
+type ResourceStatus = {
+  id: string;
+  kind: "PRIMITIVE" | "GROUP" | "CLONE" | "PROMOTABLE_CLONE";
+  agent: string;
+  targetRole: string;
+  managed: boolean;
+  blocked: string;
+  instances: Instance[];
+  failures: Failure[];
+  children: ResourceStatus[];
+};
+
+type Instance = {
+  id: string;
+  node: string | null;
+  state: "STOPPED" | "STARTED" | "UNPROMOTED" | "PROMOTED" | "FAILED" | "UNKNOWN";
+  running: { operation: string; since: Instant; target: string | null } | null;
+};
+
+type Failure = {
+  resource: string;
+  node: string;
+  operation: string;
+  count: string;
+  limit: string;
+  last: Instant;
+  expires: Instant | null;
+  reason: string;
+};
+
+type StatusProblem = {
+  severity: "WARNING" | "ERROR";
+  resource: string | null;
+  node: string | null;
+  text: string;
+  since: Instant | null;
+  next: string;
+  nextAt: Instant | null;
+  remedy: string;
+};
+
+type OperatorOverride = { expires?: Instant | null } & (
+  | { type: "Standby" | "NodeMaintenance" | "FenceWanted"; node: string }
+  | { type: "ClusterMaintenance" }
+  | { type: "TargetRole"; resource: string; role: string }
+  | { type: "Unmanaged" | "Restart"; resource: string }
+  | { type: "Move"; resource: string; to: string | null }
+  | { type: "ReplicaBehind"; resource: string; node: string }
+  | { type: "Ticket"; ticket: string; standby: boolean }
+);
+
+type OverrideFact = { override: OperatorOverride; since: Instant; author: string; reason: string };
+
+type HistoryEvent = {
+  at: Instant;
+  text: string;
+  resource: string | null;
+  node: string | null;
+  author: string;
+  gravity: "ROUTINE" | "CHANGE" | "TROUBLE" | null;
+};
+
+type Cause = {
+  text: string;
+  position: SourcePosition;
+  remedies: { kind: "COMMAND" | "EDIT" | "ACT" | "WAIT"; text: string; position: SourcePosition }[];
+};
+
+type Place = { name: string; verdict: "HERE" | "NEXT" | "POSSIBLE" | "NO"; causes: Cause[] };
+
+type Answer = {
+  mood: "FINE" | "WAITING" | "WRONG";
+  headline: string;
+  causes: Cause[];
+  places: Place[];
+};
+
+type Fate = {
+  name: string;
+  from: string[];
+  to: string[];
+  outcome: "STAYS" | "MOVES" | "RESTARTS" | "FEWER" | "DOWN";
+  why: string;
+};
+
+type WhatIf = { quorum: boolean; fenced: string[]; resources: Fate[]; summary: string };
+
+type PlanSummary = {
+  steps: {
+    action: string;
+    subject: string;
+    from: string | null;
+    to: string | null;
+    reason: string;
+  }[];
+  downtime: { resource: string; estimate: string }[];
+  risks: string[];
+};
+
+type ProgressLine = {
+  at: Instant;
+  kind: "NOTE" | "BEGAN" | "DONE" | "FAILED";
+  text: string;
+  detail: string;
+};
+
+type FenceCheck = {
+  level: number;
+  device: string;
+  by: string;
+  state: CheckState;
+  at: Instant | null;
+  detail: string;
+};
+
+type FenceRecord = {
+  node: string;
+  ordered: Instant;
+  ended: Instant | null;
+  outcome: "UNDER_WAY" | "CONFIRMED" | "FAILED";
+  author: string;
+  reason: string;
+  detail: string;
+};
+
+type Dependency = {
+  resource: string;
+  kind: "AFTER" | "TOGETHER" | "APART";
+  on: string;
+  mandatory: boolean;
+  text: string;
+  position: SourcePosition;
+};
+
+type Volume = { resource: string; nodes: string[]; current: string[] };
+type Revision = { number: number; at: Instant; author: string; reason: string };
+
+/** The answer to each question, by its path below /v1. */
+type Answers = {
+  session: Session;
+  explain: { answers: Answer[] };
+  history: { events: HistoryEvent[]; more: boolean };
+  progress: { cursor: string; settled: boolean; events: ProgressLine[] };
+  "what-if": WhatIf;
+  "fence-checks": { checks: FenceCheck[] };
+  "fence-history": { fencings: FenceRecord[] };
+  "why-rebooted": { cause: string; at: Instant | null; verdict: string };
+  dependencies: { dependencies: Dependency[]; more: boolean };
+  volumes: { volumes: Volume[] };
+  config: Revision & { yaml: string };
+  "config/revisions": { revisions: Revision[] };
+  "orders/preview": PlanSummary;
+  orders: { cursor: string; text: string };
+};
