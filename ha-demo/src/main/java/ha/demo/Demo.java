@@ -281,6 +281,11 @@ final class Demo {
       say("  hactl --socket " + cluster.workspace().socket(node) + " status");
     }
     say("  curl http://" + DemoPlan.SERVICE_ADDRESS + ":" + cluster.plan().servicePort() + "/");
+    say("For a link to the web console, which lets your browser in once:");
+    say(
+        "  hactl --socket "
+            + cluster.workspace().socket(cluster.plan().nodes().getFirst())
+            + " console");
     say("Logs and definitions: " + cluster.workspace().root());
     say("To stop everything: Ctrl-C here, or kill " + ProcessHandle.current().pid());
     Thread.currentThread().join();
