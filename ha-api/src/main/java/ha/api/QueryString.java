@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Records of {@link Queries} as the part of a URL after the question mark, and back. */
 public final class QueryString {
@@ -23,7 +24,9 @@ public final class QueryString {
             .orElseThrow(() -> new IllegalStateException(query + " is no plain record"));
     List<String> parts = new ArrayList<>();
     values.forEach((name, value) -> {
-      parts.add(name + "=" + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8));
+      if (!(value instanceof Optional<?>)) {
+        parts.add(name + "=" + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8));
+      }
     });
     return String.join("&", parts);
   }

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,10 +40,12 @@ public final class Executor implements AutoCloseable {
   private final Watching watching = new Watching(event -> tell(step(event)));
   private MonitorSchedule.Pending alarm = () -> {};
   private long alarms;
+  private final AtomicReference<Pressed> pressed;
 
   public Executor(ExecutorSettings settings) {
     this.settings = settings;
     this.machine = new ExecutorMachine(settings.limit());
+    this.pressed = new AtomicReference<>(new Pressed(Pressure.now(), settings.clock().now()));
   }
 
   /** Runs an operation when its turn comes. Each order is to be given once. */
@@ -177,7 +180,7 @@ public final class Executor implements AutoCloseable {
   private void execute(Job job) {
     MonoTime began = now();
     Instant wall = settings.wall().instant();
-    Optional<Thread> hanging = Optional.empty();
+    Optional<Errand> hanging = Optional.empty();
     try {
       PlannedAction.Operation action = job.request().action();
       Optional<ResourceAgent> agent = settings.agents().find(action.agent());
@@ -204,11 +207,11 @@ public final class Executor implements AutoCloseable {
   }
 
   /** Calls the agent, if it may be; the thread in which it hangs all the same. */
-  private Optional<Thread> call(
+  private Optional<Errand> call(
       Job job, ResourceAgent agent, Operation operation, MonoTime began, Instant wall)
       throws InterruptedException {
     OutputKeeper output = new OutputKeeper(settings.agents().settings().commands());
-    Pressure before = Pressure.now();
+    Pressed before = pressed.updateAndGet(last -> last.at(began));
     AgentCall call;
     try {
       AgentCall ordered = call(agent, operation, job.request().action(), term(job), output);
@@ -224,13 +227,13 @@ public final class Executor implements AutoCloseable {
     }
     StopLadder ladder = new StopLadder(job.request().action().force(), agent.provesStopped());
     AgentResult result = ended.get().result();
-    Optional<Thread> hanging = ended.get().hanging();
+    Optional<Errand> hanging = ended.get().hanging();
     if (operation == Operation.STOP) {
       hanging = climb(ladder, job, agent, call, ended.get());
       result = ladder.result();
     }
     watching.begin(agent, call, result);
-    AgentResult explained = Pressed.explain(result, before, now().since(began));
+    AgentResult explained = before.explain(result, now());
     String said = SecretParameters.masked(output.text(), call.parameters());
     end(job, explained, said, ladder.remark(), wall, began);
     return hanging;
@@ -279,7 +282,7 @@ public final class Executor implements AutoCloseable {
   }
 
   /** Goes on from an ordinary stop that has ended; the thread in which the agent hangs. */
-  private Optional<Thread> climb(
+  private Optional<Errand> climb(
       StopLadder ladder, Job job, ResourceAgent agent, AgentCall stop, Invocation.Ended ended)
       throws InterruptedException {
     Invocation.Ended last = ended;
@@ -315,7 +318,7 @@ public final class Executor implements AutoCloseable {
     tell(step(new ExecutorEvent.Ended(job, end)));
   }
 
-  private void release(Job job, Optional<Thread> hanging) {
+  private void release(Job job, Optional<Errand> hanging) {
     tell(
         step(
             new ExecutorEvent.Released(job, hanging.map(t -> job.request().action().operation()))));
@@ -325,7 +328,7 @@ public final class Executor implements AutoCloseable {
     }
   }
 
-  private void awaitEnd(Job job, Thread stuck) {
+  private void awaitEnd(Job job, Errand stuck) {
     try {
       stuck.join();
       tell(step(new ExecutorEvent.HangingEnded(job.request().resource())));

@@ -9,7 +9,6 @@ import ha.agents.ResourceAgent;
 import ha.agents.command.Pause;
 import ha.model.Durations;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -33,7 +32,7 @@ final class Invocation {
    *
    * @param hanging the thread of an agent that did not even heed its interruption
    */
-  record Ended(AgentResult result, Optional<Thread> hanging) {}
+  record Ended(AgentResult result, Optional<Errand> hanging) {}
 
   /**
    * Calls the agent, if {@code gate} lets it: asked on the agent's own thread, with nothing between
@@ -44,13 +43,10 @@ final class Invocation {
   static Optional<Ended> call(ResourceAgent agent, AgentCall call, BooleanSupplier gate)
       throws InterruptedException {
     AtomicReference<Optional<AgentResult>> answer = new AtomicReference<>(Optional.empty());
-    // Not a virtual one: the kernel may hold it (a file system that waits for a lost node), and
-    // with it one of the few carriers that all virtual threads share.
-    Thread worker =
-        Thread.ofPlatform()
-            .daemon()
-            .name(call.operation().wireName() + " " + call.resource())
-            .start(() -> answer.set(perform(agent, call, gate)));
+    Errand worker =
+        Errand.begin(
+            call.operation().wireName() + " " + call.resource(),
+            () -> answer.set(perform(agent, call, gate)));
     if (worker.join(call.remaining().plus(GRACE))) {
       return answer.get().map(result -> new Ended(result, Optional.empty()));
     }
@@ -127,8 +123,8 @@ final class Invocation {
     };
   }
 
-  private static String where(Thread thread) {
-    return Arrays.stream(thread.getStackTrace())
+  private static String where(Errand errand) {
+    return errand.stack().stream()
         .filter(f -> f.getClassName().startsWith("ha.") || !f.getClassName().startsWith("java."))
         .findFirst()
         .map(f -> "in " + f.getClassName() + "." + f.getMethodName() + ":" + f.getLineNumber())

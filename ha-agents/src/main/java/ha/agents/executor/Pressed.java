@@ -3,23 +3,29 @@ package ha.agents.executor;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.command.Pressure;
+import ha.model.MonoTime;
 import java.time.Duration;
 
-/** Says with each timeout how pressed the machine was: the most frequent cause, and gone later. */
-final class Pressed {
-  private Pressed() {}
+/**
+ * Says with each timeout how pressed the machine was: the most frequent cause, and gone later.
+ *
+ * @param read when {@code before} was
+ */
+record Pressed(Pressure before, MonoTime read) {
+  /** Reading it costs more than a built-in monitor, so those that begin together share it. */
+  private static final Duration FRESH = Duration.ofMillis(250);
 
-  /**
-   * The result, with that in its reason where it timed out.
-   *
-   * @param before when the operation began
-   * @param took how long ago that is
-   */
-  static AgentResult explain(AgentResult result, Pressure before, Duration took) {
+  /** For an operation that begins now. */
+  Pressed at(MonoTime now) {
+    return now.since(read).compareTo(FRESH) < 0 ? this : new Pressed(Pressure.now(), now);
+  }
+
+  /** A timeout with what the machine was short of since; any other result as it is. */
+  AgentResult explain(AgentResult result, MonoTime now) {
     if (!(result instanceof TimedOut timedOut)) {
       return result;
     }
-    String shares = Pressure.now().shares(before, took);
+    String shares = Pressure.now().shares(before, now.since(read));
     return shares.isEmpty()
         ? result
         : new TimedOut(timedOut.reason() + "; of this time, something here waited for " + shares);

@@ -14,8 +14,8 @@ import java.util.Optional;
 
 /** An operation that goes on until it is cancelled. */
 final class Recurring {
-  private static final int JITTER_SHARE = 20;
-  private static final Duration MOST_JITTER = Duration.ofSeconds(1);
+  private static final int GRAIN_SHARE = 20;
+  private static final Duration COARSEST_GRAIN = Duration.ofSeconds(1);
 
   /** One change seldom comes alone. */
   private static final Duration HURRY = Duration.ofMillis(200);
@@ -52,9 +52,9 @@ final class Recurring {
     return next;
   }
 
-  /** Lets it come again when it says. */
+  /** Lets it come again; at once after an excused timeout. */
   void schedule(MonoTime now) {
-    next = Optional.of(now.plus(delay()));
+    next = Optional.of(again ? now : soon ? now.plus(HURRY) : afterInterval(now));
   }
 
   /** The next run is not to wait for the interval; whether that is news. */
@@ -115,20 +115,14 @@ final class Recurring {
   }
 
   /**
-   * None after an excused timeout; else the interval, and a little more that differs by resource:
-   * so that not all monitors run at once.
+   * A little later than the interval says, at a round moment: a daemon that is woken for each
+   * monitor by itself spends more on waking than on monitors. How many run at once is limited
+   * anyway.
    */
-  private Duration delay() {
-    if (again) {
-      return Duration.ZERO;
-    }
-    if (soon) {
-      return HURRY;
-    }
+  private MonoTime afterInterval(MonoTime now) {
     Duration interval = key().interval();
-    Duration span = interval.dividedBy(JITTER_SHARE);
-    long most = Math.min(span.toNanos(), MOST_JITTER.toNanos());
-    int hash = (key().resource() + " " + key().operation()).hashCode();
-    return interval.plusNanos(Math.floorMod(hash, Math.max(1, most)));
+    long grain = Math.clamp(interval.toNanos() / GRAIN_SHARE, 1, COARSEST_GRAIN.toNanos());
+    MonoTime due = now.plus(interval);
+    return due.plus(Duration.ofNanos(Math.floorMod(-due.nanos(), grain)));
   }
 }

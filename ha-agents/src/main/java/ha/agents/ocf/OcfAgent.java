@@ -24,6 +24,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.xml.stream.XMLStreamException;
 
@@ -37,6 +40,9 @@ final class OcfAgent implements ResourceAgent {
   private final OcfScripts scripts;
   private final AttributeHelpers helpers;
   private final AtomicReference<Optional<Known>> known = new AtomicReference<>(Optional.empty());
+  private final AtomicReference<CompletableFuture<AgentDescription>> asking =
+      new AtomicReference<>(
+          CompletableFuture.completedFuture(new AgentDescription.Unavailable("not asked yet")));
 
   OcfAgent(AgentRef ref, AgentSettings settings, AttributeHelpers helpers) {
     this.ref = ref;
@@ -58,8 +64,32 @@ final class OcfAgent implements ResourceAgent {
     return switch (scripts.find(ref)) {
       case OcfScripts.Script.Missing missing -> new AgentDescription.Unavailable(missing.reason());
       case OcfScripts.Script.Refused refused -> new AgentDescription.Unavailable(refused.reason());
-      case OcfScripts.Script.Found found -> describe(found.path());
+      case OcfScripts.Script.Found found -> describeOnce(found.path());
     };
+  }
+
+  /** Who comes while the script is being asked gets the same answer: hundreds do after a boot. */
+  private AgentDescription describeOnce(Path script) {
+    CompletableFuture<AgentDescription> own = new CompletableFuture<>();
+    CompletableFuture<AgentDescription> former = asking.get();
+    try {
+      if (former.isDone() && asking.compareAndSet(former, own)) {
+        own.complete(describe(script));
+        return own.get();
+      }
+      return asking.get().get();
+    } catch (ExecutionException | CancellationException e) {
+      return new AgentDescription.Unavailable("agent '" + ref + "' could not be asked: " + e);
+    } catch (InterruptedException e) {
+      return interrupted();
+    } finally {
+      own.cancel(false); // Nobody waits for ever, whatever was thrown.
+    }
+  }
+
+  private AgentDescription interrupted() {
+    Thread.currentThread().interrupt();
+    return new AgentDescription.Unavailable("interrupted while asking agent '" + ref + "'");
   }
 
   private AgentDescription describe(Path script) {
@@ -79,8 +109,7 @@ final class OcfAgent implements ResourceAgent {
       return new AgentDescription.Unavailable(
           "agent '" + ref + "' does not describe itself: " + e.getMessage());
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return new AgentDescription.Unavailable("interrupted while asking agent '" + ref + "'");
+      return interrupted();
     }
   }
 

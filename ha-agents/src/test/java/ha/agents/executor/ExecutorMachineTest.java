@@ -32,6 +32,16 @@ class ExecutorMachineTest {
             "2.0 stop a: Ok");
   }
 
+  @Test
+  void monitorsThatAreDueAtNearlyTheSameTimeRunTogether() {
+    executor.pass(Duration.ofMillis(100));
+    executor.order("monitor a", TEN, 0);
+    executor.pass(Duration.ofMillis(200));
+    executor.order("monitor b", TEN, 0);
+    executor.pass(Duration.ofSeconds(12));
+    assertThat(executor.news()).contains("11.5 monitor a", "11.5 monitor b");
+  }
+
   /** Of four places one is left for whatever changes something. */
   @Test
   void looksNeverTakeAllPlaces() {

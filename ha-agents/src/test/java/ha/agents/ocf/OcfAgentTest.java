@@ -21,8 +21,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -242,6 +247,22 @@ class OcfAgentTest {
     Files.setLastModifiedTime(script, FileTime.fromMillis(1000));
     agent.describe();
     assertThat(Files.readAllLines(count)).hasSize(2);
+  }
+
+  @Test
+  void manyWhoAskAtOnceRunTheScriptOnce() throws Exception {
+    Path count = directory.resolve("count");
+    tree.write("It", "echo x >> " + count + "; sleep 0.3\n" + description(""));
+    ResourceAgent agent = agent();
+
+    try (ExecutorService many = Executors.newVirtualThreadPerTaskExecutor()) {
+      Callable<AgentDescription> ask = agent::describe;
+      for (Future<AgentDescription> answer : many.invokeAll(Collections.nCopies(20, ask))) {
+        assertThat(answer.get()).isInstanceOf(AgentMetadata.class);
+      }
+    }
+
+    assertThat(Files.readAllLines(count)).hasSize(1);
   }
 
   @Test

@@ -124,7 +124,7 @@ final class JsonTree {
     }
   }
 
-  /** The text of a value that holds no lists and nothing absent. */
+  /** The text of a value that holds no lists . */
   static String written(Object value) {
     if (value instanceof Map<?, ?> entries) {
       StringJoiner all = new StringJoiner(",", "{", "}");
@@ -135,11 +135,11 @@ final class JsonTree {
       StringBuilder quoted = new StringBuilder("\"");
       for (int i = 0; i < words.length(); i++) {
         char c = words.charAt(i);
-        boolean asItIs = c >= ' ' && c <= '~' && c != '"' && c != '\\';
+        boolean asItIs = c >= ' ' && c != '"' && c != '\\';
         quoted.append(asItIs ? String.valueOf(c) : "\\u" + HexFormat.of().toHexDigits(c));
       }
       return quoted.append('"').toString();
     }
-    return value.toString();
+    return value instanceof Optional<?> ? "null" : value.toString();
   }
 }

@@ -53,7 +53,7 @@ public final class QuickJson {
     return parts(value).map(parts -> JsonTree.written(parts).getBytes(StandardCharsets.UTF_8));
   }
 
-  /** What JSON holds of the record, by name; what is absent is left out. */
+  /** What JSON holds of the record, by name; what is absent is an empty {@link Optional}. */
   public static Optional<Map<String, Object>> parts(Record value) {
     try {
       return Optional.of(partsOf(value));
@@ -192,9 +192,7 @@ public final class QuickJson {
       require(component.getAccessor().getAnnotations().length == 0);
       Object part = as(Object.class, component.getAccessor().invoke(value));
       Optional<?> present = part instanceof Optional<?> perhaps ? perhaps : Optional.of(part);
-      if (present.isPresent()) {
-        parts.put(component.getName(), tree(present.get()));
-      }
+      parts.put(component.getName(), present.isPresent() ? tree(present.get()) : present);
     }
     return parts;
   }
