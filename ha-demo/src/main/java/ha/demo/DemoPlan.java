@@ -119,7 +119,8 @@ record DemoPlan(
         linkPort,
         from.startupWait(),
         from.fenceDelay(),
-        from.lastMan());
+        from.lastMan(),
+        from.bounds());
   }
 
   private NodeDefinition node(NodeName name) {

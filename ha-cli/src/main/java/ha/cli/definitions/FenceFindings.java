@@ -14,6 +14,7 @@ import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.Unproven;
+import ha.model.detection.TimesInForce;
 import ha.model.yaml.Finding;
 import ha.model.yaml.Finding.Severity;
 import java.io.IOException;
@@ -54,7 +55,7 @@ final class FenceFindings {
   private FenceFindings(Definitions definitions, Path directory) {
     this.definitions = definitions;
     this.directory = directory;
-    Duration lease = definitions.cluster().lease();
+    Duration lease = TimesInForce.longestLease(definitions);
     this.factories =
         DeviceFactories.load(
             new WatchdogDeviceFactory(target -> Optional.empty(), lease),

@@ -128,14 +128,20 @@ public final class ApplyHandler {
         });
   }
 
+  private static ApiError unknownToOlder(String what) {
+    return ApiError.of(
+        ApiError.Kind.REFUSED,
+        what + " is unknown to a node with an older version of had",
+        "hactl status says which; install the newer one there first");
+  }
+
   /** What must not come into force although nothing is wrong with it by itself. */
   private static Optional<ApiError> harm(ApiView s, Definitions next) {
     if (!next.access().isEmpty() && s.format() < Build.ACCESS) {
-      return Optional.of(
-          ApiError.of(
-              ApiError.Kind.REFUSED,
-              "'access' is unknown to a node with an older version of had",
-              "hactl status says which; install the newer one there first"));
+      return Optional.of(unknownToOlder("'access'"));
+    }
+    if (next.cluster().range().written() && s.format() < Build.SILENCES) {
+      return Optional.of(unknownToOlder("a bound of the detection"));
     }
     return s.definitions()
         .flatMap(now ->

@@ -6,6 +6,7 @@ import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames;
+import ha.model.detection.Detection;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.NodeState;
 import ha.model.snapshot.Snapshot;
@@ -30,7 +31,7 @@ import java.util.TreeMap;
 final class StopWithoutLeader {
   /**
    * Detection times for an agreement, or for fencing the peer, before resources pay for the lost
-   * quorum: 10 s by default.
+   * quorum.
    */
   private static final int GRACE = 10;
 
@@ -101,7 +102,10 @@ final class StopWithoutLeader {
     if (since.isEmpty() || !view.isDefined()) {
       return false;
     }
-    Duration grace = view.definitions().cluster().detection().multipliedBy(GRACE);
+    Duration grace =
+        new Detection(view.definitions().cluster(), view.record().experience())
+            .inForce()
+            .multipliedBy(GRACE);
     return now.since(since.get()).compareTo(grace) >= 0;
   }
 

@@ -57,6 +57,7 @@ public final class NodeCore {
   private final Calls calls = new Calls();
   private final Fencings fencings = new Fencings();
   private final LedgerCare ledgerCare;
+  private final DetectionCare detectionCare = new DetectionCare();
   private final WatchedNodes watchedNodes = new WatchedNodes();
   private final OwnFences ownFences;
   private final FenceTestWish fenceTests = new FenceTestWish();
@@ -167,6 +168,7 @@ public final class NodeCore {
         agreement(new AgreementEvent.Tick());
         controller(e);
         calls.tick(now, out);
+        detectionCare.tick(controller, agreement.format(), now, wall).ifPresent(this::agreement);
       }
       case CoreEvent.ForAgreement e -> agreement(e.event());
       case CoreEvent.FenceProgressed e -> fenceProgressed(e);
@@ -216,10 +218,12 @@ public final class NodeCore {
       case AgreementEffect.News e -> {
         agreed(e);
         controller(new ControllerEvent.Agreed(e));
+        detectionCare.retimed(controller).ifPresent(this::agreement);
         calls.leaderIs(controller.leader(), out);
       }
       case AgreementEffect.AppendDone e -> appended(e.token(), true, "");
       case AgreementEffect.AppendFailed e -> appended(e.token(), false, e.why());
+      case AgreementEffect.SilencesEnded e -> detectionCare.ended(e.silences());
       case AgreementEffect.PeerLost e -> say(e.node() + " is lost: " + e.how());
       case AgreementEffect.Left e -> out.add(new CoreEffect.Exit(e.recorded(), e.detail()));
     }
@@ -277,7 +281,7 @@ public final class NodeCore {
   }
 
   private void appended(long token, boolean done, String why) {
-    if (ledgerCare.ended(token, done)) {
+    if (ledgerCare.ended(token, done) || detectionCare.appended(token)) {
       return;
     }
     if (token < 0) {
@@ -345,7 +349,7 @@ public final class NodeCore {
       case CoreEffect.Fence e -> fence(e);
       case CoreEffect.BreakOffFence e -> fencings.breakOff(e, out);
       case CoreEffect.DefinitionsChanged e -> {
-        agreement(new AgreementEvent.SettingsChanged(e.definitions().cluster()));
+        detectionCare.redefined();
         out.add(e);
       }
       case CoreEffect.OfController e -> out.add(e);
@@ -454,7 +458,7 @@ public final class NodeCore {
         QuorumWords.of(agreement.view(), suspendedSince, new Contacts(links)),
         links,
         QuorumWords.programs(agreement.view()),
-        agreement.view().build().needs(),
+        agreement.format(),
         tally.counts());
   }
 }

@@ -35,6 +35,7 @@ import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.OptionNames;
+import ha.model.detection.TimesInForce;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -172,8 +173,8 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
 
   private DeviceFactories factories(Definitions definitions) {
     return DeviceFactories.load(
-        new WatchdogDeviceFactory(this::resetWithin, definitions.cluster().lease()),
-        new DiskDeviceFactory(self, first, definitions.cluster().lease()));
+        new WatchdogDeviceFactory(this::resetWithin, TimesInForce.longestLease(definitions)),
+        new DiskDeviceFactory(self, first, TimesInForce.longestLease(definitions)));
   }
 
   /** Builds the devices anew. */

@@ -2,6 +2,7 @@ package ha.fencing.device;
 
 import ha.model.Durations;
 import ha.model.definition.FenceDeviceDefinition;
+import ha.model.detection.TimesInForce;
 import ha.model.key.Key;
 import ha.model.key.Keys;
 import ha.model.key.Spelling;
@@ -90,7 +91,7 @@ public final class DeviceParameters {
    * @param lease how long a node may act without being heard of; no margin may be shorter
    */
   public Duration margin(Duration lease) {
-    Duration least = lease.plusSeconds(1);
+    Duration least = lease.plus(TimesInForce.CLOCKS);
     Duration usual = least.compareTo(MARGIN) > 0 ? least : MARGIN;
     Duration margin = text("margin").map(Durations::parse).orElse(usual);
     if (margin.compareTo(least) < 0) {

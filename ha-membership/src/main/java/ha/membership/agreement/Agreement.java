@@ -77,6 +77,11 @@ public final class Agreement {
     return state.role.leaseUntil();
   }
 
+  /** The format in which the cluster works. */
+  public int format() {
+    return state.formats.own().needs();
+  }
+
   /** The newest term that this node promised to take part in. */
   public Term term() {
     return state.meta.promised();
@@ -120,6 +125,7 @@ public final class Agreement {
 
   private void notePause(MonoTime now) {
     Duration gap = now.since(state.lastStep);
+    state.silences.stepsAfter(gap);
     if (gap.compareTo(state.settings.lease()) > 0) {
       state.say(
           "This process was not run for " + Durations.text(gap) + "; taking nothing for granted.");
@@ -153,7 +159,7 @@ public final class Agreement {
         state.power.underWay(under.nodes());
       }
       case AgreementEvent.ClaimChanged changed -> state.claim = changed.claim();
-      case AgreementEvent.SettingsChanged changed -> state.settings = changed.settings();
+      case AgreementEvent.SettingsChanged changed -> state.retiming.take(changed.settings());
       case AgreementEvent.RecordWritten written ->
           state.journal.compact(written.index(), written.term(), written.state());
       case AgreementEvent.LeaveRequested ignored -> state.departure.request();
@@ -191,6 +197,7 @@ public final class Agreement {
       return;
     }
     if (over(from, life)) {
+      state.silences.heardTooLate(from, life);
       return;
     }
     if (life.newerThan(peer.incarnation)) {
@@ -227,9 +234,10 @@ public final class Agreement {
       case PeerMessage.Propose propose -> state.role.proposed(from, life, propose);
       case PeerMessage.Append append -> state.role.append(from, life, append);
       case PeerMessage.Install install -> state.role.install(from, life, install);
-      case PeerMessage.Fetch fetch -> fetch(from, life, fetch);
+      case PeerMessage.Fetch fetch -> CatchUp.answer(state, from, life, fetch);
       case PeerMessage.Outcast outcast -> outcast(from, outcast);
       case PeerMessage.Farewell farewell -> state.departure.farewell(farewell);
+      case PeerMessage.Noticed noticed -> state.silences.told(noticed);
       case PeerMessage.Refuse refuse -> {
         noteTerm(refuse.promised());
         state.election.refused(from, refuse);
@@ -271,6 +279,7 @@ public final class Agreement {
     if (!state.peers.heard(peer, beat)) {
       return;
     }
+    state.silences.heard(peer, beat);
     noteTerm(beat.term());
     state.two.beat(from, life, beat);
     tellOfLogsEnd(from, life, beat);
@@ -307,23 +316,6 @@ public final class Agreement {
     if (newer && leaderTerm != null && leaderTerm.open() && state.configured(from)) {
       state.role.leave(from + " leads the newer term " + beat.term());
     }
-  }
-
-  private void fetch(NodeName from, Incarnation life, PeerMessage.Fetch fetch) {
-    if (!state.role.bound()
-        || !state.role.ledBy(from, life)
-        || !fetch.term().equals(state.role.term())) {
-      return;
-    }
-    Journal journal = state.journal;
-    boolean known = journal.at(fetch.after().index()).equals(Optional.of(fetch.after()));
-    state.send(
-        from,
-        new PeerMessage.Fetched(
-            fetch.term(),
-            known ? Optional.empty() : Optional.of(journal.base()),
-            known ? fetch.after() : journal.base().position(),
-            known ? LeaderTerm.batch(state, fetch.after().index()) : List.of()));
   }
 
   private void outcast(NodeName from, PeerMessage.Outcast outcast) {
@@ -369,6 +361,7 @@ public final class Agreement {
     state.departure.upkeep();
     state.election.consider();
     noteLost();
+    state.silences.upkeep();
     state.disk.pump();
     announce();
     state.beats.send();

@@ -7,6 +7,7 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.Turns;
+import ha.model.detection.Silence;
 import ha.model.json.JsonText;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
@@ -120,6 +121,13 @@ public sealed interface AgreementEffect {
 
   /** A member is not heard any more; what it holds it may still hold. */
   record PeerLost(NodeName node, Incarnation incarnation, String how) implements AgreementEffect {}
+
+  /** For the leader: what it or a member has measured; each comes several times. */
+  record SilencesEnded(List<Silence> silences) implements AgreementEffect {
+    public SilencesEnded {
+      silences = List.copyOf(silences);
+    }
+  }
 
   /** This process goes on as a new life, because the cluster gave the former one up. */
   record Reborn(Incarnation incarnation, String reason) implements News {}

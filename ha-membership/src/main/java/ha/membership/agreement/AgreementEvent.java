@@ -68,7 +68,7 @@ public sealed interface AgreementEvent {
   /** Sum of the priorities of what runs here; of two nodes the greater fences first. */
   record ClaimChanged(long claim) implements AgreementEvent {}
 
-  /** New timings from the definitions. */
+  /** New timings, from the definitions or chosen by the cluster. */
   record SettingsChanged(ClusterSettings settings) implements AgreementEvent {}
 
   /** The controller's fold of the ledger up to a committed entry; older entries may go. */

@@ -37,6 +37,8 @@ final class AgreementState {
   final Departure departure;
   final AwaitingFence awaitingFence;
   final Formats formats;
+  final Silences silences;
+  final Retiming retiming;
   final Supplier<JsonText> report;
   final List<AgreementEffect> out = new ArrayList<>();
 
@@ -91,6 +93,8 @@ final class AgreementState {
     this.departure = new Departure(this);
     this.awaitingFence = new AwaitingFence(this);
     this.formats = new Formats(this);
+    this.silences = new Silences(this);
+    this.retiming = new Retiming(this);
   }
 
   boolean unsafe(Unsafe rule) {

@@ -23,8 +23,8 @@ final class Beats {
   private MonoTime dueAt;
   private MonoTime calledAt;
 
-  /** When a beat was sent, and in which term. */
-  record Sent(MonoTime at, Term term) {}
+  /** When a beat was sent, in which term, and which lease it said. */
+  record Sent(MonoTime at, Term term, Duration lease) {}
 
   Beats(AgreementState state) {
     this.state = state;
@@ -63,7 +63,10 @@ final class Beats {
       dueAt = state.now.plus(state.settings.heartbeat());
     }
     seq++;
-    sent.put(seq, new Sent(state.now, state.role.bound() ? state.role.term() : Term.NONE));
+    sent.put(
+        seq,
+        new Sent(
+            state.now, state.role.bound() ? state.role.term() : Term.NONE, state.settings.lease()));
     Duration old = state.settings.detection().multipliedBy(2);
     sent.values().removeIf(one -> state.now.since(one.at).compareTo(old) > 0);
     boolean leads = state.leaderTerm != null && state.role.authority(state.now);

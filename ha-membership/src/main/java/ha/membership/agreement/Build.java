@@ -11,7 +11,7 @@ package ha.membership.agreement;
  * @param knows newest format that it knows
  */
 public record Build(String version, int needs, int knows) {
-  /** 1: {@code FormatRaised}; 2: orders are taken back; 3: others than root have roles. */
+  /** 1: {@code FormatRaised}; the others are named below. */
   public static final int NEWEST = 4;
 
   /** From this format on a leader may take back what it ordered. */
@@ -22,6 +22,9 @@ public record Build(String version, int needs, int knows) {
 
   /** Daemons that all know this format beat through hubs, where they are many. */
   static final int HUBS = 4;
+
+  /** From this format on silences are told and recorded, and the detection follows them. */
+  public static final int SILENCES = 4;
 
   private static final int OLDEST = 0;
 

@@ -1,11 +1,14 @@
 package ha.membership.agreement;
 
 import ha.membership.ledger.LedgerSnapshot;
+import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.ledger.Position;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Before a term is opened its leader takes over the newest ledger of all members. What it had
@@ -35,6 +38,25 @@ final class CatchUp {
     this.source = best;
     this.newest = last;
     this.askedAt = state.now;
+  }
+
+  /** A member's side: gives the proposer what it asks for. */
+  static void answer(
+      AgreementState state, NodeName from, Incarnation life, PeerMessage.Fetch fetch) {
+    if (!state.role.bound()
+        || !state.role.ledBy(from, life)
+        || !fetch.term().equals(state.role.term())) {
+      return;
+    }
+    Journal journal = state.journal;
+    boolean known = journal.at(fetch.after().index()).equals(Optional.of(fetch.after()));
+    state.send(
+        from,
+        new PeerMessage.Fetched(
+            fetch.term(),
+            known ? Optional.empty() : Optional.of(journal.base()),
+            known ? fetch.after() : journal.base().position(),
+            known ? LeaderTerm.batch(state, fetch.after().index()) : List.of()));
   }
 
   NodeName source() {

@@ -449,8 +449,8 @@ final class LeaderTerm {
     return beat != null && beat.seq() > promise.beat() ? beat.rank() : promise.rank();
   }
 
-  /** When a member was heard last, as far as its lease counts from there. */
-  private record Anchor(NodeName node, MonoTime at) {}
+  /** When the lease ends that a member has given. */
+  private record Grant(NodeName node, MonoTime end) {}
 
   /** When the lease of the members that make up the quorum ends; {@code own} if self is enough. */
   MonoTime leaseUntil(MonoTime own) {
@@ -459,17 +459,17 @@ final class LeaderTerm {
     if (state.hasQuorum(counted)) {
       return own;
     }
-    List<Anchor> newestFirst = new ArrayList<>();
+    List<Grant> newestFirst = new ArrayList<>();
     for (NodeName member : members.keySet()) {
       if (!member.equals(state.self)) {
-        state.peers.termAnchor(member).ifPresent(at -> newestFirst.add(new Anchor(member, at)));
+        state.peers.termLeaseEnd(member).ifPresent(at -> newestFirst.add(new Grant(member, at)));
       }
     }
-    newestFirst.sort(Comparator.comparing(Anchor::at).reversed());
-    for (Anchor anchor : newestFirst) {
-      counted.add(anchor.node());
+    newestFirst.sort(Comparator.comparing(Grant::end).reversed());
+    for (Grant grant : newestFirst) {
+      counted.add(grant.node());
       if (state.hasQuorum(counted)) {
-        return anchor.at().plus(state.settings.lease());
+        return grant.end();
       }
     }
     return state.lastStep;

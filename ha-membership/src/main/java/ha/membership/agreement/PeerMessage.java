@@ -6,6 +6,7 @@ import ha.model.FixedMap;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Term;
+import ha.model.detection.Silence;
 import ha.model.json.JsonText;
 import ha.model.ledger.Position;
 import ha.model.snapshot.Standing;
@@ -185,6 +186,13 @@ public sealed interface PeerMessage {
    */
   record Outcast(Incarnation incarnation, Standing standing, Incarnation newest)
       implements PeerMessage {}
+
+  /** To the leader: "these silences have ended lately". */
+  record Noticed(List<Silence> silences) implements PeerMessage {
+    public Noticed {
+      silences = List.copyOf(silences);
+    }
+  }
 
   /** "Your goodbye is recorded." */
   record Farewell(Incarnation incarnation) implements PeerMessage {}

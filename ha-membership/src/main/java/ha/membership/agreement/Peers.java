@@ -48,6 +48,12 @@ final class Peers {
     /** The same without a rest, for beats sent and echoed as members of {@link #anchorTerm}. */
     @Nullable MonoTime termAnchor;
 
+    /** The lease that this beat said. */
+    Duration termLease = Duration.ZERO;
+
+    /** When the leases end that its beats said; the newest may have said a shorter one. */
+    @Nullable MonoTime leasesEnd;
+
     Term anchorTerm = Term.NONE;
     boolean gone;
     boolean saidLost;
@@ -94,6 +100,7 @@ final class Peers {
     }
     peer.beat = beat;
     peer.heardAt = state.now;
+    peer.leasesEnd = later(peer.leasesEnd, state.now.plus(beat.lease()));
     peer.gone = false;
     if (beat.personal().filter(PeerMessage.Personal::asks).isPresent()
         && !state.hubs.watch(peer.name)) {
@@ -159,12 +166,13 @@ final class Peers {
       if (member && ours) {
         MonoTime former = peer.anchorTerm.equals(role.term()) ? peer.termAnchor : null;
         peer.termAnchor = later(former, mine.at());
+        peer.termLease = mine.lease();
         peer.anchorTerm = role.term();
       }
     } else if (role.ledBy(peer.name, peer.incarnation)
         && beat.role() == PeerMessage.Role.LEADING
         && !beat.authority().isNegative()) {
-      role.extendLease(mine.at().plus(beat.authority()));
+      role.extendLease(mine.at().plus(beat.authority()).min(mine.at().plus(mine.lease())));
     }
   }
 
@@ -172,11 +180,14 @@ final class Peers {
     return former == null ? next : former.max(next);
   }
 
-  /** When the newest beat was sent that this member of the present term has echoed in it. */
-  Optional<MonoTime> termAnchor(NodeName node) {
+  /**
+   * When the lease ends that this member has given in the present term: the one it was asked for.
+   */
+  Optional<MonoTime> termLeaseEnd(NodeName node) {
     Peer peer = of(node);
     return peer.anchorTerm.equals(state.role.term())
         ? Optional.ofNullable(peer.termAnchor)
+            .map(at -> at.plus(peer.termLease).min(at.plus(state.settings.lease())))
         : Optional.empty();
   }
 
@@ -348,11 +359,11 @@ final class Peers {
   /** Until when {@code node} may act because this node answered its beats. */
   Optional<MonoTime> leaseGiven(NodeName node) {
     Peer peer = of(node);
-    if (peer.heardAt == null || peer.beat == null || processGone(peer)) {
+    if (peer.leasesEnd == null || peer.beat == null || processGone(peer)) {
       return Optional.empty();
     }
     // Clocks run apart a little; a quarter of a heartbeat is a hundred times what they do.
     Duration slack = state.settings.heartbeat().dividedBy(4);
-    return Optional.of(peer.heardAt.plus(peer.beat.lease()).plus(slack));
+    return Optional.of(peer.leasesEnd.plus(slack));
   }
 }

@@ -195,7 +195,7 @@ final class TermRole {
     }
     if (someOut) {
       // What this node said in a former life counts too.
-      end = end.max(state.bornAt.plus(state.settings.lease()));
+      end = end.max(state.bornAt.plus(state.retiming.formerLease()));
     }
     for (NodeName node : state.others()) {
       if (!taking.containsKey(node) && !state.two.certainlyOver(node)) {

@@ -349,7 +349,8 @@ final class TwoNodes {
     // firewall that is told on both sides to reject the links says the same as a closed port.
     int handicap = slept && !gone ? SLEEPERS_HANDICAP : 0;
     int rank = Math.abs(race.rank(node));
-    Duration delay = state.settings.fenceDelay().multipliedBy(rank + handicap);
+    Duration doubt = gone ? Duration.ZERO : state.retiming.doubt(node);
+    Duration delay = state.settings.fenceDelay().multipliedBy(rank + handicap).plus(doubt);
     boolean sooner = asked != null && delay.compareTo(asked.delay) < 0;
     boolean other = asked != null && !asked.incarnation.equals(life);
     if ((asked == null && !state.now.before(nextAttempt)) || sooner || other) {
@@ -359,7 +360,7 @@ final class TwoNodes {
               ? "its daemon is gone"
               : "not heard for " + Durations.text(state.settings.detection());
       MonoTime since = state.now;
-      lostAt = lostAt == null ? since : lostAt;
+      lostAt = lostAt == null ? since.plus(doubt) : lostAt;
       state.power.fence(
           new Candidate(node, life),
           () ->

@@ -65,6 +65,7 @@ public record MembershipRecord(
       case LedgerEntry.FailuresCleared ignored -> this;
       case LedgerEntry.OverrideSet ignored -> this;
       case LedgerEntry.OverrideLifted ignored -> this;
+      case LedgerEntry.DetectionReviewed ignored -> this;
       case LedgerEntry.Noted ignored -> this;
     };
   }

@@ -260,6 +260,7 @@ final class Host {
         left = true;
         recorded = gone.recorded();
       }
+      case AgreementEffect.SilencesEnded ignored -> {}
       case AgreementEffect.PeerLost ignored -> {}
       case AgreementEffect.Disowned ignored -> {}
       case AgreementEffect.Say say -> opened(say.sentence());

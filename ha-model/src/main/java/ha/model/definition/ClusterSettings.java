@@ -3,6 +3,10 @@ package ha.model.definition;
 import ha.model.Durations;
 import ha.model.key.Keys;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -20,6 +24,7 @@ import java.util.function.UnaryOperator;
  *     before it fences
  * @param lastMan whether a node that was last, with its peer confirmed off, may lead alone; only
  *     tests switch it off
+ * @param bounds within which the cluster chooses, beginning with {@code detection}; empty: it stays
  */
 public record ClusterSettings(
     String name,
@@ -29,23 +34,74 @@ public record ClusterSettings(
     int port,
     Duration startupWait,
     Duration fenceDelay,
-    boolean lastMan) {
+    boolean lastMan,
+    Optional<DetectionBounds> bounds) {
+  /** Keys that leave the cluster a choice. */
+  public static final List<String> BOUNDS =
+      List.of("detection-least", "detection-most", "detection-patience");
+
+  /**
+   * Keys that depend on each other; who writes one of them, and no bound, keeps all as they are.
+   */
+  public static final List<String> TIMES = List.of("heartbeat", "detection", "lease");
+
   /** What holds where only the name is written. */
   public static ClusterSettings named(String name) {
-    Keys keys = DefinitionKeys.of("cluster");
-    return of(key -> key.equals("name") ? name : keys.get(key).usual().orElseThrow());
+    return of(name, key -> Optional.empty());
   }
 
-  /** The settings whose values {@code text} tells, by their keys. */
-  public static ClusterSettings of(UnaryOperator<String> text) {
+  /** The settings of which {@code written} tells the values, by their keys. */
+  public static ClusterSettings of(String name, Function<String, Optional<String>> written) {
+    Keys keys = DefinitionKeys.of("cluster");
+    UnaryOperator<String> text = key -> written.apply(key).or(keys.get(key)::usual).orElseThrow();
+    Function<String, Optional<Duration>> time = key -> written.apply(key).map(Durations::parse);
+    Duration usual = Durations.parse(text.apply("detection"));
+    Optional<DetectionBounds> bounds = bounds(time, usual);
+    Duration detection =
+        time.apply("detection").or(() -> bounds.map(b -> b.clamp(usual))).orElse(usual);
     return new ClusterSettings(
-        text.apply("name"),
+        name,
         Durations.parse(text.apply("heartbeat")),
-        Durations.parse(text.apply("detection")),
-        Durations.parse(text.apply("lease")),
+        detection,
+        bounds.filter(DetectionBounds::leaveChoice).isPresent()
+            ? DetectionBounds.leaseOf(detection)
+            : Durations.parse(text.apply("lease")),
         Integer.parseInt(text.apply("port")),
         Durations.parse(text.apply("startup-wait")),
         Durations.parse(text.apply("fence-delay")),
-        Boolean.parseBoolean(text.apply("last-man")));
+        Boolean.parseBoolean(text.apply("last-man")),
+        bounds);
+  }
+
+  private static Optional<DetectionBounds> bounds(
+      Function<String, Optional<Duration>> time, Duration detection) {
+    DetectionBounds usual = DetectionBounds.USUAL;
+    boolean timed = TIMES.stream().anyMatch(key -> time.apply(key).isPresent());
+    if (BOUNDS.stream().allMatch(key -> time.apply(key).isEmpty())) {
+      return timed ? Optional.empty() : Optional.of(usual);
+    }
+    Optional<Duration> least = time.apply("detection-least");
+    Optional<Duration> most = time.apply("detection-most");
+    // A bound that is not written gives way to one that is.
+    List<Duration> lower = List.of(timed ? detection : usual.least(), most.orElse(detection));
+    List<Duration> upper = List.of(timed ? detection : usual.most(), least.orElse(detection));
+    return Optional.of(
+        new DetectionBounds(
+            least.orElse(Collections.min(lower)),
+            most.orElse(Collections.max(upper)),
+            time.apply("detection-patience").orElse(usual.patience()),
+            true));
+  }
+
+  /** Between which times the detection stays; they are equal where it is fixed. */
+  public DetectionBounds range() {
+    return bounds.orElseGet(
+        () -> new DetectionBounds(detection, detection, DetectionBounds.USUAL.patience(), false));
+  }
+
+  /** The same with the times that the cluster has chosen. */
+  public ClusterSettings with(Duration chosen, Duration itsLease) {
+    return new ClusterSettings(
+        name, heartbeat, chosen, itsLease, port, startupWait, fenceDelay, lastMan, bounds);
   }
 }

@@ -6,6 +6,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.Term;
+import ha.model.detection.Experience;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
  * @param attributes transient attributes by node, and {@link Lasting} ones
  * @param fences newest last
  * @param history newest last
+ * @param experience of silences; empty until one mattered or the detection fell
  */
 public record ClusterRecord(
     Position position,
@@ -38,7 +40,8 @@ public record ClusterRecord(
     List<TimeoutFact> timeouts,
     List<OverrideFact> overrides,
     List<FenceFact> fences,
-    List<HistoryEvent> history) {
+    List<HistoryEvent> history,
+    Optional<Experience> experience) {
   static final int REVISIONS_KEPT = 50;
 
   public static final ClusterRecord EMPTY =
@@ -54,7 +57,8 @@ public record ClusterRecord(
           List.of(),
           List.of(),
           List.of(),
-          List.of());
+          List.of(),
+          Optional.empty());
 
   public ClusterRecord {
     members = FixedMap.copyOf(members);

@@ -5,6 +5,7 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Score;
 import ha.model.Term;
+import ha.model.detection.Experience;
 import ha.model.ledger.ClusterRecord.FailureFact;
 import ha.model.ledger.ClusterRecord.FenceFact;
 import ha.model.ledger.ClusterRecord.OverrideFact;
@@ -41,6 +42,7 @@ final class Fold {
   private List<OverrideFact> overrides;
   private List<FenceFact> fences;
   private List<HistoryEvent> history;
+  private Optional<Experience> experience;
 
   Fold(ClusterRecord before) {
     former = before;
@@ -55,6 +57,7 @@ final class Fold {
     overrides = before.overrides();
     fences = before.fences();
     history = before.history();
+    experience = before.experience();
   }
 
   ClusterRecord apply(Position at, LedgerEntry entry) {
@@ -78,6 +81,7 @@ final class Fold {
       case LedgerEntry.OverrideSet e -> overrideSet(e);
       case LedgerEntry.OverrideLifted e ->
           overrides = without(overrides, o -> o.override().key().equals(e.key()));
+      case LedgerEntry.DetectionReviewed e -> experience = Optional.of(e.experience());
       case LedgerEntry.FormatRaised ignored -> {
         // For those who write entries, not for who reads the record.
       }
@@ -98,7 +102,8 @@ final class Fold {
         timeouts,
         overrides,
         fences,
-        history);
+        history,
+        experience);
   }
 
   private void termBegan(LedgerEntry.TermBegan e) {

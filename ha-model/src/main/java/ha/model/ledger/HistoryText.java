@@ -1,5 +1,6 @@
 package ha.model.ledger;
 
+import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -18,6 +19,7 @@ final class HistoryText {
    */
   static Optional<HistoryEvent> of(ClusterRecord before, Position at, LedgerEntry entry) {
     return entry instanceof LedgerEntry.AttributeChanged
+            || (entry instanceof LedgerEntry.DetectionReviewed e && e.from().equals(e.to()))
         ? Optional.empty()
         : Optional.of(
             new HistoryEvent(
@@ -114,6 +116,9 @@ final class HistoryText {
       case LedgerEntry.OverrideLifted e -> "override " + e.key() + " lifted" + because(e.reason());
       case LedgerEntry.FormatRaised e ->
           "the cluster works in format " + e.format() + ", which all daemons know";
+      case LedgerEntry.DetectionReviewed e ->
+          "detection is %s, not %s%s"
+              .formatted(Durations.text(e.to()), Durations.text(e.from()), because(e.reason()));
       case LedgerEntry.Noted e -> e.text();
     };
   }
@@ -139,6 +144,7 @@ final class HistoryText {
       case LedgerEntry.Noted e -> e.node();
       case LedgerEntry.TermBegan _,
           LedgerEntry.FormatRaised _,
+          LedgerEntry.DetectionReviewed _,
           LedgerEntry.DefinitionsApplied _,
           LedgerEntry.OverrideSet _,
           LedgerEntry.OverrideLifted _ ->

@@ -5,6 +5,7 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
+import ha.model.detection.Experience;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -135,6 +136,16 @@ public sealed interface LedgerEntry {
 
   /** From now on the cluster works in that format, which all its daemons know. */
   record FormatRaised(Instant at, int format) implements LedgerEntry {}
+
+  /**
+   * What the cluster remembers of its silences from now on.
+   *
+   * @param from the detection that was in force, and {@code to} the one that follows; often the
+   *     same
+   */
+  record DetectionReviewed(
+      Instant at, Experience experience, Duration from, Duration to, String reason)
+      implements LedgerEntry {}
 
   /** Something that people should find in the history. */
   record Noted(Instant at, String text, Optional<ResourceId> resource, Optional<NodeName> node)

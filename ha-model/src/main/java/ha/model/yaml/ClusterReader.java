@@ -5,6 +5,7 @@ import ha.model.Score;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.ClusterSettings;
 import ha.model.definition.DefinitionKeys;
+import ha.model.definition.DetectionBounds;
 import ha.model.definition.SourcePosition;
 import ha.model.key.Keys;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Reads {@code cluster:}, the settings of membership and the options of the cluster. */
 final class ClusterReader {
@@ -23,7 +25,6 @@ final class ClusterReader {
 
   private static final int LONGEST_NAME = 63;
   private static final int LEAST_BEATS = 5;
-  private static final List<String> TIMES = List.of("heartbeat", "detection", "lease");
   private static final Keys KEYS = DefinitionKeys.of("cluster").and(DefinitionKeys.CLUSTER_OPTIONS);
 
   private final Reading reading;
@@ -45,8 +46,7 @@ final class ClusterReader {
     }
     Fields fields = written.get();
     String name = name(fields);
-    ClusterSettings settings =
-        ClusterSettings.of(key -> key.equals("name") ? name : fields.text(key));
+    ClusterSettings settings = ClusterSettings.of(name, fields::given);
     times(settings, fields);
     SortedMap<String, String> plain = options.beside(fields, DefinitionKeys.CLUSTER_OPTIONS);
     List<AttributeSet> listed = options.listed(fields, OPTIONS_ID, DefinitionKeys.CLUSTER_OPTIONS);
@@ -84,7 +84,8 @@ final class ClusterReader {
 
   /** Whether the three times that depend on each other fit. */
   private void times(ClusterSettings settings, Fields fields) {
-    if (TIMES.stream().anyMatch(key -> fields.has(key) && fields.given(key).isEmpty())) {
+    if (Stream.concat(ClusterSettings.TIMES.stream(), ClusterSettings.BOUNDS.stream())
+        .anyMatch(key -> fields.has(key) && fields.given(key).isEmpty())) {
       return; // What cannot be read was told of, and nothing is known of the others.
     }
     String detection = Durations.text(settings.detection());
@@ -99,6 +100,7 @@ final class ClusterReader {
           "detection of at least five heartbeats, so that one lost packet kills nobody",
           "write detection: " + Durations.text(least));
     }
+    bounds(settings, fields);
     if (settings.lease().compareTo(settings.detection()) >= 0) {
       reading.findings.error(
           place(fields, "lease"),
@@ -110,6 +112,39 @@ final class ClusterReader {
           "a node to know that it is out before the others act",
           "write lease: " + Durations.text(settings.detection().multipliedBy(4).dividedBy(5)));
     }
+  }
+
+  /** Whether what the cluster may choose fits the other times. */
+  private void bounds(ClusterSettings settings, Fields fields) {
+    DetectionBounds bounds = settings.range();
+    Duration detection = settings.detection();
+    Duration beats = settings.heartbeat().multipliedBy(LEAST_BEATS);
+    if (bounds.least().compareTo(bounds.most()) > 0 && fields.has("detection-least")) {
+      notWithin(
+          fields, "detection-least", bounds.least(), "longer than detection-most", bounds.most());
+    } else if (bounds.least().compareTo(detection) > 0) {
+      notWithin(fields, "detection-least", bounds.least(), "longer than detection", detection);
+    } else if (bounds.most().compareTo(detection) < 0) {
+      notWithin(fields, "detection-most", bounds.most(), "shorter than detection", detection);
+    } else if (bounds.least().compareTo(beats) < 0 && detection.compareTo(beats) >= 0) {
+      notWithin(fields, "detection-least", bounds.least(), "shorter than five heartbeats", beats);
+    }
+    if (bounds.leaveChoice() && fields.has("lease")) {
+      reading.findings.error(
+          place(fields, "lease"),
+          "lease is written, but the cluster chooses its detection",
+          "no lease beside detection-least or detection-most: it is four fifths of what is chosen",
+          "remove lease");
+    }
+  }
+
+  private void notWithin(Fields fields, String key, Duration is, String how, Duration limit) {
+    reading.findings.error(
+        place(fields, key),
+        "%s (%s) is %s (%s)".formatted(key, Durations.text(is), how, Durations.text(limit)),
+        "five heartbeats, detection-least, detection and detection-most, none shorter than the one"
+            + " before",
+        "write " + key + ": " + Durations.text(limit));
   }
 
   /** Where the time stands, or else {@code detection}, which it depends on. */

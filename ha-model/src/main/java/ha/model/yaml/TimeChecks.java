@@ -48,7 +48,7 @@ final class TimeChecks {
   private void deadAfter(Primitive stack) {
     Optional<String> written = AttributeSet.withoutRule(stack.parameters(), DEAD_AFTER);
     Duration waits = written.flatMap(Durations::read).orElse(USUAL);
-    Duration detection = definitions.cluster().detection();
+    Duration detection = definitions.cluster().range().most();
     Duration delay = definitions.cluster().fenceDelay();
     Duration fencing = option(Cluster.FENCE_TIMEOUT);
     Duration fenced = detection.plus(delay).plus(fencing);

@@ -1,6 +1,7 @@
 package ha.model.yaml;
 
 import ha.model.DeviceId;
+import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
@@ -9,6 +10,7 @@ import ha.model.definition.ClusterSettings;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Location;
 import ha.model.definition.Definitions;
+import ha.model.definition.DetectionBounds;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.FencingLevel;
 import ha.model.definition.FencingLevel.Target;
@@ -95,12 +97,20 @@ public final class YamlWriter {
 
   private Map<String, Object> cluster() {
     ClusterSettings settings = definitions.cluster();
+    Optional<DetectionBounds> bounds = settings.bounds().filter(DetectionBounds::written);
+    Written written = new Written("cluster").put("name", settings.name());
+    if (!settings.range().equals(DetectionBounds.USUAL)) {
+      // Even the usual one: who names it has it fixed.
+      written.map().put("detection", Durations.text(settings.detection()));
+    }
     Map<String, Object> map =
-        new Written("cluster")
-            .put("name", settings.name())
-            .put("detection", settings.detection())
+        written
+            .put("detection-least", bounds.map(DetectionBounds::least))
+            .put("detection-most", bounds.map(DetectionBounds::most))
+            .put("detection-patience", bounds.map(DetectionBounds::patience))
             .put("heartbeat", settings.heartbeat())
-            .put("lease", settings.lease())
+            .put(
+                "lease", Optional.of(settings.lease()).filter(_ -> !settings.range().leaveChoice()))
             .put("port", settings.port())
             .put("startup-wait", settings.startupWait())
             .put("fence-delay", settings.fenceDelay())

@@ -144,7 +144,7 @@ final class RandomDefinitions {
   private ClusterSettings settings() {
     ClusterSettings usual = ClusterSettings.named(dice.of("xen-ha", "a.b"));
     return dice.chance(2)
-        ? usual
+        ? bounded(usual.name())
         : new ClusterSettings(
             usual.name(),
             Duration.ofMillis(50L * (1 + dice.upTo(3))),
@@ -153,7 +153,24 @@ final class RandomDefinitions {
             1024 + dice.upTo(1000),
             duration(),
             duration(),
-            dice.chance(2));
+            dice.chance(2),
+            Optional.empty());
+  }
+
+  /** With any of the keys that leave the cluster a choice. */
+  private ClusterSettings bounded(String name) {
+    Map<String, String> written = new TreeMap<>();
+    for (String line :
+        List.of(
+            "detection 1s",
+            "detection-least 700ms",
+            "detection-most 8s",
+            "detection-patience 7d")) {
+      if (dice.chance(2)) {
+        written.put(line.split(" ", 2)[0], line.split(" ", 2)[1]);
+      }
+    }
+    return ClusterSettings.of(name, key -> Optional.ofNullable(written.get(key)));
   }
 
   private SortedMap<NodeName, NodeDefinition> nodes() {

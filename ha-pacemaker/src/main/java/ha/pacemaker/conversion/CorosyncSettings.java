@@ -1,8 +1,6 @@
 package ha.pacemaker.conversion;
 
 import ha.model.definition.ClusterSettings;
-import ha.model.definition.DefinitionKeys;
-import ha.model.key.Keys;
 import ha.pacemaker.cib.CorosyncConf;
 import ha.pacemaker.cib.CorosyncConf.Setting;
 import ha.pacemaker.importing.Notes;
@@ -56,14 +54,8 @@ final class CorosyncSettings {
   ClusterSettings take(String name) {
     settings.forEach(this::note);
     settings.stream().filter(CorosyncSettings::isOfDevice).findFirst().ifPresent(this::witness);
-    Keys keys = DefinitionKeys.of("cluster");
     Optional<String> detection = detection();
-    return ClusterSettings.of(key ->
-        switch (key) {
-          case "name" -> name;
-          case "detection" -> detection.orElse(keys.get(key).usual().orElseThrow());
-          default -> keys.get(key).usual().orElseThrow();
-        });
+    return ClusterSettings.of(name, key -> detection.filter(_ -> key.equals("detection")));
   }
 
   private static boolean isOfDevice(Setting setting) {

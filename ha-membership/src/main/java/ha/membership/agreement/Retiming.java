@@ -1,0 +1,76 @@
+package ha.membership.agreement;
+
+import ha.model.Durations;
+import ha.model.NodeName;
+import ha.model.definition.ClusterSettings;
+import ha.model.definition.DetectionBounds;
+import ha.model.ledger.LedgerEntry;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/**
+ * Each node goes by another detection when it hears that this is committed, so for a moment they
+ * differ, and for good if they are cut just then. Leases do not mind, for each is as long as the
+ * beat said that it stems from. Here is what else has to allow for it.
+ */
+final class Retiming {
+  /** Fence delays after which every rank has had its turn. */
+  private static final int ALL_RANKS = 3;
+
+  private final AgreementState state;
+
+  /** Who has committed the log up to here has the same detection as this node. */
+  private long changedAt;
+
+  Retiming(AgreementState state) {
+    this.state = state;
+  }
+
+  void take(ClusterSettings settings) {
+    if (!settings.detection().equals(state.settings.detection())) {
+      changedAt = state.journal.commit();
+      state.say(
+          "Detection is %s from now on, the lease %s."
+              .formatted(Durations.text(settings.detection()), Durations.text(settings.lease())));
+    }
+    state.settings = settings;
+  }
+
+  /** What others may go by already: nothing is committed that is not in this log. */
+  private Stream<Duration> coming() {
+    return state.journal.pending().stream()
+        .flatMap(one ->
+            one.entry() instanceof LedgerEntry.DetectionReviewed review
+                ? Stream.of(review.to())
+                : Stream.empty())
+        .filter(detection -> !detection.equals(state.settings.detection()));
+  }
+
+  /** The longest lease that a former life of this node may have given. */
+  Duration formerLease() {
+    return Stream.concat(Stream.of(state.settings.lease()), coming().map(DetectionBounds::leaseOf))
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
+  }
+
+  /**
+   * Of two nodes: how much later this one takes the loss of the other to have been. Ranks tell two
+   * apart only if they count from the same moment. So who cannot be sure that both have the same
+   * detection counts from after the longest that there can be, and after all turns of one that is
+   * sure. Where the two really differ, neither is sure.
+   */
+  Duration doubt(NodeName other) {
+    PeerMessage.Beat beat = state.peers.of(other).beat;
+    boolean behind = beat != null && beat.commit() < changedAt;
+    ClusterSettings settings = state.settings;
+    if (!settings.range().leaveChoice() || (!behind && coming().findAny().isEmpty())) {
+      return Duration.ZERO;
+    }
+    return settings
+        .range()
+        .most()
+        .minus(settings.detection())
+        .plus(settings.fenceDelay().multipliedBy(ALL_RANKS));
+  }
+}

@@ -1,0 +1,212 @@
+package ha.membership.agreement;
+
+import ha.model.Incarnation;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.Term;
+import ha.model.detection.Detection;
+import ha.model.detection.Silence;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Measures the silences between a leader and its members, on both sides, and tells the leader of
+ * those that matter. What was measured outlasts the term and the life of this node: a long silence
+ * ends both.
+ */
+final class Silences {
+  /** Beats are lost "again and again" when that happens so often within {@link #LOSS_WINDOW}. */
+  private static final int LOSSES = 5;
+
+  private static final Duration LOSS_WINDOW = Duration.ofMinutes(2);
+
+  /** Nobody answers: each is said so often, with {@link #AGAIN} between. */
+  private static final int REPEATS = 8;
+
+  private static final Duration AGAIN = Duration.ofMillis(500);
+
+  private final AgreementState state;
+
+  /** This node's leader, or its members, in the newest term that was open here. */
+  private final TreeMap<NodeName, Partner> partners = new TreeMap<>();
+
+  /** Former partners that a term has left out. */
+  private final TreeMap<NodeName, Partner> givenUp = new TreeMap<>();
+
+  private final List<News> news = new ArrayList<>();
+  private Term term = Term.NONE;
+  private Incarnation ownLife = Incarnation.UNKNOWN;
+  private MonoTime tellAt;
+
+  /** The newest time for which this daemon was not run, and when that ended. */
+  private Duration pause = Duration.ZERO;
+
+  private MonoTime wokeAt;
+
+  private static final class Partner {
+    final Incarnation life;
+    final Deque<MonoTime> losses = new ArrayDeque<>();
+
+    /** When the newest beat was sent that it has answered. */
+    MonoTime anchor;
+
+    MonoTime heardAt;
+    long seq = Long.MAX_VALUE;
+
+    Partner(Incarnation life, MonoTime now) {
+      this.life = life;
+      this.anchor = now;
+      this.heardAt = now;
+    }
+  }
+
+  private record News(Silence silence, int repeats) {}
+
+  Silences(AgreementState state) {
+    this.state = state;
+    this.tellAt = state.now;
+    this.wokeAt = state.now;
+  }
+
+  /** A step comes so long after the one before. */
+  void stepsAfter(Duration gap) {
+    if (gap.compareTo(state.settings.heartbeat().multipliedBy(2)) < 0) {
+      return;
+    }
+    pause = gap;
+    wokeAt = state.now;
+    // After so long this life may be over, and hear nobody again.
+    if (gap.compareTo(state.settings.lease()) > 0 && state.role.open() && !partners.isEmpty()) {
+      ended(state.self, gap.plus(state.settings.heartbeat()), Silence.Kind.PAUSED);
+    }
+  }
+
+  /** A beat was taken in. */
+  void heard(Peers.Peer peer, PeerMessage.Beat beat) {
+    Partner partner = partners.get(peer.name);
+    if (partner == null || !partner.life.equals(peer.incarnation)) {
+      return;
+    }
+    // Late is not lost, and a beat out of turn may go missing without leaving a gap.
+    Duration gap = state.settings.heartbeat().multipliedBy(7).dividedBy(4);
+    MonoTime anchor = peer.anchor;
+    if (isBetweenTerms() || !state.hubs.watch(peer.name)) {
+      partner.anchor = state.now;
+    } else if (beat.seq() - 1 > partner.seq && state.past(partner.heardAt, gap)) {
+      lostBeat(peer.name, partner);
+    }
+    if (anchor != null && partner.anchor.before(anchor)) {
+      ended(peer.name, partner, Silence.Kind.UNHEARD);
+      partner.anchor = anchor;
+    }
+    partner.seq = beat.seq();
+    partner.heardAt = state.now;
+  }
+
+  /** Whether this node is on its way to a leader that is none of its partners. */
+  private boolean isBetweenTerms() {
+    Optional<NodeName> leader = state.role.leader();
+    return !ownLife.equals(state.incarnation)
+        || leader
+            .filter(node -> !node.equals(state.self) && !partners.containsKey(node))
+            .isPresent();
+  }
+
+  private void lostBeat(NodeName node, Partner partner) {
+    partner.losses.removeIf(at -> state.past(at, LOSS_WINDOW));
+    partner.losses.addLast(state.now);
+    if (partner.losses.size() >= LOSSES) {
+      partner.losses.clear();
+      ended(node, state.settings.heartbeat().multipliedBy(2), Silence.Kind.LOSSY);
+    }
+  }
+
+  /**
+   * A life is heard that was given up. Only the time counts in which nothing came from it: one that
+   * is heard all along and hears nothing may stay so for ever.
+   */
+  void heardTooLate(NodeName node, Incarnation life) {
+    Partner partner = givenUp.containsKey(node) ? givenUp.remove(node) : partners.remove(node);
+    if (partner != null
+        && partner.life.equals(life)
+        && state.past(partner.heardAt, state.settings.detection().dividedBy(2))) {
+      ended(node, partner, Silence.Kind.LOST);
+    }
+  }
+
+  /** It is this node's own silence if it stood still for most of it. */
+  private void ended(NodeName node, Partner partner, Silence.Kind kind) {
+    Duration length = state.now.since(partner.anchor);
+    boolean own = partner.anchor.before(wokeAt) && pause.multipliedBy(2).compareTo(length) > 0;
+    ended(own ? state.self : node, length, own ? Silence.Kind.PAUSED : kind);
+  }
+
+  private void ended(NodeName node, Duration length, Silence.Kind kind) {
+    Silence silence = new Silence(state.wall, node, Duration.ofMillis(length.toMillis()), kind);
+    Detection detection = new Detection(state.settings, Optional.empty());
+    if (!detection.matters(silence) || state.formats.own().needs() < Build.SILENCES) {
+      return;
+    }
+    news.removeIf(
+        one -> detection.isAlike(one.silence, silence) && one.silence.kind().compareTo(kind) < 0);
+    if (news.stream().noneMatch(one -> detection.isAlike(one.silence, silence))) {
+      news.add(new News(silence, REPEATS));
+      tellAt = state.now;
+    }
+  }
+
+  void upkeep() {
+    TermRole role = state.role;
+    if (!role.open()) {
+      return;
+    }
+    NodeName leader = role.leader().orElseThrow();
+    if (!role.term().equals(term)) {
+      opened(leader);
+    }
+    if (news.isEmpty() || state.now.before(tellAt)) {
+      return;
+    }
+    tellAt = state.now.plus(AGAIN);
+    PeerMessage.Noticed noticed =
+        new PeerMessage.Noticed(news.stream().map(News::silence).toList());
+    news.replaceAll(one -> new News(one.silence, one.repeats - 1));
+    news.removeIf(one -> one.repeats == 0);
+    if (role.leads()) {
+      told(noticed);
+    } else {
+      state.send(leader, noticed);
+    }
+  }
+
+  void told(PeerMessage.Noticed noticed) {
+    if (state.role.leads()) {
+      state.out.add(new AgreementEffect.SilencesEnded(noticed.silences()));
+    }
+  }
+
+  private void opened(NodeName leader) {
+    TreeMap<NodeName, Partner> former = new TreeMap<>(partners);
+    if (!ownLife.equals(state.incarnation)) {
+      former.clear();
+    }
+    term = state.role.term();
+    ownLife = state.incarnation;
+    partners.clear();
+    givenUp.putAll(former);
+    for (var member : state.role.members().entrySet()) {
+      NodeName node = member.getKey();
+      givenUp.remove(node);
+      if (!node.equals(state.self) && (state.role.leads() || node.equals(leader))) {
+        Partner known = former.get(node);
+        boolean same = known != null && known.life.equals(member.getValue());
+        partners.put(node, same ? known : new Partner(member.getValue(), state.now));
+      }
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package ha.model.detection;
+
+import static java.util.Comparator.comparing;
+
+import ha.model.Durations;
+import ha.model.definition.ClusterSettings;
+import ha.model.definition.DetectionBounds;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The detection that follows from the definitions and from what the cluster has seen. What is in
+ * force depends on no clock, so all who have the same record have the same; time passes only by
+ * {@link #after}, which the leader asks.
+ */
+public final class Detection {
+  /** What is done once a month is forgotten a few days late rather than early. */
+  private static final Duration REMEMBERED = Duration.ofDays(35);
+
+  /** One that comes all the time is written down no more often than this. */
+  private static final Duration FRESH = Duration.ofDays(1);
+
+  /** A longer one is an outage, which nobody would want the services to wait for. */
+  private static final Duration OUTAGE = Duration.ofSeconds(30);
+
+  /**
+   * Taken while beats get lost. That is the only sign that may come before the first long silence:
+   * something between the nodes is overloaded or breaking, and how badly is not known yet.
+   */
+  private static final Duration WARY = Duration.ofSeconds(3);
+
+  private static final Duration WARY_FOR = Duration.ofHours(1);
+
+  private final ClusterSettings settings;
+  private final DetectionBounds bounds;
+  private final Experience experience;
+
+  /**
+   * @param settings as the definitions say them
+   */
+  public Detection(ClusterSettings settings, Optional<Experience> known) {
+    Duration written = settings.detection();
+    this.settings = settings;
+    this.bounds = settings.range();
+    this.experience =
+        new Experience(
+            written,
+            known.filter(e -> e.written().equals(written)).map(Experience::learnt).orElse(written),
+            known.map(Experience::silences).orElse(List.of()));
+  }
+
+  /**
+   * What to write so that a silence is borne which the definitions do not allow for.
+   *
+   * @param line as it would stand under {@code cluster}
+   */
+  public record Proposal(Duration detection, String line, Silence because) {}
+
+  public Experience experience() {
+    return experience;
+  }
+
+  /** The silence after which a node is lost. */
+  public Duration inForce() {
+    return atLeast(experience.learnt(), experience.silences().stream());
+  }
+
+  /** The silence for whose sake it is as long as it is; empty if none asks for so much. */
+  public Optional<Silence> cause() {
+    return experience.silences().stream()
+        .filter(silence -> bounds.leaveChoice() && isAvoidable(silence))
+        .max(comparing(this::need).thenComparing(Silence::kind))
+        .filter(silence -> need(silence).compareTo(inForce()) >= 0);
+  }
+
+  /** Why it is what it is, for people; without a moment. */
+  public String reason() {
+    if (!bounds.leaveChoice()) {
+      return "as the definitions say";
+    }
+    int learnt = inForce().compareTo(settings.detection());
+    String otherwise =
+        learnt == 0
+            ? "what the cluster begins with"
+            : learnt < 0 ? "the machines have proven quiet" : "falling while all is quiet";
+    return cause().map(Silence::text).orElse(otherwise);
+  }
+
+  /** Only where a silence came close to the most that is allowed, or was longer. */
+  public Optional<Proposal> proposal() {
+    Duration close = DetectionBounds.leaseOf(bounds.most());
+    String key = bounds.leaveChoice() ? "detection-most: " : "detection: ";
+    return measured(experience.silences())
+        .filter(silence -> silence.length().compareTo(close) > 0)
+        .max(comparing(Silence::length))
+        .map(silence -> new Proposal(need(silence), key + Durations.text(need(silence)), silence));
+  }
+
+  /** Whether a silence can make any difference, to what is in force or what is proposed. */
+  public boolean matters(Silence silence) {
+    boolean outage = silence.length().compareTo(OUTAGE) > 0 && !isAvoidable(silence);
+    boolean heeded = bounds.leaveChoice() || silence.kind() != Silence.Kind.LOSSY;
+    return heeded && !outage && need(silence).compareTo(bounds.least()) > 0;
+  }
+
+  /** The detection that bears a silence: half as long again, and one lost beat more. */
+  public Duration need(Silence silence) {
+    return silence.kind() == Silence.Kind.LOSSY
+        ? WARY
+        : RoundTimes.up(silence.length().multipliedBy(3).dividedBy(2).plus(settings.heartbeat()));
+  }
+
+  /**
+   * What holds a moment later. It rises at once, and falls by a quarter for each {@code
+   * detection-patience} in which nothing that is remembered speaks against that.
+   *
+   * @param news silences that have just ended; known ones may be among them
+   * @param watched for how long the nodes were seen together since what is learnt changed last
+   */
+  public Detection after(List<Silence> news, Duration watched, Instant now) {
+    List<Silence> silences = new ArrayList<>(experience.silences());
+    silences.removeIf(silence -> isOlder(silence, memory(silence), now));
+    news.stream().filter(this::matters).forEach(one -> remember(one.endedAt(now), silences));
+    Duration learnt = experience.learnt();
+    if (bounds.leaveChoice()) {
+      learnt = atLeast(learnt, measured(experience.silences()));
+      if (watched.compareTo(bounds.patience()) >= 0) {
+        learnt = RoundTimes.down(learnt.multipliedBy(3).dividedBy(4));
+      }
+      learnt = atLeast(learnt, measured(silences));
+    }
+    return new Detection(
+        settings, Optional.of(new Experience(experience.written(), learnt, silences)));
+  }
+
+  private void remember(Silence news, List<Silence> silences) {
+    Optional<Silence> known = silences.stream().filter(one -> isAlike(one, news)).findFirst();
+    Duration fresh = Collections.min(List.of(FRESH, memory(news).dividedBy(4)));
+    boolean saysMore =
+        known.isEmpty()
+            || isOlder(known.get(), fresh, news.at())
+            || news.kind().compareTo(known.get().kind()) > 0;
+    if (saysMore) {
+      known.ifPresent(silences::remove);
+      silences.add(news);
+    }
+  }
+
+  /** Whether two silences ask for the same, for equally long. */
+  public boolean isAlike(Silence one, Silence other) {
+    return need(one).equals(need(other))
+        && (one.kind() == Silence.Kind.LOSSY) == (other.kind() == Silence.Kind.LOSSY)
+        && isAvoidable(one) == isAvoidable(other);
+  }
+
+  private static Duration memory(Silence silence) {
+    return silence.kind() == Silence.Kind.LOSSY ? WARY_FOR : REMEMBERED;
+  }
+
+  /** Also what lies that far ahead: a clock that was wrong must not keep anything for ever. */
+  private static boolean isOlder(Silence silence, Duration age, Instant now) {
+    return Duration.between(silence.at(), now).abs().compareTo(age) >= 0;
+  }
+
+  /** To rise for one that costs the node anyway would only make every takeover slower. */
+  private boolean isAvoidable(Silence silence) {
+    return silence.length().compareTo(bounds.most()) < 0;
+  }
+
+  /** Those that were as long as they say, and are no mere sign. */
+  private static Stream<Silence> measured(List<Silence> silences) {
+    return silences.stream().filter(silence -> silence.kind() != Silence.Kind.LOSSY);
+  }
+
+  private Duration atLeast(Duration time, Stream<Silence> silences) {
+    return bounds.clamp(
+        silences
+            .filter(this::isAvoidable)
+            .map(this::need)
+            .reduce(time, (a, b) -> a.compareTo(b) > 0 ? a : b));
+  }
+}

@@ -1,0 +1,28 @@
+package ha.model.detection;
+
+import java.time.Duration;
+
+/** Times that a person would write: the longer, the coarser. */
+final class RoundTimes {
+  private RoundTimes() {}
+
+  static Duration up(Duration time) {
+    long grain = grainMillis(time.toMillis());
+    return Duration.ofMillis(Math.ceilDiv(time.toMillis(), grain) * grain);
+  }
+
+  static Duration down(Duration time) {
+    long grain = grainMillis(time.toMillis());
+    return Duration.ofMillis(time.toMillis() / grain * grain);
+  }
+
+  private static long grainMillis(long millis) {
+    if (millis <= 2000) {
+      return millis <= 1000 ? 100 : 200;
+    }
+    if (millis <= 10_000) {
+      return millis <= 5000 ? 500 : 1000;
+    }
+    return 5000;
+  }
+}

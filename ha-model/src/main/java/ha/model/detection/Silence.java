@@ -1,0 +1,43 @@
+package ha.model.detection;
+
+import ha.model.Durations;
+import ha.model.NodeName;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * A time in which a node and its leader had no answer of each other, and after which the same life
+ * was heard again: to fence it for that would have been needless, or was.
+ *
+ * @param at when it ended
+ * @param length counted as {@code detection} is: from sending the newest beat that was answered
+ */
+public record Silence(Instant at, NodeName node, Duration length, Kind kind) {
+  /** What is known of it; a later one says more than an earlier one. */
+  public enum Kind {
+    /** Single beats get lost on all links, again and again. */
+    LOSSY,
+    /** Nobody knows whether the node or the network was at fault. */
+    UNHEARD,
+    /** The node's daemon found itself that it was not run. */
+    PAUSED,
+    /** It was heard again when it had been given up already. */
+    LOST
+  }
+
+  /** The same by another clock. */
+  Silence endedAt(Instant moment) {
+    return new Silence(moment, node, length, kind);
+  }
+
+  /** What happened, for people; without the moment. */
+  public String text() {
+    String time = Durations.rounded(length);
+    return switch (kind) {
+      case LOSSY -> "beats of " + node + " got lost again and again";
+      case UNHEARD -> node + " was not heard for " + time;
+      case PAUSED -> node + " stood still, and was silent for " + time;
+      case LOST -> node + " was given up, and heard again after " + time;
+    };
+  }
+}
