@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param overrides operators' orders in force; {@link ha.model.ledger.OperatorOverride#expires}
  *     says until when
  * @param problems most serious first
+ * @param detection absent without definitions, and from older daemons
  */
 public record ClusterStatus(
     Instant at,
@@ -40,7 +41,8 @@ public record ClusterStatus(
     List<NodeName> witnesses,
     List<ResourceStatus> resources,
     List<OverrideFact> overrides,
-    List<StatusProblem> problems) {
+    List<StatusProblem> problems,
+    Optional<DetectionStatus> detection) {
   public ClusterStatus {
     nodes = List.copyOf(nodes);
     witnesses = List.copyOf(witnesses);

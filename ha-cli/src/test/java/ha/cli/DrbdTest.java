@@ -86,7 +86,8 @@ class DrbdTest extends CommandTest {
         s.witnesses(),
         s.resources(),
         active,
-        s.problems());
+        s.problems(),
+        Optional.empty());
   }
 
   private static NodeStatus standing(NodeStatus n, Standing standing) {

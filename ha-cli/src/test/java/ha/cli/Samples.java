@@ -277,7 +277,8 @@ final class Samples {
         status.witnesses(),
         status.resources(),
         status.overrides(),
-        status.problems());
+        status.problems(),
+        Optional.empty());
   }
 
   private static NodeStatus carolInStandby() {
@@ -360,7 +361,8 @@ final class Samples {
         List.of(),
         resources,
         overrides,
-        problems);
+        problems,
+        Optional.empty());
   }
 
   /** The same, with one node standing otherwise. */

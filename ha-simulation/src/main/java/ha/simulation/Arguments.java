@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param nodes 0: by chance
  * @param witness the last of three nodes is a witness
  * @param variants all broken variants, each until it is caught
+ * @param rough hours on bad machines, in which nobody is to be fenced
  * @param shrink whether to cut schedules of violations down
  */
 record Arguments(
@@ -21,6 +22,7 @@ record Arguments(
     boolean witness,
     Variant variant,
     boolean variants,
+    boolean rough,
     int threads,
     boolean shrink,
     boolean keepGoing) {
@@ -30,6 +32,7 @@ record Arguments(
                       [--variant NAME] [--keep-going] [--no-shrink]
              simulate --seed SEED [--trace] [--nodes 2..32 | --witness] [--variant NAME]
              simulate --variants [--seeds N]
+             simulate --rough [--seeds N] [--from SEED] [--nodes N]
       """;
 
   /**
@@ -46,6 +49,7 @@ record Arguments(
     boolean witness = false;
     Variant variant = Variant.SOUND;
     boolean variants = false;
+    boolean rough = false;
     int threads = 2;
     boolean shrink = true;
     boolean keepGoing = false;
@@ -55,6 +59,7 @@ record Arguments(
         case "--trace" -> traced = true;
         case "--witness" -> witness = true;
         case "--variants" -> variants = true;
+        case "--rough" -> rough = true;
         case "--no-shrink" -> shrink = false;
         case "--keep-going" -> keepGoing = true;
         case "--seeds" -> seeds = number(args, ++i, 1, Long.MAX_VALUE);
@@ -67,7 +72,8 @@ record Arguments(
       }
     }
     return new Arguments(
-        seeds, from, one, traced, nodes, witness, variant, variants, threads, shrink, keepGoing);
+        seeds, from, one, traced, nodes, witness, variant, variants, rough, threads, shrink,
+        keepGoing);
   }
 
   /** The command line that shows one of the seeds again, with everything that happens. */

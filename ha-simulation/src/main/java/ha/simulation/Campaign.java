@@ -38,6 +38,9 @@ final class Campaign {
       out.print(Arguments.USAGE);
       return 2;
     }
+    if (arguments.rough()) {
+      return RoughHour.table(arguments, out);
+    }
     if (arguments.variants()) {
       return variants(arguments);
     }

@@ -32,6 +32,7 @@ public final class Metrics {
     ReplicaMetrics.add(facts, families);
     scrape(status.isPresent(), took, families);
     status.ifPresent(known -> StatusMetrics.add(known, families));
+    status.flatMap(ClusterStatus::detection).ifPresent(d -> DetectionMetrics.add(d, families));
     DaemonMetrics.add(facts, families);
     return families.text();
   }

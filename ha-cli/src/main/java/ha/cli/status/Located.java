@@ -107,7 +107,8 @@ public final class Located {
         status.overrides(),
         status.problems().stream()
             .filter(p -> p.node().isEmpty() || p.node().equals(Optional.of(node)))
-            .toList());
+            .toList(),
+        status.detection());
   }
 
   private static List<ResourceStatus> about(List<ResourceStatus> resources, NodeName node) {

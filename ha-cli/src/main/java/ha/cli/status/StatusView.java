@@ -86,6 +86,9 @@ public final class StatusView {
                         + " by "
                         + change.author()
                         + (change.reason().isEmpty() ? "" : ": " + change.reason()))));
+    status.detection().stream()
+        .flatMap(detection -> DetectionLines.of(detection, status.at(), wide).stream())
+        .forEach(line -> page.add(rest, rest, line));
     if (!status.leader().equals(Optional.of(status.answeredBy()))) {
       page.add(rest, rest, Line.of(Tone.FAINT, "as " + status.answeredBy() + " sees it"));
     }

@@ -2,6 +2,7 @@ package ha.daemon.api;
 
 import ha.api.ClusterStatus;
 import ha.api.ClusterStatus.LastChange;
+import ha.api.DetectionStatus;
 import ha.api.NodeStatus;
 import ha.api.NodeStatus.Pending;
 import ha.api.StatusProblem;
@@ -15,6 +16,9 @@ import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.OptionNames;
+import ha.model.detection.Detection;
+import ha.model.detection.Experience;
+import ha.model.detection.TimesInForce;
 import ha.model.ledger.ClusterRecord.FenceFact;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.Revision;
@@ -55,7 +59,22 @@ final class StatusBuilder {
         definitions.map(d -> List.copyOf(d.witnesses())).orElse(List.of()),
         definitions.map(d -> new ResourceTree(situation, asOrdered(d)).build()).orElse(List.of()),
         situation.record().overrides(),
-        problems());
+        problems(),
+        definitions.map(this::detection));
+  }
+
+  private DetectionStatus detection(Definitions definitions) {
+    Optional<Experience> known = situation.record().experience();
+    Detection detection = new Detection(definitions.cluster(), known);
+    return new DetectionStatus(
+        detection.inForce(),
+        TimesInForce.of(definitions, known).lease(),
+        definitions.cluster().range().least(),
+        definitions.cluster().range().most(),
+        detection.reason(),
+        detection.cause(),
+        detection.proposal(),
+        detection.experience().silences());
   }
 
   /** With what operators ordered laid over them, where that is known. */

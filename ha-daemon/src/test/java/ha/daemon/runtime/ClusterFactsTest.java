@@ -130,7 +130,8 @@ final class ClusterFactsTest {
                 List.of(),
                 List.of())),
         orders,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   @Test

@@ -33,6 +33,16 @@ public final class BlueprintWriter {
     return Blueprint.of(writer.text.toString(), writer.needs);
   }
 
+  /** The same, with these lines for its times. */
+  public static Blueprint timed(Dice dice, int size, List<String> times) {
+    BlueprintWriter writer = new BlueprintWriter(dice);
+    int nodes = size > 0 ? size : dice.pick(List.of(2, 3, 5));
+    writer.cluster(times);
+    writer.nodes(nodes);
+    writer.resources(nodes);
+    return Blueprint.of(writer.text.toString(), writer.needs);
+  }
+
   /** Two nodes by chance, and a third that only votes. */
   public static Blueprint withWitness(Dice dice) {
     BlueprintWriter writer = new BlueprintWriter(dice);
@@ -52,17 +62,23 @@ public final class BlueprintWriter {
         + "\n";
   }
 
+  /** In a third of them it changes all the time: it falls within a minute, and rises by faults. */
   private void cluster() {
-    List<String> timing =
+    cluster(
         dice.pick(
             List.of(
-                List.of("100ms", "1s", "800ms"),
-                List.of("100ms", "1s", "800ms"),
-                List.of("200ms", "2s", "1600ms")));
+                List.of("heartbeat: 100ms", "detection: 1s", "lease: 800ms"),
+                List.of(
+                    "detection: 2s",
+                    "detection-least: 600ms",
+                    "detection-most: 5s",
+                    "detection-patience: 15s"),
+                List.of("heartbeat: 200ms", "detection: 2s", "lease: 1600ms"))));
+  }
+
+  private void cluster(List<String> times) {
     text.append("cluster:\n  name: simulated\n");
-    line("  heartbeat: %s".formatted(timing.get(0)));
-    line("  detection: %s".formatted(timing.get(1)));
-    line("  lease: %s".formatted(timing.get(2)));
+    times.forEach(time -> line("  " + time));
     line("  startup-wait: %s".formatted(dice.pick(List.of("5s", "10s", "20s"))));
     line("  fence-delay: %s".formatted(dice.pick(List.of("1s", "2s"))));
     line("  no-quorum-policy: %s".formatted(dice.pick(List.of("stop", "stop", "freeze"))));

@@ -270,7 +270,7 @@ public final class Oracle implements WorldObserver {
   /** Or was until lately: whoever plans cannot have been told yet. */
   private boolean isMet(Need need, Machine machine) {
     long ordered = world.timeline().nowNanos() - ORDERS_UNDER_WAY.toNanos();
-    long lost = ordered - world.settings().detection().toNanos();
+    long lost = ordered - world.settings().range().most().toNanos();
     return world.machines().stream()
         .filter(m -> !need.sameNode() || m == machine)
         .flatMap(m -> m.lately(need.first(), lost).stream())

@@ -1,0 +1,44 @@
+package ha.api.metrics;
+
+import ha.api.DetectionStatus;
+import ha.model.detection.Silence;
+import ha.model.key.Spelling;
+import java.time.Duration;
+import java.util.Comparator;
+
+/** The detection that is in force, what it stems from, and what is proposed. */
+final class DetectionMetrics {
+  private DetectionMetrics() {}
+
+  static void add(DetectionStatus detection, Families families) {
+    Family times =
+        families.gauge(
+            "had_detection_seconds",
+            "Silence after which a node is lost: in force, its bounds, and proposed if any is.");
+    times.add(seconds(detection.inForce()), "type", "in_force");
+    times.add(seconds(detection.least()), "type", "least");
+    times.add(seconds(detection.most()), "type", "most");
+    detection.proposal().ifPresent(p -> times.add(seconds(p.detection()), "type", "proposed"));
+    families
+        .gauge("had_lease_seconds", "How long a confirmation of membership is good for.")
+        .add(seconds(detection.lease()));
+    Family lengths =
+        families.gauge(
+            "had_silence_seconds",
+            "The silence that the detection stems from; if none does, the longest remembered.");
+    Family moments =
+        families.gauge("had_silence_timestamp_seconds", "When that ended, in Unix seconds.");
+    detection
+        .cause()
+        .or(() -> detection.silences().stream().max(Comparator.comparing(Silence::length)))
+        .ifPresent(silence -> {
+          String[] labels = {"node", silence.node().value(), "kind", Spelling.of(silence.kind())};
+          lengths.add(seconds(silence.length()), labels);
+          moments.add(Families.seconds(silence.at()), labels);
+        });
+  }
+
+  private static double seconds(Duration time) {
+    return time.toMillis() / 1000.0;
+  }
+}

@@ -1,0 +1,122 @@
+package ha.simulation;
+
+import ha.model.Durations;
+import ha.model.detection.TimesInForce;
+import ha.simulation.cluster.Blueprint;
+import ha.simulation.cluster.BlueprintWriter;
+import ha.simulation.oracle.Oracle;
+import ha.simulation.oracle.Violation;
+import ha.simulation.time.Dice;
+import ha.simulation.world.Machine;
+import ha.simulation.world.World;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+/**
+ * A fresh cluster on bad machines: every few minutes one of them stands still for 2 s, and
+ * datagrams are lost. Nothing dies, so every fence is needless.
+ */
+final class RoughHour {
+  private static final Duration FORMED = Duration.ofSeconds(35);
+  private static final Duration FREEZE = Duration.ofSeconds(2);
+
+  /**
+   * What is tried.
+   *
+   * @param times what the definitions say of them
+   * @param spared whether nobody may be fenced; the others are there to compare with
+   */
+  record Trial(List<String> times, int lossPercent, boolean spared) {
+    static final Trial LOSSY = new Trial(List.of(), 10, true);
+    static final Trial CAUTIOUS =
+        new Trial(List.of("detection: 5s", "detection-least: 600ms"), 0, true);
+    static final Trial UNWARNED = new Trial(List.of(), 0, false);
+    static final Trial FIXED = new Trial(List.of("detection: 1s"), 10, false);
+  }
+
+  /**
+   * What came of it.
+   *
+   * @param detection the longest that any node has in the end
+   */
+  record Ending(int freezes, long fences, Duration detection, Optional<Violation> violation) {}
+
+  private RoughHour() {}
+
+  /** Prints a line for each trial; exit status. */
+  static int table(Arguments arguments, PrintStream out) {
+    boolean well = true;
+    String line = "%-40s %5s %8s %7s %13s  %s%n";
+    out.printf(line, "definitions", "loss", "freezes", "fenced", "most an hour", "detection then");
+    for (Trial trial : List.of(Trial.LOSSY, Trial.CAUTIOUS, Trial.UNWARNED, Trial.FIXED)) {
+      List<Ending> endings =
+          LongStream.range(arguments.from(), arguments.from() + arguments.seeds())
+              .mapToObj(seed -> run(trial, seed, arguments.nodes(), Duration.ofHours(1)))
+              .toList();
+      long most = endings.stream().mapToLong(Ending::fences).max().orElse(0);
+      out.printf(
+          line,
+          trial.times().isEmpty() ? "no time named" : String.join(", ", trial.times()),
+          trial.lossPercent() + " %",
+          endings.stream().mapToInt(Ending::freezes).sum(),
+          endings.stream().mapToLong(Ending::fences).sum(),
+          most,
+          endings.stream()
+              .map(Ending::detection)
+              .distinct()
+              .sorted()
+              .map(Durations::text)
+              .toList());
+      List<Violation> violations = endings.stream().flatMap(e -> e.violation().stream()).toList();
+      violations.forEach(violation -> out.println("VIOLATION " + violation));
+      well &= violations.isEmpty() && !(trial.spared() && most > 0);
+    }
+    return well ? 0 : 1;
+  }
+
+  static Ending run(Trial trial, long seed, int nodes, Duration length) {
+    Dice dice = new Dice(seed);
+    Blueprint blueprint = BlueprintWriter.timed(dice.split(), nodes, trial.times());
+    Oracle[] oracle = new Oracle[1];
+    World world =
+        new World(
+            new World.Setup(blueprint, Set.of(), Set.of(), false),
+            dice.split(),
+            made -> {
+              oracle[0] = new Oracle(made);
+              return oracle[0];
+            });
+    world.machines().forEach(one -> world.timeline().after(dice.millis(0, 3000), one::powerOn));
+    world.timeline().after(FORMED, () -> world.network().setLoss(trial.lossPercent() / 100.0));
+    int freezes = 0;
+    for (Duration at = between(dice); at.compareTo(length) < 0; at = at.plus(between(dice))) {
+      Machine machine = dice.pick(world.machines());
+      world.timeline().after(FORMED.plus(at), () -> machine.freeze(FREEZE));
+      freezes++;
+    }
+    long endNanos = FORMED.plus(length).plus(FORMED).toNanos();
+    boolean more = true;
+    while (more && oracle[0].violation().isEmpty()) {
+      more = world.timeline().advance(endNanos);
+    }
+    return new Ending(
+        freezes, world.counters().of("fenced"), detection(world), oracle[0].violation());
+  }
+
+  private static Duration between(Dice dice) {
+    return dice.millis(60_000, 300_000);
+  }
+
+  private static Duration detection(World world) {
+    return world.machines().stream()
+        .flatMap(machine -> machine.daemon().stream())
+        .map(daemon -> daemon.core().controller().record().experience())
+        .map(known -> TimesInForce.of(world.blueprint().definitions(), known).detection())
+        .max(Duration::compareTo)
+        .orElse(Duration.ZERO);
+  }
+}

@@ -1,0 +1,35 @@
+package ha.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.simulation.RoughHour.Ending;
+import ha.simulation.RoughHour.Trial;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The first minutes of it; {@code bin/simulate --rough} does the hour. */
+final class RoughHourTest {
+  private static Ending run(Trial trial, int nodes) {
+    Ending ending = RoughHour.run(trial, 1, nodes, Duration.ofMinutes(6));
+    assertThat(ending.violation()).isEmpty();
+    assertThat(ending.freezes()).isPositive();
+    return ending;
+  }
+
+  @ParameterizedTest(name = "{0} nodes")
+  @ValueSource(ints = {2, 3})
+  void lostBeatsWarnOfTheFirstFreeze(int nodes) {
+    Ending ending = run(Trial.LOSSY, nodes);
+    assertThat(ending.fences()).isZero();
+    assertThat(ending.detection()).isGreaterThan(Duration.ofSeconds(3));
+  }
+
+  @Test
+  void aDetectionThatIsWrittenStaysWhateverItCosts() {
+    Ending ending = run(Trial.FIXED, 3);
+    assertThat(ending.fences()).isPositive();
+    assertThat(ending.detection()).isEqualTo(Duration.ofSeconds(1));
+  }
+}
