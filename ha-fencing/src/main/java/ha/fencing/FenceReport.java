@@ -63,7 +63,7 @@ final class FenceReport {
         orders.areTakenOver()
             || attempts.stream()
                 .anyMatch(a -> a.step() == Step.OFF && a.result().cause().mayHaveActed());
-    return (switched ? "is off, read back by " : FenceFact.OFF_BEFORE + ", read by ") + BY;
+    return (switched ? FenceFact.SWITCHED : FenceFact.OFF_BEFORE + ", read") + " by " + BY;
   }
 
   /** The latest failure of each device. */

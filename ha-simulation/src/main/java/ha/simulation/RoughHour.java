@@ -22,20 +22,21 @@ import java.util.stream.LongStream;
  */
 final class RoughHour {
   private static final Duration FORMED = Duration.ofSeconds(35);
+  private static final Duration EVERY = Duration.ofMinutes(3);
   private static final Duration FREEZE = Duration.ofSeconds(2);
 
   /**
    * What is tried.
    *
    * @param times what the definitions say of them
-   * @param spared whether nobody may be fenced; the others are there to compare with
+   * @param borne how many may be fenced in an hour
    */
-  record Trial(List<String> times, int lossPercent, boolean spared) {
-    static final Trial LOSSY = new Trial(List.of(), 10, true);
+  record Trial(List<String> times, int lossPercent, int borne) {
+    static final Trial LOSSY = new Trial(List.of(), 10, 0);
     static final Trial CAUTIOUS =
-        new Trial(List.of("detection: 5s", "detection-least: 600ms"), 0, true);
-    static final Trial UNWARNED = new Trial(List.of(), 0, false);
-    static final Trial FIXED = new Trial(List.of("detection: 1s"), 10, false);
+        new Trial(List.of("detection: 5s", "detection-least: 600ms"), 0, 0);
+    static final Trial UNWARNED = new Trial(List.of(), 0, 2);
+    static final Trial FIXED = new Trial(List.of("detection: 1s"), 10, Integer.MAX_VALUE);
   }
 
   /**
@@ -55,7 +56,7 @@ final class RoughHour {
     for (Trial trial : List.of(Trial.LOSSY, Trial.CAUTIOUS, Trial.UNWARNED, Trial.FIXED)) {
       List<Ending> endings =
           LongStream.range(arguments.from(), arguments.from() + arguments.seeds())
-              .mapToObj(seed -> run(trial, seed, arguments.nodes(), Duration.ofHours(1)))
+              .mapToObj(seed -> run(trial, seed, arguments.nodes(), Duration.ofHours(1), EVERY))
               .toList();
       long most = endings.stream().mapToLong(Ending::fences).max().orElse(0);
       out.printf(
@@ -73,12 +74,12 @@ final class RoughHour {
               .toList());
       List<Violation> violations = endings.stream().flatMap(e -> e.violation().stream()).toList();
       violations.forEach(violation -> out.println("VIOLATION " + violation));
-      well &= violations.isEmpty() && !(trial.spared() && most > 0);
+      well &= violations.isEmpty() && most <= trial.borne();
     }
     return well ? 0 : 1;
   }
 
-  static Ending run(Trial trial, long seed, int nodes, Duration length) {
+  static Ending run(Trial trial, long seed, int nodes, Duration length, Duration every) {
     Dice dice = new Dice(seed);
     Blueprint blueprint = BlueprintWriter.timed(dice.split(), nodes, trial.times());
     Oracle[] oracle = new Oracle[1];
@@ -93,7 +94,9 @@ final class RoughHour {
     world.machines().forEach(one -> world.timeline().after(dice.millis(0, 3000), one::powerOn));
     world.timeline().after(FORMED, () -> world.network().setLoss(trial.lossPercent() / 100.0));
     int freezes = 0;
-    for (Duration at = between(dice); at.compareTo(length) < 0; at = at.plus(between(dice))) {
+    for (Duration at = between(dice, every);
+        at.compareTo(length) < 0;
+        at = at.plus(between(dice, every))) {
       Machine machine = dice.pick(world.machines());
       world.timeline().after(FORMED.plus(at), () -> machine.freeze(FREEZE));
       freezes++;
@@ -107,8 +110,8 @@ final class RoughHour {
         freezes, world.counters().of("fenced"), detection(world), oracle[0].violation());
   }
 
-  private static Duration between(Dice dice) {
-    return dice.millis(60_000, 300_000);
+  private static Duration between(Dice dice, Duration every) {
+    return dice.millis(every.toMillis() * 2 / 3, every.toMillis() * 4 / 3);
   }
 
   private static Duration detection(World world) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The first minutes of it; {@code bin/simulate --rough} does the hour. */
 final class RoughHourTest {
   private static Ending run(Trial trial, int nodes) {
-    Ending ending = RoughHour.run(trial, 1, nodes, Duration.ofMinutes(6));
+    Ending ending = RoughHour.run(trial, 1, nodes, Duration.ofMinutes(4), Duration.ofSeconds(50));
     assertThat(ending.violation()).isEmpty();
     assertThat(ending.freezes()).isPositive();
     return ending;
@@ -23,6 +23,14 @@ final class RoughHourTest {
   void lostBeatsWarnOfTheFirstFreeze(int nodes) {
     Ending ending = run(Trial.LOSSY, nodes);
     assertThat(ending.fences()).isZero();
+    assertThat(ending.detection()).isGreaterThan(Duration.ofSeconds(3));
+  }
+
+  @ParameterizedTest(name = "{0} nodes")
+  @ValueSource(ints = {2, 3})
+  void withoutAWarningItLearnsFromThoseItHasFenced(int nodes) {
+    Ending ending = run(Trial.UNWARNED, nodes);
+    assertThat(ending.fences()).isBetween(1L, 2L).isLessThan(ending.freezes());
     assertThat(ending.detection()).isGreaterThan(Duration.ofSeconds(3));
   }
 

@@ -22,6 +22,7 @@ final class CodeRules {
     "ha.membership.agreement..",
     "ha.daemon.controller..",
     "ha.model.definition..",
+    "ha.model.detection..",
     "ha.model.foundation..",
     "ha.model.history..",
     "ha.model.snapshot..",

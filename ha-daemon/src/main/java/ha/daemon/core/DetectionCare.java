@@ -9,6 +9,7 @@ import ha.model.detection.Detection;
 import ha.model.detection.Experience;
 import ha.model.detection.Silence;
 import ha.model.detection.TimesInForce;
+import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +27,7 @@ final class DetectionCare {
   private static final Duration REVIEW = Duration.ofSeconds(1);
 
   private final List<Silence> news = new ArrayList<>();
+  private final Hangs hangs = new Hangs();
   private Optional<Experience> followed = Optional.empty();
   private boolean redefined;
   private boolean writing;
@@ -81,11 +83,15 @@ final class DetectionCare {
     if (!known || writing || !controller.isLeading() || definitions.isEmpty()) {
       return Optional.empty();
     }
-    return due || !news.isEmpty() ? review(definitions.get(), wall) : Optional.empty();
+    return due || !news.isEmpty()
+        ? review(definitions.get(), controller.record(), wall)
+        : Optional.empty();
   }
 
-  private Optional<AgreementEvent> review(Definitions definitions, Instant wall) {
+  private Optional<AgreementEvent> review(
+      Definitions definitions, ClusterRecord record, Instant wall) {
     Detection before = new Detection(definitions.cluster(), followed);
+    news.addAll(hangs.news(record, before.inForce()));
     Detection after = before.after(news, watched, wall);
     news.clear();
     if (after.experience().equals(before.experience())) {

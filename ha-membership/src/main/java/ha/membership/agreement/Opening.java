@@ -64,6 +64,6 @@ final class Opening {
     }
     return state.peers.processGone(node)
         ? "its daemon is gone, as its machine told " + state.self
-        : state.self + " has not heard it for " + Durations.text(state.settings.detection());
+        : state.self + LedgerEntry.NodeLost.UNHEARD + Durations.text(state.settings.detection());
   }
 }

@@ -29,8 +29,8 @@ public final class Detection {
   private static final Duration OUTAGE = Duration.ofSeconds(30);
 
   /**
-   * Taken while beats get lost. That is the only sign that may come before the first long silence:
-   * something between the nodes is overloaded or breaking, and how badly is not known yet.
+   * Taken where something is wrong, and how badly is not known: while beats get lost, which is the
+   * only sign that may come before the first long silence, and when nodes hang.
    */
   private static final Duration WARY = Duration.ofSeconds(3);
 
@@ -67,14 +67,14 @@ public final class Detection {
 
   /** The silence after which a node is lost. */
   public Duration inForce() {
-    return atLeast(experience.learnt(), experience.silences().stream());
+    return atLeast(experience.learnt(), telling(experience.silences()));
   }
 
   /** The silence for whose sake it is as long as it is; empty if none asks for so much. */
   public Optional<Silence> cause() {
-    return experience.silences().stream()
+    return telling(experience.silences())
         .filter(silence -> bounds.leaveChoice() && isAvoidable(silence))
-        .max(comparing(this::need).thenComparing(Silence::kind))
+        .max(comparing(this::need).thenComparing(Silence::kind).thenComparing(Silence::at))
         .filter(silence -> need(silence).compareTo(inForce()) >= 0);
   }
 
@@ -97,7 +97,7 @@ public final class Detection {
     String key = bounds.leaveChoice() ? "detection-most: " : "detection: ";
     return measured(experience.silences())
         .filter(silence -> silence.length().compareTo(close) > 0)
-        .max(comparing(Silence::length))
+        .max(comparing(this::need).thenComparing(Silence::at))
         .map(silence -> new Proposal(need(silence), key + Durations.text(need(silence)), silence));
   }
 
@@ -110,9 +110,13 @@ public final class Detection {
 
   /** The detection that bears a silence: half as long again, and one lost beat more. */
   public Duration need(Silence silence) {
-    return silence.kind() == Silence.Kind.LOSSY
-        ? WARY
-        : RoundTimes.up(silence.length().multipliedBy(3).dividedBy(2).plus(settings.heartbeat()));
+    Duration borne =
+        RoundTimes.up(silence.length().multipliedBy(3).dividedBy(2).plus(settings.heartbeat()));
+    return switch (silence.kind()) {
+      case LOSSY -> WARY;
+      case HUNG -> Collections.max(List.of(WARY, borne));
+      case UNHEARD, PAUSED, LOST -> borne;
+    };
   }
 
   /**
@@ -125,7 +129,13 @@ public final class Detection {
   public Detection after(List<Silence> news, Duration watched, Instant now) {
     List<Silence> silences = new ArrayList<>(experience.silences());
     silences.removeIf(silence -> isOlder(silence, memory(silence), now));
-    news.stream().filter(this::matters).forEach(one -> remember(one.endedAt(now), silences));
+    for (Silence one : news.stream().filter(this::matters).toList()) {
+      if (one.kind() != Silence.Kind.HUNG) {
+        remember(one.endedAt(now), silences);
+      } else if (!isOlder(one, REMEMBERED, now)) {
+        rememberHang(one, silences);
+      }
+    }
     Duration learnt = experience.learnt();
     if (bounds.leaveChoice()) {
       learnt = atLeast(learnt, measured(experience.silences()));
@@ -151,10 +161,24 @@ public final class Detection {
     }
   }
 
+  /**
+   * Each leader finds the same ones in the record. Of those that ask for the same, two are kept.
+   */
+  private void rememberHang(Silence hang, List<Silence> silences) {
+    if (hangs(silences).allMatch(known -> known.at().isBefore(hang.at()))) {
+      List<Silence> alike = hangs(silences).filter(known -> isAlike(known, hang)).toList();
+      if (alike.size() > 1) {
+        silences.remove(alike.getFirst());
+      }
+      silences.add(hang);
+    }
+  }
+
   /** Whether two silences ask for the same, for equally long. */
   public boolean isAlike(Silence one, Silence other) {
     return need(one).equals(need(other))
         && (one.kind() == Silence.Kind.LOSSY) == (other.kind() == Silence.Kind.LOSSY)
+        && (one.kind() == Silence.Kind.HUNG) == (other.kind() == Silence.Kind.HUNG)
         && isAvoidable(one) == isAvoidable(other);
   }
 
@@ -172,9 +196,19 @@ public final class Detection {
     return silence.length().compareTo(bounds.most()) < 0;
   }
 
-  /** Those that were as long as they say, and are no mere sign. */
+  private static Stream<Silence> hangs(List<Silence> silences) {
+    return silences.stream().filter(silence -> silence.kind() == Silence.Kind.HUNG);
+  }
+
+  /** One hang says nothing: it may have been a crash, or somebody has tried the cluster out. */
+  private static Stream<Silence> telling(List<Silence> silences) {
+    boolean several = hangs(silences).count() > 1;
+    return silences.stream().filter(silence -> several || silence.kind() != Silence.Kind.HUNG);
+  }
+
+  /** Those that are more than a sign. */
   private static Stream<Silence> measured(List<Silence> silences) {
-    return silences.stream().filter(silence -> silence.kind() != Silence.Kind.LOSSY);
+    return telling(silences).filter(silence -> silence.kind() != Silence.Kind.LOSSY);
   }
 
   private Duration atLeast(Duration time, Stream<Silence> silences) {

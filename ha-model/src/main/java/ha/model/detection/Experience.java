@@ -9,8 +9,8 @@ import java.util.List;
  * @param written the {@code detection} of the definitions that it began with; with another one it
  *     begins anew
  * @param learnt what it has come to since
- * @param silences for each detection that any asked for, the newest; so they are a few dozen at
- *     most
+ * @param silences for each detection that any asked for, the newest (of hangs two); so they are a
+ *     few dozen at most
  */
 public record Experience(Duration written, Duration learnt, List<Silence> silences) {
   public Experience {

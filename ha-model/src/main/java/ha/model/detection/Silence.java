@@ -7,7 +7,7 @@ import java.time.Instant;
 
 /**
  * A time in which a node and its leader had no answer of each other, and after which the same life
- * was heard again: to fence it for that would have been needless, or was.
+ * was heard again, or might have been: to fence it for that would have been needless, or was.
  *
  * @param at when it ended
  * @param length counted as {@code detection} is: from sending the newest beat that was answered
@@ -22,7 +22,12 @@ public record Silence(Instant at, NodeName node, Duration length, Kind kind) {
     /** The node's daemon found itself that it was not run. */
     PAUSED,
     /** It was heard again when it had been given up already. */
-    LOST
+    LOST,
+    /**
+     * It stood still until it was switched off, so the length is only the least. Whether it would
+     * have woken is not known: a kernel that has crashed looks the same.
+     */
+    HUNG
   }
 
   /** The same by another clock. */
@@ -37,6 +42,7 @@ public record Silence(Instant at, NodeName node, Duration length, Kind kind) {
       case LOSSY -> "beats of " + node + " got lost again and again";
       case UNHEARD -> node + " was not heard for " + time;
       case PAUSED -> node + " stood still, and was silent for " + time;
+      case HUNG -> "once more a node was fenced while it stood still: " + node;
       case LOST -> node + " was given up, and heard again after " + time;
     };
   }

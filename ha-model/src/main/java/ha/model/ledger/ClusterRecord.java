@@ -153,6 +153,9 @@ public record ClusterRecord(
     /** Begins what a device tells of a node that had no power before anything was switched. */
     public static final String OFF_BEFORE = "was off already";
 
+    /** The same of a node whose power it has switched off. */
+    public static final String SWITCHED = "is off, read back";
+
     boolean isFor(NodeName node, Incarnation incarnation) {
       return this.node.equals(node) && this.incarnation.equals(incarnation);
     }
@@ -161,6 +164,11 @@ public record ClusterRecord(
     public boolean wasOffBefore() {
       boolean person = by.contains("@"); // No device has one in its name.
       return state == State.CONFIRMED && (person || detail.contains(OFF_BEFORE));
+    }
+
+    /** Whether the node is known to have had power until it was fenced. */
+    public boolean hadPower() {
+      return state == State.CONFIRMED && detail.contains(SWITCHED);
     }
 
     /** How far it got. */

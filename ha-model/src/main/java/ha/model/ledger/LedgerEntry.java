@@ -56,7 +56,10 @@ public sealed interface LedgerEntry {
 
   /** A node is gone without goodbye. */
   record NodeLost(Instant at, NodeName node, Incarnation incarnation, String how)
-      implements LedgerEntry {}
+      implements LedgerEntry {
+    /** Stands in {@code how} where nothing is known but that the node was silent. */
+    public static final String UNHEARD = " has not heard it for ";
+  }
 
   /** Fencing of a node was ordered. */
   record FenceOrdered(Instant at, NodeName node, Incarnation incarnation, String reason)

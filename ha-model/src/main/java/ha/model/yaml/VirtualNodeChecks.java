@@ -2,6 +2,7 @@ package ha.model.yaml;
 
 import ha.model.Durations;
 import ha.model.definition.Definitions;
+import ha.model.definition.DetectionBounds;
 import ha.model.definition.FenceDeviceDefinition;
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -21,7 +22,8 @@ final class VirtualNodeChecks {
   private VirtualNodeChecks() {}
 
   static void run(Definitions definitions, Findings findings) {
-    Duration detection = definitions.cluster().detection();
+    DetectionBounds bounds = definitions.cluster().range();
+    Duration detection = bounds.written() ? bounds.least() : definitions.cluster().detection();
     if (detection.compareTo(ENOUGH) >= 0) {
       return;
     }

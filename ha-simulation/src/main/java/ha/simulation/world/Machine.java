@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class Machine {
   private static final Duration RESTART = Duration.ofSeconds(2);
 
+  private final SimulatedBlackBox blackBox = new SimulatedBlackBox();
   private final World world;
   private final NodeName name;
   private final int index;
@@ -61,6 +62,10 @@ public final class Machine {
 
   public NodeName name() {
     return name;
+  }
+
+  SimulatedBlackBox blackBox() {
+    return blackBox;
   }
 
   public int index() {

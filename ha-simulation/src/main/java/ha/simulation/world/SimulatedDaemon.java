@@ -94,6 +94,7 @@ public final class SimulatedDaemon {
     machine.note("daemon starts as life " + life);
     world.counters().count("daemon starts");
     world.observer().born(this);
+    machine.blackBox().open(machine.wall()).ifPresent(this::deliver);
     tick();
   }
 
@@ -298,7 +299,8 @@ public final class SimulatedDaemon {
       case CoreEffect.GatherFacts _,
           CoreEffect.DefinitionsChanged _,
           CoreEffect.WatchdogsKnown _ -> {}
-      case CoreEffect.NodeOff _, CoreEffect.CheckFencing _, CoreEffect.Noted _ -> {}
+      case CoreEffect.NodeOff _, CoreEffect.CheckFencing _ -> {}
+      case CoreEffect.Noted e -> machine.blackBox().write(e, life, machine.wall());
       case CoreEffect.WakeAt e -> wakeAt(e.moment());
       case CoreEffect.EndEverything e -> {
         disowned = true;

@@ -1,0 +1,75 @@
+package ha.daemon.core;
+
+import ha.daemon.blackbox.FormerEnd;
+import ha.daemon.blackbox.Note;
+import ha.model.NodeName;
+import ha.model.detection.Silence;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ClusterRecord.FenceFact;
+import ha.model.ledger.LedgerEntry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Finds the nodes that were switched off while they stood still. Where the fence is quicker than
+ * the pause nobody hears such a life again; but it had power, its port was not closed, and its
+ * black box says that it never noticed anything, as one that is cut off would.
+ */
+final class Hangs {
+  /** What each node has said of its former daemon; each is judged once. */
+  private final Map<NodeName, String> judged = new TreeMap<>();
+
+  /**
+   * Those that the record tells of since the last call.
+   *
+   * @param detection for so long at least they stood still
+   */
+  List<Silence> news(ClusterRecord record, Duration detection) {
+    List<Silence> found = new ArrayList<>();
+    record
+        .attributes()
+        .forEach((node, said) -> {
+          String text = said.get(FormerEnd.ATTRIBUTE);
+          if (text != null && !text.equals(judged.put(node, text))) {
+            FormerEnd.read(text)
+                .filter(Hangs::noticedNothing)
+                .flatMap(end -> fence(node, end, record))
+                .map(fence -> new Silence(fence.changedAt(), node, detection, Silence.Kind.HUNG))
+                .ifPresent(found::add);
+          }
+        });
+    return found;
+  }
+
+  private static boolean noticedNothing(FormerEnd end) {
+    long alone = end.newest(Note.Kind.ALONE).map(Note::number).orElse(Long.MIN_VALUE);
+    return end.newest(Note.Kind.MEMBER).filter(member -> member.number() > alone).isPresent();
+  }
+
+  private static Optional<FenceFact> fence(NodeName node, FormerEnd end, ClusterRecord record) {
+    return record.fences().stream()
+        .filter(fence -> fence.node().equals(node) && fence.incarnation().equals(end.life()))
+        .filter(FenceFact::hadPower)
+        .filter(fence -> wasForSilence(fence, record))
+        .findFirst();
+  }
+
+  /** What is on record of the node last before the fence; not so if a person ordered that. */
+  private static boolean wasForSilence(FenceFact fence, ClusterRecord record) {
+    String lost = fence.node() + " lost: ";
+    String ordered = "fencing " + fence.node();
+    return record.history().reversed().stream()
+        .filter(event -> !event.at().isAfter(fence.orderedAt()))
+        .filter(event -> event.node().equals(Optional.of(fence.node())))
+        .filter(event -> event.resource().isEmpty())
+        .map(event -> event.text())
+        .filter(text -> !text.startsWith(ordered) && !text.contains(fence.detail()))
+        .findFirst()
+        .filter(text -> text.startsWith(lost) && text.contains(LedgerEntry.NodeLost.UNHEARD))
+        .isPresent();
+  }
+}

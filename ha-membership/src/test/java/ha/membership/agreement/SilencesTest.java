@@ -1,0 +1,102 @@
+package ha.membership.agreement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.model.detection.Silence;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What whoever leads is told of silences; alice leads at first. */
+final class SilencesTest {
+  private final World world = new World(5, Set.of(), "alice", "bob", "carol");
+
+  @BeforeEach
+  void form() {
+    world.json = true;
+    world.startAll();
+    world.run(Duration.ofSeconds(2));
+  }
+
+  private List<Silence> told() {
+    world.healAll();
+    world.run(Duration.ofSeconds(3));
+    assertThat(world.violations).isEmpty();
+    return world.all().stream()
+        .flatMap(host -> host.all(AgreementEffect.SilencesEnded.class).stream())
+        .flatMap(ended -> ended.silences().stream())
+        .toList();
+  }
+
+  private void isolate(String node, long millis) {
+    world.all().forEach(other -> world.cutBoth(node, other.name.value()));
+    world.run(Duration.ofMillis(millis));
+  }
+
+  private void assertTold(String node, Silence.Kind kind, long millis) {
+    assertThat(told())
+        .anyMatch(one -> one.node().value().equals(node) && one.kind() == kind)
+        .allSatisfy(one -> assertThat(one.length().toMillis()).isBetween(millis, millis + 400));
+  }
+
+  @Test
+  void nothingWhereAllIsQuiet() {
+    world.run(Duration.ofSeconds(20));
+    assertThat(told()).isEmpty();
+  }
+
+  @Test
+  void aShortCut() {
+    isolate("carol", 500);
+    assertTold("carol", Silence.Kind.UNHEARD, 500);
+  }
+
+  @Test
+  void aMemberThatWasGivenUp() {
+    isolate("carol", 3000);
+    assertTold("carol", Silence.Kind.LOST, 3000);
+  }
+
+  @Test
+  void aLeaderThatWasGivenUp() {
+    isolate("alice", 3000);
+    assertTold("alice", Silence.Kind.LOST, 3000);
+  }
+
+  @Test
+  void aPauseIsToldByTheNextLife() {
+    world.host("carol").pause(Duration.ofSeconds(2));
+    world.run(Duration.ofSeconds(2));
+    assertTold("carol", Silence.Kind.PAUSED, 2000);
+  }
+
+  @Test
+  void nothingOfANodeThatDied() {
+    world.host("carol").powerOff();
+    world.run(Duration.ofSeconds(3));
+    world.host("carol").start();
+    assertThat(told()).isEmpty();
+  }
+
+  @Test
+  void lostBeats() {
+    world.loss = 0.05;
+    world.run(Duration.ofSeconds(20));
+    assertThat(told()).anyMatch(one -> one.kind() == Silence.Kind.LOSSY);
+  }
+
+  @Test
+  void nothingIsSentThatAnOlderDaemonCouldNotRead() {
+    World older = new World(5, Set.of(), "alice", "bob", "carol");
+    older.host("bob").build = Host.NEW.heldAt(Build.SILENCES - 1);
+    older.startAll();
+    older.loss = 0.05;
+    older.run(Duration.ofSeconds(20));
+    assertThat(older.all())
+        .flatMap(host -> host.all(AgreementEffect.Send.class))
+        .isNotEmpty()
+        .noneMatch(send -> send.message() instanceof PeerMessage.Noticed);
+  }
+}

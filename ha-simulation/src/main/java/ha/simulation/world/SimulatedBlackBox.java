@@ -1,0 +1,28 @@
+package ha.simulation.world;
+
+import ha.daemon.blackbox.FormerEnd;
+import ha.daemon.blackbox.Note;
+import ha.daemon.controller.CoreEffect;
+import ha.daemon.controller.CoreEvent;
+import ha.model.Incarnation;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** A machine's black box; it keeps the last line only. */
+final class SimulatedBlackBox {
+  private Optional<Note> last = Optional.empty();
+
+  void write(CoreEffect.Noted line, Incarnation life, Instant at) {
+    last = Optional.of(new Note(1, at, life, "", line.kind(), line.text()));
+  }
+
+  /** What a daemon that begins tells of the one before it. */
+  Optional<CoreEvent> open(Instant now) {
+    Optional<Note> former = last;
+    last = Optional.empty();
+    return former
+        .map(note -> new FormerEnd(note.life(), note.at(), false, now, List.of(note)))
+        .map(end -> new CoreEvent.AttributeSet(FormerEnd.ATTRIBUTE, Optional.of(end.write())));
+  }
+}
