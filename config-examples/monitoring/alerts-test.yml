@@ -149,6 +149,8 @@ tests:
         values: '1+0x70'
       - series: 'up{job="ha",instance="b:9664"}'
         values: '0+0x70'
+      - series: 'had_alert_failing_nodes{job="ha",instance="a",alert="pager"}'
+        values: '1+0x70'
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
         eval_time: 65m
@@ -164,3 +166,4 @@ tests:
           - {labels: 'ALERTS{alertstate="firing",alertname="HaOverrideForgotten",severity="warning",job="ha",override="standby/b",author="anna@a"}', value: 1}
           - {labels: 'ALERTS{alertstate="firing",alertname="HaVersionsDiffer",severity="warning",job="ha"}', value: 1}
           - {labels: 'ALERTS{alertstate="firing",alertname="HaMetricsMissing",severity="warning",job="ha",instance="b:9664"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaRecipientFails",severity="warning",job="ha",alert="pager"}', value: 1}

@@ -105,6 +105,14 @@ groups:
           summary: 'the daemons have had different versions for an hour'
           description: 'Install the new version on all nodes, then run hactl upgrade.'
 
+      - alert: HaRecipientFails
+        expr: max by (job, alert) (had_alert_failing_nodes) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'the cluster cannot deliver its own alerts to {{ $labels.alert }}'
+          description: 'hactl alerts says from which node and why. Mend that, then hactl alerts test {{ $labels.alert }}.'
+
       - alert: HaMetricsMissing
         expr: up{instance=~".*:9664"} == 0
         for: 5m

@@ -8,6 +8,9 @@ import static ha.model.definition.AccessRole.ADMIN;
 import static ha.model.definition.AccessRole.OPERATOR;
 import static ha.model.definition.AccessRole.VIEWER;
 
+import ha.api.alert.AlertRelay;
+import ha.api.alert.Mailboxes;
+import ha.api.alert.NodeAlerts;
 import ha.model.ledger.Revision;
 import java.util.List;
 import java.util.Optional;
@@ -308,6 +311,49 @@ public final class Endpoints {
           SOCKET_ONLY,
           "ends all links and sessions of the asked node's console, and closes it");
 
+  public static final Endpoint<Queries.OfNode, NodeAlerts> NODE_ALERTS =
+      new Endpoint<>(
+          GET,
+          "/v1/node-alerts",
+          Queries.OfNode.class,
+          NodeAlerts.class,
+          VIEWER,
+          ANY_DOOR,
+          "who is told of what happens, what waits on a node, and how its last attempts ended");
+
+  /** The node stands in the URL, {@code ?node=bob}. */
+  public static final Endpoint<AlertTest, NodeAlerts> TEST_ALERTS =
+      new Endpoint<>(
+          POST,
+          "/v1/node-alerts/test",
+          AlertTest.class,
+          NodeAlerts.class,
+          OPERATOR,
+          ANY_DOOR,
+          "has a node send a test to one recipient or all; answered once they took it, or did not");
+
+  /** The node stands in the URL, {@code ?node=bob}. */
+  public static final Endpoint<Mailboxes, Mailboxes> SHARE_ALERTS =
+      new Endpoint<>(
+          POST,
+          "/v1/node-alerts/share",
+          Mailboxes.class,
+          Mailboxes.class,
+          ADMIN,
+          SOCKET_ONLY,
+          "what was told and what is still to be; asked by the node that sends for all");
+
+  /** The node stands in the URL, {@code ?node=bob}. */
+  public static final Endpoint<AlertRelay, Here> RELAY_ALERTS =
+      new Endpoint<>(
+          POST,
+          "/v1/node-alerts/relay",
+          AlertRelay.class,
+          Here.class,
+          ADMIN,
+          SOCKET_ONLY,
+          "has a node deliver a message; asked by the node that sends for all, where it fails");
+
   /** All of them, in the order of the documentation. */
   public static final List<Endpoint<?, ?>> ALL =
       List.of(
@@ -326,6 +372,10 @@ public final class Endpoints {
           NODE_SECRETS,
           RENEW_KEY,
           FENCE_PASSWORD,
+          NODE_ALERTS,
+          TEST_ALERTS,
+          SHARE_ALERTS,
+          RELAY_ALERTS,
           METRIC_FACTS,
           ATTRIBUTES,
           VOLUMES,

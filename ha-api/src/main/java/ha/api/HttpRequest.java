@@ -20,8 +20,8 @@ final class HttpRequest {
         String about = "Content-Type: application/json\r\nContent-Length: " + body.length + "\r\n";
         // By the URL a daemon knows for which node a call is, whatever it holds.
         String target =
-            request instanceof Queries.OfNode
-                ? endpoint.path() + "?" + QueryString.of(request)
+            request instanceof Queries.ForNode one
+                ? endpoint.path() + "?" + QueryString.of(new Queries.OfNode(one.node()))
                 : endpoint.path();
         byte[] head = head("POST", target, about).getBytes(StandardCharsets.US_ASCII);
         byte[] all = new byte[head.length + body.length];

@@ -30,6 +30,7 @@ import java.util.TreeMap;
  * @param thresholds number of failures after which each resource leaves a node
  * @param fenceChecks whether each node could be fenced, as every other member found last
  * @param fenceDisks paths of the shared disks over which nodes are fenced
+ * @param alerts of each recipient the nodes whose last attempt to reach it failed
  */
 public record MetricFacts(
     NodeName node,
@@ -46,7 +47,8 @@ public record MetricFacts(
     List<FenceChecks> fenceChecks,
     SortedMap<DeviceId, String> fenceDisks,
     List<RunTime> runTimes,
-    Counts counts) {
+    Counts counts,
+    SortedMap<String, List<NodeName>> alerts) {
   public MetricFacts {
     votes = FixedMap.copyOf(votes);
     addresses = List.copyOf(addresses);
@@ -57,6 +59,7 @@ public record MetricFacts(
     fenceChecks = List.copyOf(fenceChecks);
     fenceDisks = FixedMap.copyOf(fenceDisks);
     runTimes = List.copyOf(runTimes);
+    alerts = FixedMap.copyOf(alerts);
   }
 
   /**

@@ -14,7 +14,12 @@ public final class Queries {
   public record All() {}
 
   /** Asks about one node. */
-  public record OfNode(NodeName node) {}
+  public record OfNode(NodeName node) implements ForNode {}
+
+  /** What is posted for one node. */
+  public interface ForNode {
+    NodeName node();
+  }
 
   /**
    * Asks for one revision of the definitions.

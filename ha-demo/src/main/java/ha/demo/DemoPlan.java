@@ -106,7 +106,8 @@ record DemoPlan(
         example.resourceDefaults(),
         example.operationDefaults(),
         example.tags(),
-        example.access());
+        example.access(),
+        example.alerts());
   }
 
   private ClusterSettings settings() {

@@ -18,6 +18,7 @@ final class DaemonMetrics {
   static void add(MetricFacts facts, Families families) {
     fenceChecks(facts, families);
     links(facts, families);
+    alerts(facts, families);
     MetricFacts.Counts counts = facts.counts();
     families.counter("had_decisions_total", "Plans made here.").add(counts.decisions());
     families
@@ -39,6 +40,14 @@ final class DaemonMetrics {
         families.counter(
             "had_history_entries_total", "Lines of the history since this daemon began, by kind.");
     counts.history().forEach((kind, count) -> history.add(count, "kind", kind));
+  }
+
+  private static void alerts(MetricFacts facts, Families families) {
+    Family failing =
+        families.gauge(
+            "had_alert_failing_nodes",
+            "Nodes whose last attempt to reach a recipient of alerts failed.");
+    facts.alerts().forEach((name, nodes) -> failing.add(nodes.size(), "alert", name));
   }
 
   private static void fenceChecks(MetricFacts facts, Families families) {

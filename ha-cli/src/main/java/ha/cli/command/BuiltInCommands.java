@@ -27,6 +27,7 @@ public final class BuiltInCommands implements CommandCatalog {
           "why-rebooted",
           "console",
           "metrics",
+          "alerts",
           "report",
           "check",
           "simulate",
@@ -76,6 +77,8 @@ public final class BuiltInCommands implements CommandCatalog {
       case "audit" -> new AuditCommand(context);
       case "console" -> new ConsoleCommand(context);
       case "metrics" -> new MetricsCommand(context);
+      case "alerts" ->
+          new CommandLine(new AlertsCommand(context)).addSubcommand(new AlertsTestCommand(context));
       case "report" -> new ReportCommand(context);
       case "check" -> new CheckCommand(context);
       case "simulate" -> new SimulateCommand(context).spec();

@@ -52,7 +52,11 @@ public final class ApiHandler {
           Endpoints.NODE_LACKS,
           Endpoints.RESTART_DAEMON,
           Endpoints.NODE_SECRETS,
-          Endpoints.AUDIT);
+          Endpoints.AUDIT,
+          Endpoints.NODE_ALERTS,
+          Endpoints.TEST_ALERTS,
+          Endpoints.SHARE_ALERTS,
+          Endpoints.RELAY_ALERTS);
 
   /** What takes long, and is seen to by whichever node was asked, beside its core. */
   private static final List<Endpoint<?, ?>> AT_THE_NODE_ASKED =

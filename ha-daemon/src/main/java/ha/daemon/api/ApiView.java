@@ -3,6 +3,7 @@ package ha.daemon.api;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.MetricFacts;
 import ha.api.NodeStatus.LinkStatus;
+import ha.api.StatusProblem;
 import ha.daemon.controller.Controller.LeaderView;
 import ha.daemon.controller.NodeReport;
 import ha.model.NodeName;
@@ -88,7 +89,13 @@ public record ApiView(
     return leading.map(LeaderView::plan).orElse(Plan.EMPTY);
   }
 
-  boolean isSettled() {
+  /** What the status would show as wrong; takes long. */
+  public List<StatusProblem> problems() {
+    return new StatusBuilder(this).problems();
+  }
+
+  /** Whether this node leads, and nothing is under way or to be done. */
+  public boolean isSettled() {
     return leading.map(LeaderView::settled).orElse(false);
   }
 }

@@ -143,6 +143,9 @@ public final class ApplyHandler {
     if (next.cluster().range().written() && s.format() < Build.SILENCES) {
       return Optional.of(unknownToOlder("a bound of the detection"));
     }
+    if (!next.alerts().isEmpty() && s.format() < Build.ALERTS) {
+      return Optional.of(unknownToOlder("'alerts'"));
+    }
     return s.definitions()
         .flatMap(now ->
             LinkChanges.renamed(now, next)

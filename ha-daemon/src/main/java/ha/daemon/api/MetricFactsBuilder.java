@@ -53,7 +53,8 @@ final class MetricFactsBuilder {
         definitions.map(this::fenceChecks).orElse(List.of()),
         definitions.map(MetricFactsBuilder::fenceDisks).orElseGet(TreeMap::new),
         runTimes(),
-        situation.counts());
+        situation.counts(),
+        AlertFailures.nodes(situation));
   }
 
   private static boolean fences(Definitions definitions) {

@@ -184,7 +184,7 @@ final class StatusBuilder {
 
   // ---- problems ------------------------------------------------------------------------------
 
-  private List<StatusProblem> problems() {
+  List<StatusProblem> problems() {
     List<StatusProblem> all = new ArrayList<>();
     situation.quorum().waiting().ifPresent(w -> all.add(waiting(w)));
     if (!situation.quorum().held() && situation.quorum().waiting().isEmpty()) {
@@ -201,6 +201,7 @@ final class StatusBuilder {
     all.addAll(failedFences());
     situation.definitions().ifPresent(d -> all.addAll(new FenceView(situation, d).problems()));
     situation.definitions().ifPresent(d -> all.addAll(new Ailments(situation, d).problems()));
+    all.addAll(AlertFailures.problems(situation));
     String waitsFor = situation.quorum().waiting().map(ClusterStatus.Waiting::text).orElse("");
     situation.contacts().problems().stream()
         .filter(problem -> !waitsFor.contains(problem.text()))

@@ -194,7 +194,10 @@ public final class Controller {
       case ControllerEvent.Agreed e -> agreed(e.news(), now, step);
       case ControllerEvent.AppendEnded e -> appendEnded(e);
       case CoreEvent.ControllerSaid e -> received(e.from(), e.message(), now, step);
-      case CoreEvent.OperationEnded e -> local.ended(e, now, step);
+      case CoreEvent.OperationEnded e -> {
+        local.ended(e, now, step);
+        withAlerts().ifPresent(d -> step.add(new CoreEffect.TellResult(e.result(), d)));
+      }
       case CoreEvent.OperationRemarked e -> local.remarked(e.remark(), now, step);
       case CoreEvent.StopForced e -> local.forced(e.resource(), e.why(), now, step);
       case CoreEvent.AttributeSet e -> local.attribute(e, now, step);
@@ -295,7 +298,9 @@ public final class Controller {
   }
 
   private void committed(Position position, LedgerEntry entry, Now now, Step step) {
-    view = new View(view.record().apply(position, entry), view.directory());
+    ClusterRecord was = view.record();
+    view = new View(was.apply(position, entry), view.directory());
+    withAlerts().ifPresent(d -> step.add(new CoreEffect.TellEntry(entry, was, view.record(), d)));
     switch (entry) {
       case LedgerEntry.DefinitionsApplied ignored -> {
         Optional<Directory> before = view.directory();
@@ -329,6 +334,10 @@ public final class Controller {
       case LedgerEntry ignored -> {}
     }
     somethingChanged();
+  }
+
+  private Optional<Definitions> withAlerts() {
+    return view.defined().filter(definitions -> !definitions.alerts().isEmpty());
   }
 
   private void restored(AgreementEffect.Restored event, Step step) {

@@ -14,7 +14,10 @@ import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.Turns;
 import ha.model.definition.Definitions;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
 import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.snapshot.OperationRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -92,6 +95,20 @@ public sealed interface CoreEffect {
    * Exit without goodbye, as a daemon does that dies: the others have to make sure of this node.
    */
   record GiveUp() implements OfController {}
+
+  /** Something that recipients may want to know; only where the definitions name any. */
+  sealed interface ToTell extends OfController {
+    /** Those in force when it happened. */
+    Definitions definitions();
+  }
+
+  /** An entry counts. A daemon that begins, or comes back, hears of old ones, too. */
+  record TellEntry(
+      LedgerEntry entry, ClusterRecord before, ClusterRecord after, Definitions definitions)
+      implements ToTell {}
+
+  /** An operation has ended here. */
+  record TellResult(OperationRecord result, Definitions definitions) implements ToTell {}
 
   /** One sentence for the log. */
   record Say(String sentence) implements OfController {}

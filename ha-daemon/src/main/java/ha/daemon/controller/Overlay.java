@@ -59,7 +59,8 @@ final class Overlay {
         definitions.resourceDefaults(),
         definitions.operationDefaults(),
         definitions.tags(),
-        definitions.access());
+        definitions.access(),
+        definitions.alerts());
   }
 
   /**

@@ -62,6 +62,7 @@ public final class Daemon implements AutoCloseable {
   private final AgentEdge agents;
   private final FenceEdge fences;
   private final FactsEdge facts;
+  private final AlertEdge alerts;
   private final FenceRounds fenceRounds;
   private final DiskEdge disk;
   private final Workers workers;
@@ -119,7 +120,8 @@ public final class Daemon implements AutoCloseable {
     OwnKeys keys = OwnKeys.read(config, this::rekey);
     LinksConfig links = linksConfig(definitions, keys.ring());
     SecretCalls secrets = new SecretCalls(config.node(), keys, fences, loop::call);
-    facts = new FactsEdge(config, blackBox, agents::lacks, secrets, loop);
+    alerts = new AlertEdge(config, definitions, loop);
+    facts = new FactsEdge(config, blackBox, agents::lacks, secrets, alerts, loop);
     fences.use(definitions);
     fenceRounds =
         new FenceRounds(config.node(), schedule, fences::check, InstantSource.system(), loop::post);
@@ -171,6 +173,7 @@ public final class Daemon implements AutoCloseable {
   private void loopIsAlive(NodeCore core, MonoTime now) {
     systemdWatchdog.ifPresent(w -> w.loopIsAlive(now));
     blackBox.beat(core.life());
+    alerts.loopIsAlive(core);
     if (core.mayAct(now)) {
       fences.joined(core.life());
     }
@@ -366,6 +369,7 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.CancelFence e -> fences.cancel(e);
       case CoreEffect.BreakOffFence e -> fences.breakOff(e);
       case CoreEffect.GatherFacts e when Doors.takes(e.call()) -> doors.answer(e, loop::post);
+      case CoreEffect.ToTell e -> alerts.tell(e);
       case CoreEffect.OfFacts e -> facts.find(e);
       case CoreEffect.CheckFencing e -> fenceRounds.now(e.node());
       case CoreEffect.DefinitionsChanged e -> use(e.definitions());
@@ -393,6 +397,7 @@ public final class Daemon implements AutoCloseable {
     loop.tickEvery(definitions.cluster().heartbeat().dividedBy(2));
     relyOn(definitions);
     doors.know(definitions);
+    alerts.use(definitions);
     definitionsThread.execute(() -> {
       try {
         doors.admit();
@@ -461,6 +466,7 @@ public final class Daemon implements AutoCloseable {
             messages::close,
             disk::close,
             blackBox::close,
+            alerts::close,
             facts::close);
     for (Runnable each : inOrder) {
       try {

@@ -58,6 +58,7 @@ final class FactsEdge implements AutoCloseable {
   private final BlackBox blackBox;
   private final Function<NodeNeeds, List<Lack>> agents;
   private final SecretCalls secrets;
+  private final AlertEdge alerts;
   private final Loop loop;
   private final RecentLog log;
   private final InstalledVersion installed;
@@ -70,7 +71,9 @@ final class FactsEdge implements AutoCloseable {
       BlackBox blackBox,
       Function<NodeNeeds, List<Lack>> agents,
       SecretCalls secrets,
+      AlertEdge alerts,
       Loop loop) {
+    this.alerts = alerts;
     this.config = config;
     this.secrets = secrets;
     this.blackBox = blackBox;
@@ -105,6 +108,9 @@ final class FactsEdge implements AutoCloseable {
       if (wanted instanceof CoreEffect.GatherFacts(long _, ApiCall call)
           && SecretCalls.takes(call)) {
         return secrets.answer(call);
+      }
+      if (wanted instanceof CoreEffect.GatherFacts(long _, ApiCall call) && AlertEdge.takes(call)) {
+        return alerts.answer(call);
       }
       return ApiReply.ok(
           switch (wanted) {

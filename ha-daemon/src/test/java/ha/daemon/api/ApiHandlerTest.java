@@ -14,6 +14,7 @@ import ha.api.PlanSummary;
 import ha.api.ProgressPage;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
+import ha.membership.agreement.Build;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -341,6 +342,17 @@ final class ApiHandlerTest extends HandlerScene {
         answer(handler.recorded(commit.token(), true, "", record), ApplyAnswer.class);
     assertThat(answer.revision()).contains(2L);
     assertThat(answer.diff()).contains("+  web: {agent: dummy, stickiness: 5}");
+  }
+
+  @Test
+  void alertsWaitUntilAllDaemonsKnowThem() {
+    String yaml = YAML + "alerts: {team: {mail: root}}\n";
+    String body = Json.text(new ApplyRequest("new.yaml", yaml, false, Optional.empty(), ""));
+
+    assertThat(error(call(Endpoints.APPLY, "", body, leadingIn(Build.ALERTS - 1))).message())
+        .contains("'alerts' is unknown to a node with an older version");
+    assertThat(call(Endpoints.APPLY, "", body, leading()).getFirst())
+        .isInstanceOf(ApiEffect.Commit.class);
   }
 
   @Test

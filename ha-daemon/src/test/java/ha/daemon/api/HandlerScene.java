@@ -98,6 +98,10 @@ abstract class HandlerScene {
   }
 
   ApiView leading() {
+    return leadingIn(Build.NEWEST);
+  }
+
+  ApiView leadingIn(int format) {
     TreeMap<NodeName, NodeReport> reports = new TreeMap<>();
     members.forEach(m -> reports.put(m, NodeReport.EMPTY));
     reports.put(ALICE, new NodeReport(1, onAlice, List.of(), new TreeMap<>(), false, List.of()));
@@ -113,7 +117,7 @@ abstract class HandlerScene {
         new QuorumStatus(true, 2, 2, 3, "2 nodes agree", Optional.empty()),
         new TreeMap<>(),
         new TreeMap<>(),
-        Build.NEWEST,
+        format,
         MetricFacts.Counts.NONE);
   }
 

@@ -43,7 +43,8 @@ final class AlarmTest {
             List.of(set),
             plain.operationDefaults(),
             plain.tags(),
-            plain.access()));
+            plain.access(),
+            plain.alerts()));
   }
 
   @Test

@@ -52,7 +52,8 @@ final class MetricServerTest {
               List.of(),
               new TreeMap<>(),
               List.of(),
-              MetricFacts.Counts.NONE));
+              MetricFacts.Counts.NONE,
+              new TreeMap<>()));
 
   private final InetSocketAddress address;
   private final AtomicInteger calls = new AtomicInteger();

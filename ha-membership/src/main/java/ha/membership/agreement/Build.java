@@ -26,6 +26,9 @@ public record Build(String version, int needs, int knows) {
   /** From this format on silences are told and recorded, and the detection follows them. */
   public static final int SILENCES = 4;
 
+  /** From this format on definitions may say who is told when something happens. */
+  public static final int ALERTS = 4;
+
   private static final int OLDEST = 0;
 
   /** A daemon from before there were formats. */

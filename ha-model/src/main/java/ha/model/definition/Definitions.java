@@ -23,6 +23,7 @@ import java.util.TreeSet;
  * @param resources top-level resources in the order written
  * @param tags names for several resources
  * @param access who may do what beside root: {@code user:NAME} and {@code group:NAME}
+ * @param alerts who is told when something happens, by name
  */
 public record Definitions(
     ClusterSettings cluster,
@@ -35,7 +36,8 @@ public record Definitions(
     List<AttributeSet> resourceDefaults,
     List<AttributeSet> operationDefaults,
     SortedMap<String, List<ResourceId>> tags,
-    SortedMap<AccessRole, List<String>> access) {
+    SortedMap<AccessRole, List<String>> access,
+    SortedMap<String, AlertDefinition> alerts) {
   public Definitions {
     clusterOptions = List.copyOf(clusterOptions);
     nodes = FixedMap.copyOf(nodes);
@@ -47,6 +49,7 @@ public record Definitions(
     operationDefaults = List.copyOf(operationDefaults);
     tags = FixedMap.copyOf(tags);
     access = FixedMap.copyOf(access);
+    alerts = FixedMap.copyOf(alerts);
   }
 
   /** Every primitive, also those in groups, clones and bundles, in the order written. */
@@ -91,7 +94,8 @@ public record Definitions(
         resourceDefaults,
         operationDefaults,
         tags,
-        access);
+        access,
+        alerts);
   }
 
   /** The same with other defaults of operations. */
@@ -107,7 +111,8 @@ public record Definitions(
         resourceDefaults,
         sets,
         tags,
-        access);
+        access,
+        alerts);
   }
 
   /** The nodes that only vote. */
@@ -140,7 +145,8 @@ public record Definitions(
         resourceDefaults,
         operationDefaults,
         tags,
-        access);
+        access,
+        alerts);
   }
 
   /** An option of the cluster as it is first set, whatever rule it stands under; empty: nowhere. */

@@ -101,7 +101,8 @@ final class DefinitionsReader {
             fields
                 .inside("access", "access", ACCESS)
                 .map(new AccessReader(reading)::read)
-                .orElseGet(TreeMap::new));
+                .orElseGet(TreeMap::new),
+            fields.mapping("alerts").map(new AlertReader(reading)::read).orElseGet(TreeMap::new));
     return new Result(definitions, devices.used(), cluster.places());
   }
 

@@ -80,6 +80,7 @@ public final class YamlWriter {
     Written access = new Written("access");
     definitions.access().forEach((role, who) -> access.put(Spelling.of(role), who));
     add(root, "access", access.map());
+    add(root, "alerts", AlertWriter.all(definitions.alerts()));
     return root;
   }
 

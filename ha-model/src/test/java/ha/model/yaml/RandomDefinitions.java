@@ -6,6 +6,8 @@ import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.definition.AccessRole;
 import ha.model.definition.AgentRef;
+import ha.model.definition.AlertDefinition;
+import ha.model.definition.AlertKind;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.ClusterSettings;
 import ha.model.definition.DefinitionKeys;
@@ -138,7 +140,39 @@ final class RandomDefinitions {
         sets("resource-defaults", DefinitionKeys.RESOURCE_OPTIONS, DefinitionKeys.CLONE_OPTIONS),
         sets("operation-defaults", DefinitionKeys.OPERATION_OPTIONS),
         tags,
-        access);
+        access,
+        dice.chance(3) ? alerts() : new TreeMap<>());
+  }
+
+  private static SortedMap<String, AlertDefinition> alerts() {
+    Optional<String> none = Optional.empty();
+    SortedMap<String, AlertDefinition> alerts = new TreeMap<>();
+    for (AlertDefinition.Channel channel :
+        List.of(
+            new AlertDefinition.ByAgent(
+                "/bin/tell",
+                Optional.of("10"),
+                new TreeMap<>(Map.of("a", "no")),
+                "%D %H:%M",
+                "anna"),
+            new AlertDefinition.ByMail(
+                List.of("a@example.org", "root"), Optional.of("ha"), "/bin/post", "nobody"),
+            new AlertDefinition.ByWebhook(
+                Optional.of("http://[::1]:80/a?b=c"), none, Optional.of("t"), none),
+            new AlertDefinition.ByWebhook(
+                none, Optional.of("secrets/chat"), none, Optional.of("ca")))) {
+      boolean usual = alerts.size() % 2 == 0;
+      alerts.put(
+          "alert" + alerts.size(),
+          new AlertDefinition(
+              channel,
+              usual ? channel.usualKinds() : List.of(AlertKind.ATTRIBUTE),
+              usual ? List.of() : List.of("pingd"),
+              Duration.ofSeconds(usual ? 10 : 90),
+              Duration.ofSeconds(usual ? 30 : 5),
+              Duration.ofHours(usual ? 24 : 1)));
+    }
+    return alerts;
   }
 
   private ClusterSettings settings() {

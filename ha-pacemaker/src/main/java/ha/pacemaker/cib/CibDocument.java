@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 public record CibDocument(
     Cib cib,
     List<FencingLevel> topology,
+    List<CibAlert> alerts,
     List<Leftover> leftovers,
     CibPositions positions,
     SortedSet<String> templates,
@@ -29,6 +30,7 @@ public record CibDocument(
   public CibDocument {
     templates = Collections.unmodifiableSortedSet(new TreeSet<>(templates));
     topology = List.copyOf(topology);
+    alerts = List.copyOf(alerts);
     leftovers = List.copyOf(leftovers);
   }
 
@@ -45,6 +47,7 @@ public record CibDocument(
     return new CibDocument(
         cib,
         CibTopology.levels(root),
+        CibAlert.of(root, zone),
         CibLeftovers.of(root, cib.definitions()),
         new CibPositions(root),
         templates(root),

@@ -179,9 +179,7 @@ final class CibLeftovers {
 
   private void walk(XmlElement e) {
     Set<String> read = READ.get(e.name());
-    boolean empty =
-        e.children().isEmpty() && (e.name().equals("acls") || e.name().equals("alerts"));
-    if (empty) {
+    if (e.name().equals("alerts") || (e.name().equals("acls") && e.children().isEmpty())) {
       return;
     }
     if (read == null) {
@@ -272,10 +270,6 @@ final class CibLeftovers {
   private static String described(XmlElement e) {
     return switch (e.name()) {
       case "acls" -> "access control lists: only root may give orders here";
-      case "alerts" ->
-          "alerts: "
-              + String.join(
-                  ", ", e.all("alert").stream().map(a -> a.attribute("path", a.id())).toList());
       default -> "<" + named(e) + ">";
     };
   }

@@ -108,6 +108,7 @@ public final class CibReader {
             resourceDefaults(configuration, values),
             operationDefaults(configuration, values),
             tags(configuration, parts),
+            new TreeMap<>(),
             new TreeMap<>());
     Optional<Instant> date = cib.attribute("execution-date").flatMap(CibDates::moment);
     return new Cib(

@@ -83,7 +83,7 @@ final class CrmText {
       case "tag" -> section("tags", at).add(tag(at, words));
       case "fencing_topology", "fencing-topology" ->
           levels(section("fencing-topology", at), at, words);
-      case "alert" -> section("alerts", at).add(passedOver(command, at, words));
+      case "alert" -> section("alerts", at).add(CrmAlerts.read(at, words));
       case "user", "role", "acl_target", "acl_group" ->
           section("acls", at).add(passedOver(command, at, words));
       default ->
@@ -170,9 +170,6 @@ final class CrmText {
   private static XmlElement passedOver(String kind, SourcePosition at, CrmWords words) {
     Map<String, String> attributes = new LinkedHashMap<>();
     attributes.put("id", words.take("a name"));
-    if (kind.equals("alert")) {
-      attributes.put("path", words.take("a path"));
-    }
     while (!words.isEmpty()) {
       words.take("");
     }

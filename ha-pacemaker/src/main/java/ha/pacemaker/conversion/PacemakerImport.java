@@ -109,7 +109,8 @@ public final class PacemakerImport {
                 start,
                 options.ofOperation(new Options.Owner("the defaults of operations", start))),
             tags,
-            new TreeMap<>());
+            new TreeMap<>(),
+            new ImportedAlerts(notes).take(document.alerts()));
     return new Imported(definitions, notes.sorted());
   }
 

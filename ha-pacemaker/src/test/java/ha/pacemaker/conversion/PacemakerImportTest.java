@@ -157,7 +157,7 @@ class PacemakerImportTest {
         .anyMatch(n -> n.contains("constraint dev: fence devices run nowhere"))
         .anyMatch(n -> n.contains("device gone in a fencing level: there is none"))
         .anyMatch(n -> n.contains("dates and hours of a rule that name no time zone"))
-        .anyMatch(n -> n.contains("alerts: /usr/bin/mail-me"))
+        .anyMatch(n -> n.contains("alert agents go on running as hacluster"))
         .anyMatch(n -> n.contains("corosync.conf:5:3: totem.token: 3000"))
         .noneMatch(n -> n.contains("hunter2") || n.contains("10.0.0.2"));
   }

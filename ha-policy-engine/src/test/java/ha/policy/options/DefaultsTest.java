@@ -45,6 +45,7 @@ class DefaultsTest {
             List.of(),
             List.of(),
             new TreeMap<>(),
+            new TreeMap<>(),
             new TreeMap<>());
     return ClusterOptions.of(definitions, Instant.EPOCH);
   }

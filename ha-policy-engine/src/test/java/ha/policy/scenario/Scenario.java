@@ -76,6 +76,7 @@ public final class Scenario {
         List.of(AttributeSet.always("defaults", defaults)),
         List.of(),
         new TreeMap<>(),
+        new TreeMap<>(),
         new TreeMap<>());
   }
 

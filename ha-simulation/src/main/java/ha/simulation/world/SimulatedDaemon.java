@@ -299,7 +299,7 @@ public final class SimulatedDaemon {
       case CoreEffect.GatherFacts _,
           CoreEffect.DefinitionsChanged _,
           CoreEffect.WatchdogsKnown _ -> {}
-      case CoreEffect.NodeOff _, CoreEffect.CheckFencing _ -> {}
+      case CoreEffect.NodeOff _, CoreEffect.CheckFencing _, CoreEffect.ToTell _ -> {}
       case CoreEffect.Noted e -> machine.blackBox().write(e, life, machine.wall());
       case CoreEffect.WakeAt e -> wakeAt(e.moment());
       case CoreEffect.EndEverything e -> {

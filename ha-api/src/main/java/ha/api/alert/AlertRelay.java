@@ -1,0 +1,4 @@
+package ha.api.alert;
+
+/** A message that a node could not deliver, for another one to try. */
+public record AlertRelay(String recipient, AlertMessage message) {}

@@ -1,0 +1,100 @@
+package ha.cli.command;
+
+import ha.api.Endpoints;
+import ha.api.Queries;
+import ha.api.alert.NodeAlerts;
+import ha.cli.Context;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.cli.text.Table;
+import ha.cli.text.Times;
+import ha.cli.text.Tone;
+import ha.model.NodeName;
+import ha.model.key.Spelling;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+
+/** {@code hactl alerts}. */
+@Command(
+    name = "alerts",
+    description = {
+      "Shows who is told when something happens, what waits, and the last delivery.",
+      "Exits with 1 if a recipient fails."
+    })
+final class AlertsCommand implements Callable<Integer> {
+  private final Context context;
+
+  AlertsCommand(Context context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    AlertSurvey survey =
+        AlertSurvey.of(context, Endpoints.NODE_ALERTS, Queries.OfNode::new, Duration.ZERO);
+    if (context.json()) {
+      context.printJson(survey);
+      return survey.exitCode();
+    }
+    Page page = context.page();
+    if (survey.names().isEmpty()) {
+      page.add(
+          Line.of(
+              Tone.FAINT, "Nobody is told: the definitions have no 'alerts'. See docs/ALERTS.md."));
+    }
+    survey.names().forEach(name -> recipient(name, survey, page));
+    survey.nodes().stream()
+        .filter(NodeAlerts::sends)
+        .forEach(node -> page.add(Line.of(Tone.FAINT, node.node() + " sends for the cluster.")));
+    survey.silentOnto(page);
+    context.print(page);
+    return survey.exitCode();
+  }
+
+  private static void recipient(String name, AlertSurvey survey, Page page) {
+    SortedMap<NodeName, NodeAlerts.Recipient> all = survey.of(name);
+    NodeAlerts.Recipient any = all.firstEntry().getValue();
+    boolean fails = all.values().stream().anyMatch(one -> one.failure().isPresent());
+    page.add(
+        fails ? Line.of(Tone.BAD, "✖ ") : Line.of(Tone.GOOD, "● "),
+        Line.of(Tone.STRONG, name).plus("  " + any.channel()));
+    Table table = new Table(Integer.MAX_VALUE, Integer.MAX_VALUE);
+    row(table, "is told", any.kinds().stream().map(Spelling::of).collect(Collectors.joining(", ")));
+    Instant now = survey.nodes().getFirst().at();
+    row(
+        table,
+        "delivered",
+        all.entrySet().stream()
+            .filter(one -> one.getValue().delivered().isPresent())
+            .max(Comparator.comparing(one -> one.getValue().delivered().orElseThrow()))
+            .map(one ->
+                Times.ago(one.getValue().delivered().orElseThrow(), now) + " from " + one.getKey())
+            .orElse("nothing since the daemons began"));
+    row(
+        table,
+        "pending",
+        Integer.toString(all.values().stream().mapToInt(NodeAlerts.Recipient::pending).sum()));
+    int open = all.values().stream().mapToInt(NodeAlerts.Recipient::open).max().orElse(0);
+    if (open > 0) {
+      row(table, "not over", open + (open == 1 ? " problem" : " problems"));
+    }
+    long dropped = all.values().stream().mapToLong(NodeAlerts.Recipient::dropped).sum();
+    if (dropped > 0) {
+      row(table, "given up", Long.toString(dropped));
+    }
+    all.forEach((node, one) ->
+        one.failure()
+            .ifPresent(why ->
+                table.row(Line.of(Tone.BAD, "fails"), Line.of("from " + node + ": " + why))));
+    table.onto(page, 4);
+  }
+
+  private static void row(Table table, String what, String value) {
+    table.row(Line.of(Tone.FAINT, what), Line.of(value));
+  }
+}

@@ -1,0 +1,147 @@
+package ha.daemon.alert;
+
+import ha.agents.Tools;
+import ha.api.Product;
+import ha.api.alert.Alert;
+import ha.api.alert.AlertMessage;
+import ha.model.SecretNames;
+import ha.model.definition.AlertDefinition;
+import ha.model.definition.AlertKind;
+import ha.model.key.Spelling;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoField;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Runs a program once for each alert, as "Pacemaker Administration" says under Alert Agents. */
+final class AlertAgent implements Transport {
+  private static final String PREFIX = "CRM_alert_";
+  private static final AtomicLong SEQUENCE = new AtomicLong();
+  private static final Set<PosixFilePermission> FOR_ALL =
+      PosixFilePermissions.fromString("rwxr-xr-x");
+
+  /** Agents ask Pacemaker one thing. */
+  private static final String STAND_IN =
+      """
+      #!/bin/sh
+      case "$*" in
+        *cluster-name*) printf '%s\\n' "$HA_CLUSTER_NAME" ;;
+        *) echo "crm_attribute: an alert agent can ask for nothing but cluster-name" >&2; exit 105 ;;
+      esac
+      """;
+
+  private final AlertDefinition.ByAgent agent;
+  private final Path directory;
+  private final UserPrograms programs;
+
+  AlertAgent(AlertDefinition.ByAgent agent, Path directory, UserPrograms programs) {
+    this.agent = agent;
+    this.directory = directory;
+    this.programs = programs;
+  }
+
+  @Override
+  public String where() {
+    // A recipient may be a URL with a key in it.
+    return agent.program()
+        + agent.recipient().filter(to -> !to.contains("://")).map(to -> " for " + to).orElse("");
+  }
+
+  @Override
+  public void deliver(AlertMessage message, Duration timeout)
+      throws Undelivered, InterruptedException {
+    try {
+      // The daemon's own directories are closed to other users, or nothing may be run there.
+      Path helpers = Files.createTempDirectory("had-alert-");
+      Path standIn = helpers.resolve("crm_attribute");
+      try {
+        Files.setPosixFilePermissions(Files.writeString(standIn, STAND_IN), FOR_ALL);
+        Files.setPosixFilePermissions(helpers, FOR_ALL);
+        for (Alert alert : message.alerts()) {
+          SortedMap<String, String> variables = variables(alert, timeout);
+          variables.put("HA_CLUSTER_NAME", message.cluster());
+          variables.put("PATH", helpers + ":" + variables.getOrDefault("PATH", Tools.PATH));
+          programs.run(agent.program(), List.of(agent.program()), variables, timeout);
+        }
+      } finally {
+        Files.deleteIfExists(standIn);
+        Files.delete(helpers);
+      }
+    } catch (IOException e) {
+      throw Undelivered.unreached("no temporary file can be made: " + e.getMessage());
+    }
+  }
+
+  private SortedMap<String, String> variables(Alert alert, Duration timeout)
+      throws Undelivered, InterruptedException {
+    SortedMap<String, String> own = new TreeMap<>();
+    own.put("kind", kind(alert.kind()));
+    own.put("version", Product.version());
+    own.put("node_sequence", Long.toString(SEQUENCE.incrementAndGet()));
+    own.put("timestamp", timestamp(alert.at(), timeout));
+    own.put("timestamp_epoch", Long.toString(alert.at().getEpochSecond()));
+    own.put(
+        "timestamp_usec",
+        String.format(Locale.ROOT, "%06d", alert.at().get(ChronoField.MICRO_OF_SECOND)));
+    own.put("desc", AlertText.headline(alert));
+    agent.recipient().ifPresent(recipient -> own.put("recipient", recipient));
+    alert.node().ifPresent(node -> own.put("node", node.value()));
+    alert.resource().ifPresent(resource -> own.put("rsc", resource.base()));
+    own.putAll(alert.details());
+    if (alert.details().isEmpty()) {
+      own.putAll(
+          Map.of(
+              "over",
+              Boolean.toString(alert.over()),
+              "next",
+              alert.next(),
+              "remedy",
+              alert.remedy()));
+    }
+    SortedMap<String, String> variables = parameters();
+    own.forEach((name, value) -> variables.put(PREFIX + name, value.replace('\0', ' ')));
+    return variables;
+  }
+
+  private static String kind(AlertKind kind) {
+    return Spelling.of(kind == AlertKind.FAILURE ? AlertKind.RESOURCE : kind);
+  }
+
+  private SortedMap<String, String> parameters() throws Undelivered {
+    SortedMap<String, String> all = new TreeMap<>();
+    for (Map.Entry<String, String> given : agent.parameters().entrySet()) {
+      Optional<String> secret = SecretNames.heldByFile(given.getKey());
+      all.put(
+          secret.orElse(given.getKey()),
+          secret.isPresent()
+              ? Transport.secret(directory.resolve(given.getValue()))
+              : given.getValue());
+    }
+    return all;
+  }
+
+  /** The format is that of date(1), so that is asked. */
+  private String timestamp(Instant at, Duration timeout) throws Undelivered, InterruptedException {
+    String moment =
+        String.format(Locale.ROOT, "--date=@%d.%09d", at.getEpochSecond(), at.getNano());
+    return programs
+        .run(
+            "date",
+            List.of("date", moment, "+" + agent.timestampFormat()),
+            new TreeMap<>(),
+            timeout)
+        .stripTrailing();
+  }
+}

@@ -1,0 +1,110 @@
+package ha.daemon.alert;
+
+import ha.api.ApiError;
+import ha.api.Endpoint;
+import ha.api.Endpoints;
+import ha.api.Queries;
+import ha.api.QueryString;
+import ha.api.alert.AlertRelay;
+import ha.api.alert.Mailboxes;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.Term;
+import ha.model.definition.Definitions;
+import ha.model.json.Json;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** What this node asks of the others about alerts. */
+final class AlertPeers {
+  private static final int OK = 200;
+  private static final Duration SHARING = Duration.ofSeconds(2);
+
+  /** For one delivery that somebody waits for: a call that is passed on is given up after 45 s. */
+  static final Duration LONGEST = Duration.ofSeconds(40);
+
+  private static final ApiReply SILENT = ApiReply.failed(ApiError.Kind.TIMED_OUT, "no answer", "");
+
+  private final NodeName self;
+  private final Function<ApiCall, CompletableFuture<ApiReply>> api;
+
+  /** Of the thread that shares: what each was last asked with, or answered. */
+  private final Map<NodeName, Exchange> exchanges = new HashMap<>();
+
+  /** One may be stolen, so none is believed that an alert of others was delivered. */
+  private volatile Set<NodeName> witnesses = Set.of();
+
+  private record Exchange(Term term, Mailboxes boxes, MonoTime again) {}
+
+  AlertPeers(NodeName self, Function<ApiCall, CompletableFuture<ApiReply>> api) {
+    this.self = self;
+    this.api = api;
+  }
+
+  void use(Definitions definitions) {
+    witnesses = definitions.witnesses();
+  }
+
+  /** Exchanges mailboxes with all who may know more or less than this node. One thread. */
+  void share(Sight sight, AlertStore store) {
+    Mailboxes mine = store.shared();
+    exchanges.keySet().retainAll(sight.others());
+    Map<NodeName, CompletableFuture<ApiReply>> asked = new TreeMap<>();
+    for (NodeName node : sight.others()) {
+      Exchange last = exchanges.get(node);
+      if (last == null
+          || !last.term().equals(sight.term())
+          || !last.boxes().equals(mine)
+          || !sight.now().before(last.again())) {
+        asked.put(node, ask(Endpoints.SHARE_ALERTS, node, mine, SHARING));
+      }
+    }
+    asked.forEach((node, answer) -> {
+      ApiReply reply = answer.join();
+      if (reply.status() == OK) {
+        Mailboxes theirs = Json.read(reply.body(), Mailboxes.class);
+        Predicate<String> believed =
+            source -> !witnesses.contains(node) || source.startsWith(node + " ");
+        for (String name : mine.byName().keySet()) {
+          store.changeShared(
+              boxes -> boxes.with(name, box -> box.merged(theirs.of(name).from(believed))));
+        }
+      }
+      Duration pause = reply.status() == OK ? Speaker.SIGN_OF_LIFE : SHARING.multipliedBy(2);
+      exchanges.put(node, new Exchange(sight.term(), mine, sight.now().plus(pause)));
+    });
+  }
+
+  /** Has one of the others try, another one in each turn; whether it was delivered. Any thread. */
+  boolean relay(List<NodeName> others, int turn, AlertRelay relay) {
+    List<NodeName> able = others.stream().filter(node -> !witnesses.contains(node)).toList();
+    if (able.isEmpty()) {
+      return false;
+    }
+    NodeName node = able.get(Math.floorMod(turn, able.size()));
+    return ask(Endpoints.RELAY_ALERTS, node, relay, LONGEST.plus(SHARING)).join().status() == OK;
+  }
+
+  private <Q extends Record> CompletableFuture<ApiReply> ask(
+      Endpoint<Q, ?> endpoint, NodeName node, Q request, Duration patience) {
+    String query = QueryString.of(new Queries.OfNode(node));
+    return api.apply(
+            new ApiCall(
+                endpoint.method().name(),
+                endpoint.path(),
+                query,
+                Json.text(request),
+                "had@" + self))
+        .completeOnTimeout(SILENT, patience.toMillis(), TimeUnit.MILLISECONDS);
+  }
+}

@@ -1,0 +1,83 @@
+package ha.daemon.alert;
+
+import ha.agents.RunAs;
+import ha.agents.Tools;
+import ha.agents.command.Command;
+import ha.agents.command.CommandOutcome;
+import ha.agents.command.Commands;
+import ha.agents.command.MonoClock;
+import ha.model.Durations;
+import ha.model.SecretNames;
+import ha.model.file.FileOwner;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Runs programs as an ordinary user; a daemon that is not root's runs them as its own. */
+record UserPrograms(String user, Commands commands) {
+
+  /**
+   * Runs one to its end.
+   *
+   * @param name of the program that counts, which must be there
+   * @param variables beside those that every program gets; what is called like a secret is never
+   *     shown
+   * @return what it wrote
+   */
+  String run(
+      String name, List<String> arguments, SortedMap<String, String> variables, Duration timeout)
+      throws Undelivered, InterruptedException {
+    if (Tools.find(name).isEmpty()) {
+      throw Undelivered.unreached(name + " is not there, or cannot be executed");
+    }
+    RunAs other = new RunAs(user, Optional.empty());
+    boolean root = isRoot();
+    SortedMap<String, String> environment = Tools.environment();
+    environment.putAll(root ? other.environment() : Map.of());
+    environment.putAll(variables);
+    Command command =
+        new Command(
+            root ? other.arguments(arguments) : arguments,
+            environment,
+            Optional.of(Path.of("/")),
+            true);
+    CommandOutcome outcome = commands.run(command, MonoClock.SYSTEM.now().plus(timeout));
+    return switch (outcome) {
+      case CommandOutcome.Exited e when e.code() == 0 -> e.output();
+      case CommandOutcome.Exited e ->
+          throw Undelivered.refused(
+              name
+                  + (root ? ", run as " + user + "," : "")
+                  + " ended with "
+                  + e.code()
+                  + Tools.said(masked(e.output(), variables)));
+      case CommandOutcome.Signalled e ->
+          throw Undelivered.refused(name + " was ended by signal " + e.signal());
+      case CommandOutcome.Expired _ ->
+          throw Undelivered.unreached(name + " was not done after " + Durations.text(timeout));
+      case CommandOutcome.NotStarted e -> throw Undelivered.unreached(e.reason());
+    };
+  }
+
+  private static boolean isRoot() throws Undelivered {
+    try {
+      return FileOwner.processUser() == 0;
+    } catch (IOException e) {
+      throw Undelivered.unreached("it is not known whose process this is: " + e.getMessage());
+    }
+  }
+
+  private static String masked(String output, SortedMap<String, String> variables) {
+    String text = output;
+    for (Map.Entry<String, String> variable : variables.entrySet()) {
+      if (SecretNames.isSecret(variable.getKey()) && !variable.getValue().isEmpty()) {
+        text = text.replace(variable.getValue(), "***");
+      }
+    }
+    return text;
+  }
+}

@@ -1,0 +1,230 @@
+package ha.daemon.alert;
+
+import ha.api.Queries;
+import ha.api.QueryString;
+import ha.api.StatusProblem;
+import ha.api.alert.AlertMessage;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.daemon.controller.CoreEffect;
+import ha.model.Incarnation;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Term;
+import ha.model.definition.Definitions;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.Position;
+import ha.model.snapshot.OperationRecord;
+import ha.model.yaml.YamlReader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
+
+/** Three nodes and one recipient, in time that passes when it is told to. */
+final class AlertScene implements AutoCloseable {
+  static final NodeName ALICE = new NodeName("alice");
+  static final NodeName BOB = new NodeName("bob");
+  static final NodeName CAROL = new NodeName("carol");
+
+  /** What the recipient took, and what it was offered. */
+  final List<AlertMessage> taken = new CopyOnWriteArrayList<>();
+
+  final List<AlertMessage> offered = new CopyOnWriteArrayList<>();
+  final Map<NodeName, String> failing = new ConcurrentHashMap<>();
+
+  /** Whether it takes a message from a node. */
+  volatile BiPredicate<NodeName, AlertMessage> takes = (_, _) -> true;
+
+  Optional<NodeName> leader = Optional.of(ALICE);
+  List<StatusProblem> problems = List.of();
+  boolean settled = true;
+
+  private final Path directory;
+  private final Definitions definitions;
+  private final SortedMap<NodeName, Alerting> nodes = new ConcurrentSkipListMap<>();
+  private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
+  private final List<CoreEffect.TellEntry> ledger = new ArrayList<>();
+  private final AtomicLong seconds = new AtomicLong();
+  private ClusterRecord record = ClusterRecord.EMPTY;
+  private Term term = new Term(1);
+
+  AlertScene(Path directory, String recipient) {
+    this(directory, recipient, "member");
+  }
+
+  AlertScene(Path directory, String recipient, String carol) {
+    this.directory = directory;
+    String yaml =
+        """
+        cluster: {name: night, fencing: false}
+        nodes:
+          alice: {links: [10.0.0.1]}
+          bob: {links: [10.0.0.2]}
+          carol: {links: [10.0.0.3], kind: %s}
+        alerts: {pager: %s}
+        """
+            .formatted(carol, recipient);
+    definitions = new YamlReader().lenient().read("test", yaml).definitions().orElseThrow();
+    SortedMap<NodeName, Incarnation> all = new TreeMap<>();
+    for (NodeName node : List.of(ALICE, BOB, CAROL)) {
+      all.put(node, new Incarnation(1));
+      start(node);
+    }
+    record =
+        record.apply(new Position(term, 1), new LedgerEntry.TermBegan(wall(), term, ALICE, all));
+  }
+
+  Instant wall() {
+    return Instant.parse("2026-03-01T03:00:00Z").plusSeconds(seconds.get());
+  }
+
+  private MonoTime now() {
+    return new MonoTime(Duration.ofSeconds(seconds.get()).toNanos());
+  }
+
+  /** A daemon begins, and reads the ledger again. */
+  void start(NodeName node) {
+    Courier.Office office =
+        new Courier.Office(
+            new AlertStore(directory.resolve(node.value())),
+            new AlertPeers(node, this::call),
+            (_, why) -> failing.compute(node, (_, _) -> why.orElse(null)),
+            () -> {},
+            work -> {
+              Thread thread = Thread.ofPlatform().unstarted(work);
+              threads.add(thread);
+              return thread;
+            },
+            this::now,
+            this::wall);
+    Alerting alerting = new Alerting(node, _ -> new Taker(node), office);
+    alerting.use(definitions);
+    ledger.forEach(alerting::take);
+    nodes.put(node, alerting);
+  }
+
+  void stop(NodeName node) throws InterruptedException {
+    Objects.requireNonNull(nodes.remove(node)).close();
+  }
+
+  void leads(NodeName node) {
+    leader = Optional.of(node);
+    term = term.next();
+  }
+
+  void commit(LedgerEntry entry) {
+    ClusterRecord before = record;
+    record = before.apply(new Position(term, before.position().index() + 1), entry);
+    ledger.add(new CoreEffect.TellEntry(entry, before, record, definitions));
+    nodes.values().forEach(node -> node.take(ledger.getLast()));
+  }
+
+  void fails(String resource) {
+    commit(
+        new LedgerEntry.OperationFailed(
+            wall(),
+            new ResourceId(resource),
+            BOB,
+            "monitor",
+            Duration.ofSeconds(10),
+            7,
+            "gone",
+            false));
+  }
+
+  void ended(NodeName node, OperationRecord result) {
+    Objects.requireNonNull(nodes.get(node)).take(new CoreEffect.TellResult(result, definitions));
+  }
+
+  /** Each node looks once a second. */
+  void pass(int count) throws InterruptedException {
+    for (int i = 0; i < count; i++) {
+      seconds.incrementAndGet();
+      for (Map.Entry<NodeName, Alerting> node : nodes.entrySet()) {
+        NodeName self = node.getKey();
+        List<NodeName> others =
+            nodes.keySet().stream().filter(other -> !other.equals(self)).toList();
+        node.getValue()
+            .look(
+                new Sight(
+                    now(),
+                    wall(),
+                    self,
+                    term,
+                    leader,
+                    settled,
+                    others,
+                    nodes.firstKey().equals(self),
+                    problems));
+        for (Thread thread = threads.poll(); thread != null; thread = threads.poll()) {
+          thread.join();
+        }
+      }
+    }
+  }
+
+  /** The headlines of all that was taken. */
+  List<String> told() {
+    return taken.stream().flatMap(m -> m.alerts().stream()).map(AlertText::headline).toList();
+  }
+
+  private CompletableFuture<ApiReply> call(ApiCall call) {
+    NodeName node = QueryString.read(call.query(), Queries.OfNode.class).node();
+    try {
+      return CompletableFuture.completedFuture(
+          Objects.requireNonNull(nodes.get(node)).answer(call));
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    for (NodeName node : List.copyOf(nodes.keySet())) {
+      try {
+        stop(node);
+      } catch (InterruptedException e) {
+        throw new AssertionError(e);
+      }
+    }
+  }
+
+  private final class Taker implements Transport {
+    private final NodeName from;
+
+    Taker(NodeName from) {
+      this.from = from;
+    }
+
+    @Override
+    public void deliver(AlertMessage message, Duration timeout) throws Undelivered {
+      offered.add(message);
+      if (!takes.test(from, message)) {
+        throw Undelivered.refused("no");
+      }
+      taken.add(message);
+    }
+
+    @Override
+    public String where() {
+      return "here";
+    }
+  }
+}

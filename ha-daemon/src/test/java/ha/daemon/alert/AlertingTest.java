@@ -1,0 +1,277 @@
+package ha.daemon.alert;
+
+import static ha.daemon.alert.AlertScene.ALICE;
+import static ha.daemon.alert.AlertScene.BOB;
+import static ha.daemon.alert.AlertScene.CAROL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.StatusProblem;
+import ha.api.alert.Alert;
+import ha.api.alert.Mailbox;
+import ha.model.Incarnation;
+import ha.model.OperationKey;
+import ha.model.ResourceId;
+import ha.model.definition.AgentRef;
+import ha.model.definition.AlertKind;
+import ha.model.ledger.LedgerEntry;
+import ha.model.plan.Problem;
+import ha.model.snapshot.OperationRecord;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who sends what, and how often. */
+class AlertingTest {
+  private static final String FAILED = "monitor of web on bob failed (exit code 7): gone";
+
+  @TempDir private Path directory;
+
+  private AlertScene mail() {
+    return new AlertScene(directory, "{mail: root}");
+  }
+
+  private static List<StatusProblem> problem(Problem.Severity severity, String text) {
+    return List.of(
+        new StatusProblem(
+            severity,
+            Optional.empty(),
+            Optional.empty(),
+            text,
+            Optional.empty(),
+            "tries again",
+            Optional.empty(),
+            "hactl explain web"));
+  }
+
+  @Test
+  void aFailoverIsOneMessageFromOneNode() throws InterruptedException {
+    try (AlertScene scene = mail()) {
+      Incarnation life = new Incarnation(1);
+      scene.commit(new LedgerEntry.NodeLost(scene.wall(), BOB, life, "silent for 1 s"));
+      scene.pass(1);
+      scene.commit(
+          new LedgerEntry.FenceConfirmed(
+              scene.wall(), BOB, life, "bob-bmc", "cluster", "read back"));
+      scene.pass(60);
+
+      assertThat(scene.taken).hasSize(1);
+      assertThat(scene.taken.getFirst().subject())
+          .isEqualTo("night: bob lost: silent for 1 s (and 1 more)");
+      assertThat(scene.taken.getFirst().text().replaceAll("\\d{4}-\\S+ \\S+ [^\\s.]+", "TIME"))
+          .isEqualTo(
+              """
+              night: bob lost: silent for 1 s
+                at TIME
+                by itself: what ran there is taken over once it is known to be off
+                to do: once it is back: hactl why-rebooted bob
+
+              night: bob is off: read back (bob-bmc)
+                at TIME
+                by itself: what ran there is started where it may run
+
+              Told by alice at TIME. Nothing is wrong now.\
+              """);
+    }
+  }
+
+  @Test
+  void aProblemIsToldWhenItLastsGetsWorseAndIsOver() throws InterruptedException {
+    try (AlertScene scene = mail()) {
+      scene.problems = problem(Problem.Severity.ERROR, "db is blocked");
+      scene.pass(5);
+      for (int count = 1; count <= 30; count++) {
+        scene.problems = problem(Problem.Severity.WARNING, "web fails, " + count + " times");
+        scene.pass(1);
+      }
+      scene.problems = List.of();
+      scene.settled = false;
+      scene.pass(60); // It is tried again.
+      scene.problems = problem(Problem.Severity.ERROR, "web fails, for good");
+      scene.pass(20);
+      scene.stop(ALICE);
+      scene.leads(BOB);
+      scene.pass(20);
+      scene.problems = List.of();
+      scene.settled = true;
+      scene.pass(20);
+      scene.start(ALICE); // It still holds the problem for open.
+      scene.leads(ALICE);
+      scene.pass(20);
+
+      assertThat(scene.told())
+          .containsExactly(
+              "WARNING: web fails, 11 times",
+              "ERROR: web fails, for good",
+              "OVER: web fails, for good");
+      assertThat(scene.taken.getFirst().text())
+          .contains("by itself: tries again", "to do: hactl explain web", "since ");
+    }
+  }
+
+  @Test
+  void theNextLeaderSendsWhatTheLastOneCouldNotAndNothingElse() throws InterruptedException {
+    try (AlertScene scene = mail()) {
+      scene.fails("db");
+      scene.pass(10);
+      scene.takes = (_, _) -> false;
+      scene.fails("web");
+      scene.problems = problem(Problem.Severity.ERROR, "web does not run");
+      scene.pass(30);
+      assertThat(scene.failing).containsOnlyKeys(ALICE);
+      scene.stop(ALICE);
+      scene.leads(CAROL);
+      scene.takes = (_, _) -> true;
+      scene.pass(10);
+      scene.start(ALICE);
+      scene.leads(ALICE);
+      scene.pass(100);
+
+      assertThat(scene.told())
+          .containsExactly(FAILED.replace("web", "db"), FAILED, "ERROR: web does not run");
+      assertThat(scene.failing).isEmpty();
+    }
+  }
+
+  @Test
+  void withoutALeaderOneOfThoseWhoAreLeftSpeaksAndCallsNothingOver() throws InterruptedException {
+    try (AlertScene scene = mail()) {
+      scene.problems = problem(Problem.Severity.WARNING, "a link is down");
+      scene.pass(20);
+      scene.stop(ALICE);
+      scene.leader = Optional.empty();
+      scene.problems = problem(Problem.Severity.ERROR, "no quorum");
+      scene.pass(300);
+      assertThat(scene.told()).containsExactly("WARNING: a link is down", "ERROR: no quorum");
+      assertThat(scene.taken.getLast().sender()).isEqualTo(BOB);
+
+      scene.leads(CAROL);
+      scene.problems = List.of();
+      scene.pass(20);
+      assertThat(scene.told()).endsWith("OVER: a link is down", "OVER: no quorum");
+    }
+  }
+
+  @Test
+  void aWitnessSpeaksAloneAndIsBelievedOnlyInWhatItFoundItself() throws InterruptedException {
+    try (AlertScene scene = new AlertScene(directory, "{mail: root}", "witness")) {
+      scene.takes = (from, _) -> from.equals(CAROL);
+      scene.fails("web");
+      scene.pass(30);
+      assertThat(scene.told()).isEmpty();
+      scene.stop(ALICE);
+      scene.stop(BOB);
+      scene.leader = Optional.empty();
+      scene.problems = problem(Problem.Severity.ERROR, "no quorum");
+      scene.pass(30);
+      scene.start(ALICE);
+      scene.leads(ALICE);
+      scene.takes = (_, _) -> true;
+      scene.problems = List.of();
+      scene.pass(30);
+
+      assertThat(scene.told())
+          .containsExactly(FAILED, "ERROR: no quorum", FAILED, "OVER: no quorum");
+    }
+  }
+
+  @Test
+  void anotherNodeDeliversWhereTheLeaderCannot() throws InterruptedException {
+    try (AlertScene scene = mail()) {
+      scene.takes = (from, _) -> from.equals(CAROL);
+      scene.fails("web");
+      scene.pass(60);
+
+      assertThat(scene.told()).containsExactly(FAILED);
+      assertThat(scene.failing).containsOnlyKeys(ALICE);
+    }
+  }
+
+  @Test
+  void whatWaitsOutlivesTheDaemonButNotItsTime() throws InterruptedException {
+    try (AlertScene scene = new AlertScene(directory, "{agent: /bin/tell, give-up: 5min}")) {
+      scene.takes = (_, _) -> false;
+      scene.ended(BOB, result("start", 0, 0));
+      scene.pass(200);
+      scene.ended(BOB, result("monitor", 7, 7)); // A probe that finds what was expected.
+      scene.ended(BOB, result("stop", 1, 0));
+      scene.pass(110);
+      assertThat(scene.offered).as("ever less often").hasSizeLessThan(15);
+      scene.stop(BOB);
+      scene.start(BOB);
+      scene.takes = (_, _) -> true;
+      scene.pass(5);
+
+      assertThat(scene.told()).containsExactly("stop of web on bob: error");
+      assertThat(scene.taken.getFirst().sender()).isEqualTo(BOB);
+    }
+  }
+
+  private static OperationRecord result(String operation, int code, int expected) {
+    return new OperationRecord(
+        new OperationKey(new ResourceId("web"), operation, Duration.ZERO),
+        AgentRef.parse("dummy"),
+        1,
+        new OperationRecord.Answer(OperationRecord.Status.DONE, code, expected, ""),
+        OperationRecord.Timing.of(Optional.empty(), Optional.empty()));
+  }
+
+  @Test
+  void anAgentThatFailsOnSomeAlertsGetsTheOthers() throws InterruptedException {
+    try (AlertScene scene = new AlertScene(directory, "{agent: /bin/tell, kinds: failure}")) {
+      scene.takes = (_, message) -> message.text().contains("web");
+      List.of("a", "b", "c", "web").forEach(scene::fails);
+      scene.pass(100);
+
+      assertThat(scene.told()).containsExactly(FAILED);
+      assertThat(scene.offered).hasSize(7);
+      assertThat(scene.failing).isEmpty();
+    }
+  }
+
+  @Test
+  void aStormIsAMessageAMinuteAndLosesNothing() throws InterruptedException {
+    try (AlertScene scene = mail()) {
+      for (int i = 0; i < 100; i++) {
+        scene.fails("web");
+        scene.pass(5);
+      }
+      scene.pass(70);
+
+      assertThat(scene.told()).hasSize(100);
+      assertThat(scene.taken).hasSizeLessThan(20);
+    }
+  }
+
+  @Test
+  void ofTooManyTheLeastSeriousGo() {
+    List<Alert> alerts = new ArrayList<>();
+    for (int i = 0; i < Mailbox.MOST + 5; i++) {
+      Instant at = Instant.ofEpochSecond(i);
+      AlertKind kind = i == 0 ? AlertKind.FENCING : AlertKind.FAILURE;
+      alerts.add(
+          new Alert(
+              new Alert.Serial("a", i),
+              kind,
+              "",
+              false,
+              at,
+              at,
+              Optional.empty(),
+              Optional.empty(),
+              "",
+              "",
+              "",
+              new TreeMap<>()));
+    }
+    Mailbox box = Mailbox.EMPTY.with(alerts);
+
+    assertThat(box.pending()).hasSize(Mailbox.MOST).startsWith(alerts.get(0), alerts.get(6));
+    assertThat(box.dropped()).isEqualTo(5);
+  }
+}

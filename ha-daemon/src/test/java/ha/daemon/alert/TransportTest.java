@@ -1,0 +1,155 @@
+package ha.daemon.alert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import ha.agents.command.CommandJournal;
+import ha.agents.command.CommandRunner;
+import ha.api.Product;
+import ha.api.alert.Alert;
+import ha.api.alert.AlertMessage;
+import ha.model.definition.AlertDefinition;
+import ha.model.json.Json;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real programs and a real server on loopback. */
+class TransportTest {
+  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final String USER = System.getProperty("user.name");
+  private static final Optional<String> NONE = Optional.empty();
+  private static final AlertMessage MESSAGE =
+      new AlertText("nächte", AlertScene.ALICE, ZoneOffset.UTC)
+          .test(new Alert.Serial("a", 1), Instant.ofEpochSecond(86_400, 5_000), "anna");
+
+  @TempDir private Path directory;
+
+  private Transport of(AlertDefinition.Channel channel) {
+    return Transport.of(channel, directory, CommandRunner.system(CommandJournal.none()));
+  }
+
+  private String file(String name, String text) throws IOException {
+    Path file = Files.writeString(directory.resolve(name), text);
+    return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"))
+        .toString();
+  }
+
+  private static AlertMessage plain() {
+    return new AlertMessage("a\n.\nb", "night", "night", AlertScene.ALICE, true, MESSAGE.alerts());
+  }
+
+  private Transport agent(String script) throws IOException {
+    file("snmp", "hunter2\n");
+    SortedMap<String, String> with = new TreeMap<>(Map.of("trap_community-file", "snmp"));
+    return of(
+        new AlertDefinition.ByAgent(
+            file("agent", "#!/bin/sh\n" + script),
+            Optional.of(directory + "/out"),
+            with,
+            "%s.%06N",
+            USER));
+  }
+
+  @Test
+  void anAgentIsToldAsPacemakerTellsIt() throws Exception {
+    agent("(env; crm_attribute --query -n cluster-name -q) > $CRM_alert_recipient")
+        .deliver(plain(), LONG);
+
+    assertThat(Files.readAllLines(directory.resolve("out")))
+        .contains(
+            "CRM_alert_kind=node",
+            "CRM_alert_node=alice",
+            "CRM_alert_desc=member",
+            "CRM_alert_timestamp=86400.000005",
+            "CRM_alert_timestamp_epoch=86400",
+            "CRM_alert_version=" + Product.version(),
+            "trap_community=hunter2")
+        .endsWith("night");
+  }
+
+  @Test
+  void anAgentThatFailsIsQuotedWithoutItsSecrets() throws IOException {
+    Transport failing = agent("echo no such community $trap_community; exit 3");
+    assertThatThrownBy(() -> failing.deliver(plain(), LONG))
+        .hasMessageEndingWith("ended with 3: no such community ***");
+    Transport hanging = agent("sleep 60");
+    assertThatThrownBy(() -> hanging.deliver(plain(), Duration.ofSeconds(1)))
+        .hasMessageEndingWith("was not done after 1s");
+  }
+
+  @Test
+  void mailGoesToSendmail() throws Exception {
+    String sendmail = file("sendmail", "#!/bin/sh\n(echo \"$@\"; cat) > $0.out");
+    of(new AlertDefinition.ByMail(
+            List.of("a@example.org", "root"), Optional.of("ha"), sendmail, USER))
+        .deliver(
+            new AlertMessage("a\n.\nb", "nächte", "night", AlertScene.ALICE, true, List.of()),
+            LONG);
+
+    assertThat(Files.readString(Path.of(sendmail + ".out")))
+        .startsWith("-i -f ha a@example.org root\nFrom: ha\nTo: a@example.org,\n root\n")
+        .contains("\nSubject: =?UTF-8?B?bsOkY2h0ZQ==?=\n")
+        .endsWith("\n\na\n.\nb\n");
+  }
+
+  @Test
+  void aWebhookIsPostedJsonAndItsSecretsAreNeverTold() throws Exception {
+    List<String> seen = new CopyOnWriteArrayList<>();
+    AtomicInteger status = new AtomicInteger(204);
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/hunter2",
+        exchange -> {
+          seen.add(exchange.getRequestHeaders().getFirst("Authorization"));
+          seen.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+          if (status.get() > 0) {
+            exchange.sendResponseHeaders(status.get(), -1);
+          }
+        });
+    server.start();
+    String host = "127.0.0.1:" + server.getAddress().getPort();
+    Transport webhook =
+        of(
+            new AlertDefinition.ByWebhook(
+                NONE,
+                Optional.of(file("url", "http://" + host + "/hunter2")),
+                Optional.of(file("token", "4711\n")),
+                NONE));
+    try {
+      webhook.deliver(MESSAGE, LONG);
+      assertThat(seen.getFirst()).isEqualTo("Bearer 4711");
+      assertThat(Json.read(seen.getLast(), AlertMessage.class)).isEqualTo(MESSAGE);
+      for (int refusal : List.of(302, 401, 500)) {
+        status.set(refusal);
+        assertThatThrownBy(() -> webhook.deliver(MESSAGE, LONG))
+            .hasMessage(host + " answered with status " + refusal);
+      }
+      status.set(0);
+      assertThatThrownBy(() -> webhook.deliver(MESSAGE, Duration.ofMillis(200)))
+          .hasMessage(host + " did not answer within 200ms");
+    } finally {
+      server.stop(0);
+    }
+    assertThatThrownBy(() -> webhook.deliver(MESSAGE, LONG))
+        .hasMessage(host + ": Connection refused");
+  }
+}

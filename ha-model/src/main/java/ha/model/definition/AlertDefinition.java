@@ -1,0 +1,93 @@
+package ha.model.definition;
+
+import ha.model.FixedMap;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * One recipient of alerts.
+ *
+ * @param kinds what it is told, in their order
+ * @param attributes those whose changes it is told; empty: all
+ * @param after how long a problem must last to be told, and be gone to be over
+ * @param timeout of one attempt
+ * @param giveUp how old an alert may get that was not delivered
+ */
+public record AlertDefinition(
+    Channel channel,
+    List<AlertKind> kinds,
+    List<String> attributes,
+    Duration after,
+    Duration timeout,
+    Duration giveUp) {
+
+  public AlertDefinition {
+    kinds = kinds.stream().distinct().sorted().toList();
+    attributes = List.copyOf(attributes);
+  }
+
+  /**
+   * How alerts get there. Paths of secrets may be relative to the directory of {@code had.yaml}.
+   */
+  public sealed interface Channel {
+    /** What is told where the definitions do not say. */
+    default List<AlertKind> usualKinds() {
+      return this instanceof ByAgent
+          ? List.of(AlertKind.NODE, AlertKind.FENCING, AlertKind.RESOURCE)
+          : List.of(
+              AlertKind.ERROR,
+              AlertKind.WARNING,
+              AlertKind.NODE,
+              AlertKind.FENCING,
+              AlertKind.FAILURE);
+    }
+  }
+
+  /**
+   * A program written for Pacemaker's alerts.
+   *
+   * @param parameters further variables of its environment
+   * @param timestampFormat as of date(1)
+   */
+  public record ByAgent(
+      String program,
+      Optional<String> recipient,
+      SortedMap<String, String> parameters,
+      String timestampFormat,
+      String user)
+      implements Channel {
+    public ByAgent {
+      parameters = FixedMap.copyOf(parameters);
+    }
+
+    /** Whether a parameter may be called so. */
+    public static boolean isVariable(String name) {
+      return name.matches("(?!CRM_alert_)[A-Za-z_][\\w-]*");
+    }
+  }
+
+  /** JSON over HTTP, to a URL that is written down or, where it is a secret, stands in a file. */
+  public record ByWebhook(
+      Optional<String> url,
+      Optional<String> urlFile,
+      Optional<String> tokenFile,
+      Optional<String> caFile)
+      implements Channel {
+
+    /** Whether it is a URL of HTTP that holds no login. */
+    public static boolean isUrl(String text) {
+      return text.matches(
+          "https?://([\\w.-]+|\\[[\\p{XDigit}:.]+])(:\\d{1,5})?([/?][\\w.~:/?@!$&'()*+,;=%-]*)?");
+    }
+  }
+
+  /** Mail, handed to a program that is called as sendmail(8) is. */
+  public record ByMail(List<String> to, Optional<String> from, String sendmail, String user)
+      implements Channel {
+    public ByMail {
+      to = List.copyOf(to);
+    }
+  }
+}

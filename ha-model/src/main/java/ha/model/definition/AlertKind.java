@@ -1,0 +1,19 @@
+package ha.model.definition;
+
+/** What an alert is about; a recipient chooses among these. */
+public enum AlertKind {
+  /** A problem that the status shows as an error. */
+  ERROR,
+  /** A problem that the status shows as a warning. */
+  WARNING,
+  /** A node is lost, has left, or is a member. */
+  NODE,
+  /** A node is known to be off, or could not be fenced. */
+  FENCING,
+  /** An operation failed, and that was counted. */
+  FAILURE,
+  /** An operation ended, well or not. */
+  RESOURCE,
+  /** An agent changed an attribute of a node. */
+  ATTRIBUTE
+}

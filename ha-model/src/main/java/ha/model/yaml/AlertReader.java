@@ -1,0 +1,198 @@
+package ha.model.yaml;
+
+import ha.model.Durations;
+import ha.model.definition.AlertDefinition;
+import ha.model.definition.AlertKind;
+import ha.model.definition.DefinitionKeys;
+import ha.model.definition.SourcePosition;
+import ha.model.key.Keys;
+import ha.model.key.Kind;
+import ha.model.key.Spelling;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Reads {@code alerts:}. */
+final class AlertReader {
+  private static final Keys ANY = DefinitionKeys.of("alert");
+  private static final Keys AGENT = DefinitionKeys.of("alert agent");
+  private static final Keys WEBHOOK = DefinitionKeys.of("webhook");
+  private static final Keys MAIL = DefinitionKeys.of("mail");
+  private static final Keys RUN = DefinitionKeys.of("alert program");
+  private static final Keys ALL = WEBHOOK.and(MAIL).and(AGENT).and(RUN).and(ANY);
+  private static final List<String> CHANNELS = List.of("webhook", "webhook-file", "mail", "agent");
+  private static final Kind KINDS =
+      new Kind.Word(Arrays.stream(AlertKind.values()).map(Spelling::of).toList());
+
+  private static final Pattern ADDRESS = Pattern.compile("\\w[\\w.+=%'-]*(@[A-Za-z0-9.-]+)?");
+  private static final Pattern USER = Pattern.compile("\\w[\\w.@-]*");
+  private static final Pattern PROGRAM = Pattern.compile("/.*[^/]");
+
+  /** As the URLs are that chat systems hand out: whoever knows one may write there. */
+  private static final Pattern KEY_IN_URL =
+      Pattern.compile("https?://[^/?]*[/?].*[A-Za-z0-9]{20}.*");
+
+  private final Reading reading;
+
+  AlertReader(Reading reading) {
+    this.reading = reading;
+  }
+
+  SortedMap<String, AlertDefinition> read(Yaml.Mapping all) {
+    SortedMap<String, AlertDefinition> alerts = new TreeMap<>();
+    for (Yaml.Entry entry : all.entries()) {
+      String owner = "alert '" + entry.key() + "'";
+      if (ResourceNames.check(reading, entry.key(), entry.position(), "alert")) {
+        reading
+            .values
+            .mapping(entry.value(), owner, entry.key() + ": " + ANY.example())
+            .flatMap(mapping -> alert(mapping, owner))
+            .ifPresent(alert -> alerts.put(entry.key(), alert));
+      }
+    }
+    return alerts;
+  }
+
+  private Optional<AlertDefinition> alert(Yaml.Mapping mapping, String owner) {
+    List<String> named = CHANNELS.stream().filter(key -> mapping.find(key).isPresent()).toList();
+    if (named.size() != 1) {
+      reading.fields(mapping, owner, ALL); // What it was to say may be misspelt.
+      reading.findings.error(
+          mapping.position(),
+          owner
+              + (named.isEmpty()
+                  ? " does not say where it goes"
+                  : " has " + String.join(" and ", named)),
+          "one of " + String.join(", ", CHANNELS),
+          named.isEmpty() ? "write it as " + ANY.example() : "write one alert for each");
+      return Optional.empty();
+    }
+    Fields fields = new Fields(reading, mapping, owner, ALL);
+    AlertDefinition.Channel channel =
+        switch (named.getFirst()) {
+          case "agent" -> agent(reading.fields(mapping, owner, AGENT.and(RUN).and(ANY)));
+          case "mail" -> mail(reading.fields(mapping, owner, MAIL.and(ANY).and(RUN)));
+          default -> webhook(reading.fields(mapping, owner, WEBHOOK.and(ANY)));
+        };
+    List<AlertKind> kinds =
+        list(fields, "kinds", one -> reading.values.plain(one, "a kind of alert", KINDS)).stream()
+            .map(word -> Spelling.constant(AlertKind.class, word))
+            .toList();
+    List<String> attributes =
+        list(fields, "attributes", one -> reading.values.text(one, "an attribute's name"));
+    if (!attributes.isEmpty() && !kinds.contains(AlertKind.ATTRIBUTE)) {
+      reading.findings.error(
+          fields.entry("attributes").orElseThrow().position(),
+          owner + " names attributes, and is not told of any",
+          "attribute among its kinds",
+          "write kinds: [attribute], with the others that it is to be told");
+    }
+    return Optional.of(
+        new AlertDefinition(
+            channel,
+            kinds.isEmpty() ? channel.usualKinds() : kinds,
+            attributes,
+            Durations.parse(fields.text("after")),
+            Durations.parse(fields.text("timeout")),
+            Durations.parse(fields.text("give-up"))));
+  }
+
+  private List<String> list(Fields fields, String key, Function<Yaml, Optional<String>> read) {
+    Optional<Yaml> value = fields.take(key);
+    if (value.isPresent() && value.get() instanceof Yaml.Sequence list && list.items().isEmpty()) {
+      reading.findings.error(
+          list.position(),
+          key + " is an empty list",
+          "one at least",
+          "write " + key + ": " + ALL.get(key).example());
+    }
+    return value.map(all -> reading.values.each(all, read)).orElse(List.of());
+  }
+
+  private AlertDefinition.Channel agent(Fields fields) {
+    SortedMap<String, String> parameters = new TreeMap<>();
+    for (Yaml.Entry entry : fields.mapping("with").map(Yaml.Mapping::entries).orElse(List.of())) {
+      if (AlertDefinition.ByAgent.isVariable(entry.key())) {
+        reading
+            .values
+            .text(entry.value(), entry.key())
+            .ifPresent(text -> parameters.put(entry.key(), text));
+      } else {
+        reading.findings.error(
+            entry.position(),
+            "an agent cannot be given a variable '" + entry.key() + "'",
+            "letters, digits, _ and -, and no name that begins with CRM_alert_",
+            "name it as the agent does");
+      }
+    }
+    return new AlertDefinition.ByAgent(
+        program(fields, "agent").orElse(""),
+        fields.given("recipient"),
+        parameters,
+        fields.text("timestamp-format"),
+        user(fields));
+  }
+
+  private AlertDefinition.Channel mail(Fields fields) {
+    return new AlertDefinition.ByMail(
+        list(fields, "mail", one -> address(one, "mail")),
+        fields.take("from").flatMap(value -> address(value, "from")),
+        program(fields, "sendmail").orElseGet(() -> ALL.get("sendmail").standard()),
+        user(fields));
+  }
+
+  private AlertDefinition.Channel webhook(Fields fields) {
+    Optional<String> url = fields.given("webhook");
+    if (url.isPresent()) {
+      // What is wrong with it is told without it: it may hold a secret.
+      SourcePosition position = fields.take("webhook").orElseThrow().position();
+      if (!AlertDefinition.ByWebhook.isUrl(url.get())) {
+        reading.findings.error(
+            position,
+            "webhook is no URL of HTTP, or holds a login",
+            "http:// or https://, a host, perhaps a port and a path",
+            "write it as in "
+                + WEBHOOK.get("webhook").example()
+                + "; a token goes into token-file");
+      } else if (KEY_IN_URL.matcher(url.get()).matches()) {
+        reading.findings.warning(
+            position,
+            "the URL seems to hold a secret, and this file is shown and copied",
+            "the name of a file that holds it, readable by root only",
+            "write the URL into a file and name that: webhook-file: secrets/NAME");
+      }
+    }
+    return new AlertDefinition.ByWebhook(
+        url, fields.given("webhook-file"), fields.given("token-file"), fields.given("ca-file"));
+  }
+
+  private Optional<String> program(Fields fields, String key) {
+    return fields
+        .take(key)
+        .flatMap(value -> formed(value, key, PROGRAM, "the whole path of a program"));
+  }
+
+  private String user(Fields fields) {
+    return fields
+        .take("user")
+        .flatMap(value -> formed(value, "user", USER, "a user's name"))
+        .orElseGet(() -> ALL.get("user").standard());
+  }
+
+  private Optional<String> address(Yaml value, String key) {
+    return formed(value, key, ADDRESS, "an address of mail, and nothing around it");
+  }
+
+  private Optional<String> formed(Yaml value, String key, Pattern form, String expected) {
+    Optional<String> text = reading.values.text(value, key);
+    if (text.isPresent() && !form.matcher(text.get()).matches()) {
+      reading.values.wrong(value, key, expected, "write it as in " + ALL.get(key).example());
+      return Optional.empty();
+    }
+    return text;
+  }
+}

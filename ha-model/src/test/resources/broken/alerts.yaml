@@ -1,0 +1,11 @@
+cluster: {name: told}
+nodes:
+  alice: {links: [10.0.0.1]}
+alerts:
+  nowhere: {webhok: https://example.org}
+  both: {mail: root, agent: /bin/tell}
+  login: {webhook: "https://anna:hunter2@example.org/ha"}
+  chat: {webhook: https://chat.example.org/hooks/abcdefghij0123456789xyz}
+  team: {mail: [-oQ, "Anna <a@example.org>"], recipient: x, kinds: [errors], timeout: 30}
+  none: {mail: [], attributes: [pingd]}
+  script: {agent: tell.sh, with: {CRM_alert_kind: node}, user: "a b"}
