@@ -104,8 +104,6 @@ final class Passage {
     if (entry.received() > Math.max(0, received)) {
       reachedNanos = nowNanos;
       size.arrived(entry.longest());
-    } else if (nowNanos - reachedNanos > slower * RECENT_NANOS) {
-      size.silent();
     }
     received = entry.received();
     if (!size.isWhole() && !size.isMeasured()) {
@@ -142,6 +140,9 @@ final class Passage {
 
   /** The size of the probe that is sent now. */
   synchronized int probe(long nowNanos) {
+    if (nowNanos - reachedNanos > slower * RECENT_NANOS) {
+      size.silent();
+    }
     return size.probe(nowNanos);
   }
 
