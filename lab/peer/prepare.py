@@ -12,7 +12,8 @@ import os
 import pathlib
 import subprocess
 
-TIMINGS = ("heartbeat", "detection", "lease", "fence-delay")  # where not given, as had has them
+# Where not given, as had has them.
+TIMINGS = ("heartbeat", "detection", "detection-most", "detection-patience", "lease", "fence-delay")
 
 
 def nodes_of(lab):

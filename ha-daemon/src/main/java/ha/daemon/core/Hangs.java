@@ -8,6 +8,7 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.FenceFact;
 import ha.model.ledger.LedgerEntry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,19 +52,22 @@ final class Hangs {
   }
 
   private static Optional<FenceFact> fence(NodeName node, FormerEnd end, ClusterRecord record) {
-    return record.fences().stream()
-        .filter(fence -> fence.node().equals(node) && fence.incarnation().equals(end.life()))
+    List<FenceFact> all =
+        record.fences().stream()
+            .filter(fence -> fence.node().equals(node) && fence.incarnation().equals(end.life()))
+            .toList();
+    return all.stream()
         .filter(FenceFact::hadPower)
-        .filter(fence -> wasForSilence(fence, record))
+        .filter(fence -> wasForSilence(fence, all.getFirst().orderedAt(), record))
         .findFirst();
   }
 
-  /** What is on record of the node last before the fence; not so if a person ordered that. */
-  private static boolean wasForSilence(FenceFact fence, ClusterRecord record) {
+  /** Whether it was lost before the first order, and did not fall silent because of that. */
+  private static boolean wasForSilence(FenceFact fence, Instant first, ClusterRecord record) {
     String lost = fence.node() + " lost: ";
     String ordered = "fencing " + fence.node();
     return record.history().reversed().stream()
-        .filter(event -> !event.at().isAfter(fence.orderedAt()))
+        .filter(event -> !event.at().isAfter(first))
         .filter(event -> event.node().equals(Optional.of(fence.node())))
         .filter(event -> event.resource().isEmpty())
         .map(event -> event.text())

@@ -356,6 +356,17 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
+  void boundsOfTheDetectionWaitUntilAllDaemonsKnowThem() {
+    String yaml = YAML.replaceFirst("name: test", "name: test, detection-most: 5s");
+    String body = Json.text(new ApplyRequest("new.yaml", yaml, false, Optional.empty(), ""));
+
+    assertThat(error(call(Endpoints.APPLY, "", body, leadingIn(Build.SILENCES - 1))).message())
+        .contains("a bound of the detection is unknown");
+    assertThat(call(Endpoints.APPLY, "", body, leading()).getFirst())
+        .isInstanceOf(ApiEffect.Commit.class);
+  }
+
+  @Test
   void dryRunOnlyShows() {
     ApplyAnswer answer =
         answer(apply(YAML.replace("web:", "www:"), true, Optional.empty()), ApplyAnswer.class);
