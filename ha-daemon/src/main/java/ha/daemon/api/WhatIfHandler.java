@@ -44,7 +44,11 @@ final class WhatIfHandler {
   private final NodesLeft survivors;
   private final Plan plan;
 
-  private WhatIfHandler(NodesLeft survivors, Plan plan) {
+  /** Nobody does anything: the plan says only where things run now. */
+  private final boolean frozen;
+
+  private WhatIfHandler(NodesLeft survivors, Plan plan, boolean frozen) {
+    this.frozen = frozen;
     this.survivors = survivors;
     this.plan = plan;
   }
@@ -67,10 +71,16 @@ final class WhatIfHandler {
         Forecast.inputs(definitions, s.record(), s.leading().orElseThrow(), s.at());
     List<Injection> injections = new ArrayList<>();
     survivors.dead().forEach(node -> injections.add(new Injection.NodeDown(node)));
-    injections.add(new Injection.Quorum(survivors.noQuorum().isEmpty()));
     Snapshot then = WhatIf.apply(now.definitions(), now.snapshot(), s.at(), injections).snapshot();
-    Plan plan = decider.decide(now.definitions(), then, s.at());
-    return Considered.answered(new WhatIfHandler(survivors, plan).answer(request));
+    Forecast.Inputs led = new Forecast.Inputs(now.definitions(), then);
+    Optional<Forecast.Inputs> acting =
+        survivors.noQuorum().isEmpty()
+            ? Optional.of(led)
+            : Forecast.withoutQuorum(definitions, led);
+    Forecast.Inputs inputs = acting.orElse(led);
+    Plan plan = decider.decide(inputs.definitions(), inputs.snapshot(), s.at());
+    return Considered.answered(
+        new WhatIfHandler(survivors, plan, acting.isEmpty()).answer(request));
   }
 
   private WhatIfAnswer answer(WhatIfRequest request) {
@@ -104,7 +114,7 @@ final class WhatIfHandler {
       outcome = Fate.MOVES;
     } else {
       boolean restarts =
-          decisions.stream().anyMatch(d -> !d.blocked() && INTERRUPTING.contains(d.kind()));
+          decisions.stream().anyMatch(d -> isDone(d) && INTERRUPTING.contains(d.kind()));
       outcome = restarts ? Fate.RESTARTS : Fate.STAYS;
     }
     String why =
@@ -119,32 +129,36 @@ final class WhatIfHandler {
 
   /** Where a copy runs in the end. */
   private Optional<NodeName> place(Decision decision) {
-    boolean stuck = hindrance(decision).isPresent() || decision.blocked();
-    return (stuck ? decision.from() : decision.to())
+    return (isDone(decision) ? decision.to() : decision.from())
         .filter(node -> !survivors.dead().contains(node));
   }
 
-  /** Why nobody takes a copy over from a dead node, whatever the plan says. */
-  private Optional<String> hindrance(Decision decision) {
-    return decision
-        .from()
-        .filter(node -> survivors.dead().contains(node))
-        .flatMap(node ->
-            survivors
-                .noQuorum()
-                .map(why -> "there is no quorum: " + why)
-                .or(() -> Optional.ofNullable(survivors.unfenced().get(node))));
+  /** Whether what the plan says of a copy comes true. Without quorum nothing is begun. */
+  private boolean isDone(Decision decision) {
+    boolean retreats =
+        decision.kind() == Decision.Kind.STOP || decision.kind() == Decision.Kind.DEMOTE;
+    return !frozen
+        && !decision.blocked()
+        && (survivors.noQuorum().isPresent() ? retreats : unfenced(decision).isEmpty());
+  }
+
+  /** Why nobody takes a copy over from its dead node. */
+  private Optional<String> unfenced(Decision decision) {
+    return decision.from().map(node -> survivors.unfenced().get(node));
   }
 
   private String why(Decision decision) {
-    if (hindrance(decision).isPresent()) {
-      return hindrance(decision).get();
-    } else if (decision.kind() == Decision.Kind.PROMOTE && !decision.blocked()) {
-      return decision.to().map(node -> "promoted on " + node).orElse("");
-    } else if (decision.kind() == Decision.Kind.STAY && place(decision).isPresent()) {
+    boolean changes = isDone(decision) && decision.kind() != Decision.Kind.STAY;
+    if (!changes && place(decision).equals(decision.from())) {
       return "";
+    } else if (survivors.noQuorum().isPresent()) {
+      return "there is no quorum: " + survivors.noQuorum().get();
+    } else if (changes && decision.kind() == Decision.Kind.PROMOTE) {
+      return decision.to().map(node -> "promoted on " + node).orElse("");
     }
-    return decision.reasons().stream().findFirst().map(Reason::text).orElse("");
+    return unfenced(decision)
+        .or(() -> decision.reasons().stream().findFirst().map(Reason::text))
+        .orElse("");
   }
 
   private String summary(WhatIfRequest request, List<ResourceFate> fates) {

@@ -35,6 +35,22 @@ public final class Forecast {
     return decider.decide(inputs.definitions(), inputs.snapshot(), at);
   }
 
+  /**
+   * What nodes go by that have been without quorum for a while; empty if they leave all as it is.
+   *
+   * @param all the definitions, with the witnesses
+   */
+  public static Optional<Inputs> withoutQuorum(Definitions all, Inputs inputs) {
+    if (!StopWithoutLeader.givesUp(all)) {
+      return Optional.empty();
+    }
+    boolean stopsAll = !StopWithoutLeader.onlyDemotes(all);
+    return Optional.of(
+        new Inputs(
+            StopWithoutLeader.retreating(inputs.definitions(), stopsAll),
+            new Snapshot(stopsAll, inputs.snapshot().nodes(), inputs.snapshot().tickets())));
+  }
+
   /** The definitions with what operators ordered laid over them. */
   public static Definitions ordered(Definitions definitions, ClusterRecord record, Instant at) {
     return Overlay.apply(definitions, Overlay.overrides(definitions, record), at);

@@ -68,7 +68,8 @@ final class StopWithoutLeader {
 
   void consider(
       LocalNode local, View view, NodeName self, Questions questions, Now now, Step step) {
-    boolean wanted = local.isLeaving() || (isOverdue(view, now.mono()) && givesUp(view));
+    boolean wanted =
+        local.isLeaving() || (isOverdue(view, now.mono()) && givesUp(view.definitions()));
     if (!wanted || left || !local.isIdle() || now.mono().before(nextLook)) {
       return;
     }
@@ -113,17 +114,20 @@ final class StopWithoutLeader {
    * Whether something ends here without quorum. With {@code fence}, too: the others switch this
    * node off, and until they do, less runs here that they wait for.
    */
-  private static boolean givesUp(View view) {
-    return view.isDefined()
-        && view.definitions().nodes().size() > 2
-        && switch (policy(view)) {
+  static boolean givesUp(Definitions definitions) {
+    return definitions.nodes().size() > 2
+        && switch (policy(definitions)) {
           case "freeze", "ignore" -> false;
           default -> true;
         };
   }
 
-  private static String policy(View view) {
-    return view.definitions().clusterOption(OptionNames.Cluster.NO_QUORUM_POLICY).orElse("stop");
+  static boolean onlyDemotes(Definitions definitions) {
+    return policy(definitions).equals("demote");
+  }
+
+  private static String policy(Definitions definitions) {
+    return definitions.clusterOption(OptionNames.Cluster.NO_QUORUM_POLICY).orElse("stop");
   }
 
   /**
@@ -137,7 +141,7 @@ final class StopWithoutLeader {
       definitions = Overlay.apply(definitions, view.record().overrides(), now.wall());
       attributes = new SnapshotBuilder(definitions, view.record(), now.wall()).attributes(self);
     }
-    boolean onlyDemotes = !local.isLeaving() && policy(view).equals("demote");
+    boolean onlyDemotes = !local.isLeaving() && onlyDemotes(view.definitions());
     // The policy says itself what is demoted; for all else everything is to be stopped.
     Definitions meant = retreating(definitions, !onlyDemotes);
     Snapshot alone = alone(local, self, attributes, !onlyDemotes);
@@ -190,7 +194,7 @@ final class StopWithoutLeader {
     };
   }
 
-  private static Definitions retreating(Definitions d, boolean stopsAll) {
+  static Definitions retreating(Definitions d, boolean stopsAll) {
     List<AttributeSet> options = new ArrayList<>(d.clusterOptions());
     options.addFirst(
         AttributeSet.always(

@@ -2,7 +2,9 @@ package ha.daemon.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.ClusterStatus;
 import ha.api.Endpoints;
+import ha.api.ResourceStatus;
 import ha.api.WhatIfAnswer;
 import ha.api.WhatIfRequest;
 import ha.daemon.call.ApiReply;
@@ -14,6 +16,7 @@ import ha.model.json.Json;
 import ha.policy.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -107,7 +110,7 @@ final class WhatIfTest {
 
     WhatIfAnswer answer = without(bus, "bob");
     assertThat(answer.quorum()).isFalse();
-    assertThat(fates(answer)).contains("web DOWN [bob][]");
+    assertThat(fates(answer)).contains("web DOWN [bob][]", "db STAYS [alice][alice]");
     assertThat(answer.summary()).contains("bob cannot be fenced: pdu: no answer");
     assertThat(without(bus, "alice").quorum()).isTrue();
   }
@@ -124,6 +127,32 @@ final class WhatIfTest {
     assertThat(answer.quorum()).isTrue();
     assertThat(answer.fenced()).isEmpty();
     assertThat(fates(answer)).contains("web DOWN [bob][]", "db STAYS [alice][alice]");
+  }
+
+  @Test
+  void whatIsForetoldWithoutQuorumComesTrue() {
+    for (String[] names :
+        List.of(new String[] {"alice", "bob"}, new String[] {"alice", "bob", "carol"})) {
+      Bus bus = running(names);
+      deviceFails(bus, ALICE, "bob");
+      String[] lost = Arrays.copyOfRange(names, 1, names.length);
+      List<String> foretold =
+          without(bus, lost).resources().stream()
+              .filter(r -> r.to().contains(ALICE))
+              .map(r -> r.name().value())
+              .toList();
+
+      Stream.of(lost).map(NodeName::new).forEach(bus.silent::add);
+      bus.pass(Duration.ofSeconds(20));
+
+      String status = bus.answers(bus.call(ALICE, Endpoints.STATUS, "", "")).getFirst().body();
+      assertThat(Json.read(status, ClusterStatus.class).allResources())
+          .flatMap(ResourceStatus::instances)
+          .filteredOn(
+              i -> i.state() == ResourceStatus.State.STARTED && i.node().equals(Optional.of(ALICE)))
+          .map(i -> i.id().base())
+          .containsExactlyInAnyOrderElementsOf(foretold);
+    }
   }
 
   @Test
