@@ -41,6 +41,8 @@ class Console:
         if status != 200:
             raise RuntimeError(answer["message"])
         self.link = urllib.parse.urlsplit(answer["link"])
+        if self.link.hostname != "127.0.0.1":
+            raise RuntimeError(f"the console is at {self.link.hostname}; expected console-address 127.0.0.1")
         self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         self.tls.check_hostname = False
         self.tls.verify_mode = ssl.CERT_NONE  # a daemon of this lab, with a certificate of its own
