@@ -262,6 +262,19 @@ class OrdersTest extends CommandTest {
     assertThat(orders()).last().isEqualTo(maintenance(null, "vm1", true));
   }
 
+  @Test
+  void maintenanceWithoutOnOrOffFirstShowsTheCommandThatWasMeant() {
+    Run alone = run().hactl("maintenance", "bob");
+
+    assertThat(alone.code()).isEqualTo(ExitCode.USAGE);
+    assertThat(alone.err()).contains("hactl maintenance on bob", "hactl maintenance off bob");
+    assertThat(run().hactl("maintenance", "bob", "off").err())
+        .contains("hactl maintenance off bob")
+        .doesNotContain("maintenance on");
+    assertThat(run().hactl("maintenance", "of", "bob").err()).contains("hactl maintenance off bob");
+    assertThat(orders()).isEmpty();
+  }
+
   private static Order maintenance(@Nullable String node, @Nullable String resource, boolean on) {
     return new Order.MaintenanceOrder(
         Optional.ofNullable(node).map(NodeName::new),

@@ -10,7 +10,6 @@ import ha.cli.Context;
 import ha.cli.status.Located;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -29,7 +28,7 @@ final class MaintenanceCommand implements Callable<Integer> {
   @Mixin private final OrderOptions options = new OrderOptions();
 
   @Parameters(index = "0", paramLabel = "on|off", description = "Hands off, or on again.")
-  private Hands hands = Hands.OFF;
+  private String onOrOff = "";
 
   @Parameters(
       index = "1",
@@ -46,7 +45,11 @@ final class MaintenanceCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    boolean on = hands == Hands.ON;
+    if (!isSwitch(onOrOff)) {
+      throw new CommandFailure(
+          Kind.USAGE, "'" + onOrOff + "' stands where on or off is expected", meant());
+    }
+    boolean on = onOrOff.equalsIgnoreCase("on");
     OrderRunner runner = new OrderRunner(context, options);
     Target target = name.isEmpty() ? Target.CLUSTER : target(runner.session().status());
     String what = name.isEmpty() ? "the cluster" : name.substring(name.indexOf('/') + 1);
@@ -54,6 +57,19 @@ final class MaintenanceCommand implements Callable<Integer> {
         new Order.MaintenanceOrder(
             target.node(), target.resource(), on, until.moment(context), options.reason()),
         on ? Verdict.settled("hands off " + what) : status -> handsOn(status, target, what));
+  }
+
+  private static boolean isSwitch(String word) {
+    return word.equalsIgnoreCase("on") || word.equalsIgnoreCase("off");
+  }
+
+  /** Of who has left the first word out, or said it last, or mistyped it. */
+  private String meant() {
+    if (isSwitch(name)) {
+      return "hactl maintenance " + name + " " + onOrOff;
+    }
+    return "hactl maintenance on %1$s, or to end it: hactl maintenance off %1$s"
+        .formatted(name.isEmpty() ? onOrOff : name);
   }
 
   /** The definitions may say maintenance as well, and that for a greater part of the cluster. */
@@ -100,16 +116,5 @@ final class MaintenanceCommand implements Callable<Integer> {
     return node
         ? new Target(Optional.of(new NodeName(plain)), Optional.empty())
         : new Target(Optional.empty(), Optional.of(new ResourceId(plain)));
-  }
-
-  /** The first argument. */
-  enum Hands {
-    ON,
-    OFF;
-
-    @Override
-    public String toString() {
-      return name().toLowerCase(Locale.ROOT);
-    }
   }
 }
