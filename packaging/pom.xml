@@ -81,18 +81,25 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- By which bin/lib/launch.sh knows whether a start-up cache is of these jars. -->
-            <id>fingerprint</id>
+            <id>version</id>
             <phase>prepare-package</phase>
             <goals><goal>run</goal></goals>
             <configuration>
+              <exportAntProperties>true</exportAntProperties>
               <target>
+                <exec executable="${project.basedir}/version" outputproperty="packages.version" logError="true" failonerror="true">
+                  <arg value="${project.version}"/>
+                </exec>
+                <exec executable="${project.basedir}/stamp" failonerror="true">
+                  <arg value="${project.build.directory}/ha/lib"/>
+                  <arg value="${packages.version}"/>
+                  <arg value="${project.build.outputTimestamp}"/>
+                </exec>
+                <!-- By which bin/lib/launch.sh knows whether a start-up cache is of these jars. -->
                 <checksum algorithm="SHA-256" totalproperty="fingerprint" todir="${project.build.directory}/checksums">
                   <fileset dir="${project.build.directory}/ha/lib"/>
                 </checksum>
                 <echo file="${project.build.directory}/ha/lib/fingerprint" message="${fingerprint}${line.separator}"/>
-                <!-- By which a running daemon sees that a new one was installed. -->
-                <echo file="${project.build.directory}/ha/lib/version" message="${project.version}${line.separator}"/>
               </target>
             </configuration>
           </execution>
@@ -121,7 +128,7 @@
               <target>
                 <exec executable="${project.basedir}/packages/lay-out" failonerror="true">
                   <arg value="${project.build.directory}"/>
-                  <arg value="${project.version}"/>
+                  <arg value="${packages.version}"/>
                   <arg value="${project.build.outputTimestamp}"/>
                   <arg value="${packages.maintainer}"/>
                   <arg value="${runtime.jmods}"/>
@@ -148,7 +155,7 @@
             <phase>verify</phase>
             <goals><goal>jdeb</goal></goals>
             <configuration>
-              <deb>${project.build.directory}/ha_[[version]]_all.deb</deb>
+              <deb>${project.build.directory}/ha_${packages.version}_all.deb</deb>
               <controlDir>${project.basedir}/packages/ha/control</controlDir>
               <dataSet>
                 <data><type>archive</type><src>${packages}/ha.tar</src><excludes>etc/**</excludes></data>
@@ -161,7 +168,7 @@
             <phase>verify</phase>
             <goals><goal>jdeb</goal></goals>
             <configuration>
-              <deb>${project.build.directory}/ha-runtime_[[version]]_[[runtime.debian-architecture]].deb</deb>
+              <deb>${project.build.directory}/ha-runtime_${packages.version}_[[runtime.debian-architecture]].deb</deb>
               <controlDir>${project.basedir}/packages/runtime/control</controlDir>
               <dataSet>
                 <data><type>archive</type><src>${packages}/runtime.tar</src></data>
@@ -175,6 +182,9 @@
         <artifactId>rpm</artifactId>
         <configuration>
           <attach>false</attach>
+          <release>${packages.rpm-release}</release>
+          <version>${packages.rpm-version}</version>
+          <forceRelease>true</forceRelease>
           <evalHostname>false</evalHostname>
           <skipSigning>true</skipSigning>
           <generateDefaultSourcePackage>false</generateDefaultSourcePackage>
@@ -215,7 +225,7 @@
                 </require>
               </requires>
               <recommends><recommend>curl</recommend><recommend>logrotate</recommend></recommends>
-              <conflicts><conflict>ha-runtime lt ${project.version}</conflict></conflicts>
+              <conflicts><conflict>ha-runtime lt ${packages.rpm-version}-${packages.rpm-release}</conflict></conflicts>
               <entries>
                 <entry>
                   <name>/</name>
@@ -256,7 +266,11 @@
               <license>GPL-2.0-only WITH Classpath-exception-2.0</license>
               <summary>Java runtime of its own for the cluster daemon had</summary>
               <description>Only what had and hactl need of OpenJDK. It changes with releases of ha alone, so no update of the system's Java touches a running cluster.</description>
-              <requires><require>libc.so.6()(64bit)</require></requires>
+              <requires>
+                <require><name>libc.so.6(GLIBC_${runtime.glibc})(64bit)</name></require>
+                <require><name>libstdc++.so.6()(64bit)</name></require>
+                <require><name>libz.so.1()(64bit)</name></require>
+              </requires>
               <entries>
                 <entry>
                   <name>/</name>
