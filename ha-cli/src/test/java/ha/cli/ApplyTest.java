@@ -253,6 +253,23 @@ class ApplyTest extends CommandTest {
                 do     mend the cause, then: hactl cleanup mail
             """)
         .containsOnlyOnce("No space left on device");
+    itsOwnDefinitionIsNotExcused();
+  }
+
+  private void itsOwnDefinitionIsNotExcused() {
+    String yaml =
+        """
+        cluster: {name: one, fencing: false}
+        nodes: {alice: {links: [10.0.0.1]}}
+        resources:
+          mail: {agent: process, with: {command: old}}
+        """;
+    daemon().on(Endpoints.CONFIG, query -> new Revision(12, Samples.NOW, yaml, "root@alice", ""));
+
+    assertThat(run().typing("# further down\n" + yaml).hactl("apply", "-").out())
+        .contains("✔ revision 13");
+    assertThat(run().typing(yaml.replace("old", "new")).hactl("apply", "-").out())
+        .contains("✖ revision 13 is in force, but mail does not run");
   }
 
   @Test

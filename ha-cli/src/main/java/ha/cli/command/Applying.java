@@ -17,10 +17,13 @@ import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Tone;
 import ha.model.ResourceId;
+import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.plan.Problem.Severity;
 import ha.model.yaml.Finding;
+import ha.model.yaml.YamlReader;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -65,6 +68,9 @@ final class Applying {
       runner.confirm(interrupts ? List.of("This interrupts services.") : List.of(), "Apply?");
     }
     SortedSet<ResourceId> excused = Located.down(runner.session().status());
+    if (!excused.isEmpty()) {
+      excused.removeAll(redefinedBy(file));
+    }
     ApplyAnswer done =
         runner
             .session()
@@ -84,6 +90,25 @@ final class Applying {
                 Kind.INTERNAL, "the daemon gave no cursor with " + text, "hactl status"));
   }
 
+  /** Those that get another agent, other parameters or options; no plan tells if they stay down. */
+  private List<ResourceId> redefinedBy(DefinitionsFile file) {
+    return new YamlReader()
+        .lenient().read(file.label(), file.text()).definitions().stream()
+            .flatMap(next -> {
+              Set<List<Object>> before =
+                  runner.session().definitions().primitives().stream()
+                      .map(Applying::essence)
+                      .collect(Collectors.toSet());
+              return next.primitives().stream().filter(one -> !before.contains(essence(one)));
+            })
+            .map(Primitive::id)
+            .toList();
+  }
+
+  private static List<Object> essence(Primitive one) {
+    return List.of(one.id(), one.agent(), one.parameters(), one.options());
+  }
+
   /** What a node lacks is among the findings, too: a script is told of it and goes on. */
   private boolean needsConsent(ApplyAnswer dry) {
     List<String> told = dry.findings().stream().map(Finding::message).toList();
@@ -95,8 +120,8 @@ final class Applying {
   /**
    * What these definitions changed has to run.
    *
-   * @param excused was down before; unless something was to be done to it, that is none of their
-   *     doing
+   * @param excused was down before and is defined as before; unless something was to be done to it,
+   *     that is none of their doing
    */
   private static Verdict verdict(
       SortedSet<ResourceId> excused, PlanSummary plan, ClusterStatus status, String text) {
