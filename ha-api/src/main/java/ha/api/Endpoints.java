@@ -160,6 +160,26 @@ public final class Endpoints {
           SOCKET_ONLY,
           "another key of the cluster for all nodes; answered once all have it");
 
+  public static final Endpoint<Queries.All, NodeKeyList> NODE_KEYS =
+      new Endpoint<>(
+          GET,
+          "/v1/node-keys",
+          Queries.All.class,
+          NodeKeyList.class,
+          VIEWER,
+          ANY_DOOR,
+          "the public halves of the nodes' own keys, as the asked node knows them");
+
+  public static final Endpoint<KeyAcceptance, NodeKeyList> ACCEPT_KEY =
+      new Endpoint<>(
+          POST,
+          "/v1/key/accept",
+          KeyAcceptance.class,
+          NodeKeyList.class,
+          ADMIN,
+          SOCKET_ONLY,
+          "another key of a node that was set up anew; the asked node tells the others");
+
   public static final Endpoint<FencePasswordChange, FencePasswordChanged> FENCE_PASSWORD =
       new Endpoint<>(
           POST,
@@ -371,6 +391,8 @@ public final class Endpoints {
           RESTART_DAEMON,
           NODE_SECRETS,
           RENEW_KEY,
+          NODE_KEYS,
+          ACCEPT_KEY,
           FENCE_PASSWORD,
           NODE_ALERTS,
           TEST_ALERTS,

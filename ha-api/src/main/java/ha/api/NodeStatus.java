@@ -82,6 +82,7 @@ public record NodeStatus(
    * @param longestPacket bytes of the longest IP packet that reaches the node; absent if all do
    *     that are ever sent
    * @param lostPercent share of what is sent to the node that gets lost; absent if it does no harm
+   * @param otherKey if a node's own key is not the one that is known; the same on all links
    */
   public record LinkStatus(
       int number,
@@ -91,7 +92,48 @@ public record NodeStatus(
       Optional<Integer> port,
       Optional<OneWay> oneWay,
       Optional<Integer> longestPacket,
-      Optional<Integer> lostPercent) {}
+      Optional<Integer> lostPercent,
+      Optional<OtherKey> otherKey) {
+    /** Where all keys are as they are known. */
+    public LinkStatus(
+        int number,
+        String address,
+        LinkState state,
+        Optional<Instant> since,
+        Optional<Integer> port,
+        Optional<OneWay> oneWay,
+        Optional<Integer> longestPacket,
+        Optional<Integer> lostPercent) {
+      this(
+          number,
+          address,
+          state,
+          since,
+          port,
+          oneWay,
+          longestPacket,
+          lostPercent,
+          Optional.empty());
+    }
+  }
+
+  /**
+   * Somebody has the cluster's key, and is not heard because its own is not the known one.
+   *
+   * @param key its public half; absent if it shows none, as an older daemon does
+   * @param at the address that it sends from; of {@link KeyOwner#THIS_NODE} the name
+   */
+  public record OtherKey(KeyOwner owner, Optional<String> key, String at) {}
+
+  /** Whose key is not the known one. */
+  public enum KeyOwner {
+    /** Of somebody who gives that node's name while it is silent: it may be set up anew. */
+    THAT_NODE,
+    /** Of somebody who gives that node's name while it is heard itself. */
+    IMPOSTOR,
+    /** Of the answering node; that node knows it by another. */
+    THIS_NODE
+  }
 
   /** A direction. */
   public enum OneWay {

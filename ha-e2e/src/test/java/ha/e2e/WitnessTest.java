@@ -3,7 +3,10 @@ package ha.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ClusterStatus;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -29,6 +32,51 @@ class WitnessTest {
     witness.startDaemon();
     cluster.awaitWhole();
     assertThat(cluster.webNode()).isEqualTo(before);
+  }
+
+  @Test
+  void onTheWitnessOneMayOnlyLook(TestCluster cluster) {
+    Tool.Result order = cluster.hactl(witness(cluster), "standby", cluster.webNode(), "--yes");
+    assertThat(order.said()).contains(witness(cluster) + " is a witness");
+    assertThat(cluster.status(witness(cluster)).orElseThrow().nodes()).noneMatch(n -> n.standby());
+  }
+
+  /**
+   * To the others a thief looks as a new disk does: the cluster's key, a node's name, another key.
+   */
+  @Test
+  void aNodeWithAnotherKeyIsNotHeardUntilAPersonAcceptsIt(TestCluster cluster) throws IOException {
+    String stays = cluster.webNode();
+    TestNode node = cluster.other(stays, witness(cluster));
+    Path state = cluster.site().directory(node.name()).resolve("state");
+    TestCluster.await(
+        "keys are known",
+        () ->
+            cluster.site().text(stays).contains("node " + node.name() + " is heard with its key"));
+    node.stopDaemon().join();
+    Site.delete(state);
+    node.startDaemon();
+
+    String accept = "hactl key accept " + node.name() + " ";
+    ClusterStatus there =
+        cluster.await(stays, "status says so", s -> remedy(s, accept).isPresent());
+    assertThat(lost(there, node.name())).isTrue();
+    assertThat(cluster.site().text(stays)).contains("says that it is " + node.name());
+    ClusterStatus here = cluster.await(node.name(), "here too", s -> remedy(s, accept).isPresent());
+    String key = remedy(there, accept).orElseThrow();
+    assertThat(remedy(here, accept)).contains(key);
+
+    cluster.hactl(stays, "key", "accept", node.name(), key);
+    cluster.awaitWhole();
+  }
+
+  /** What follows these words in a remedy. */
+  private static Optional<String> remedy(ClusterStatus status, String words) {
+    return status.problems().stream()
+        .map(problem -> problem.remedy())
+        .filter(remedy -> remedy.contains(words))
+        .map(remedy -> remedy.substring(remedy.indexOf(words) + words.length()))
+        .findFirst();
   }
 
   private static boolean lost(ClusterStatus status, String node) {

@@ -103,7 +103,11 @@ public final class BuiltInCommands implements CommandCatalog {
       case "fence" -> fence(context);
       case "quorum" ->
           new CommandLine(new QuorumCommand(context)).addSubcommand(new LeadAloneCommand(context));
-      case "key" -> CommandGroup.KEY.with(new KeyRenewCommand(context));
+      case "key" ->
+          CommandGroup.KEY.with(
+              new KeyShowCommand(context),
+              new KeyAcceptCommand(context),
+              new KeyRenewCommand(context));
       case "backup" -> new BackupCommand(context);
       case "restore" -> new RestoreCommand(context);
       case "agents" ->

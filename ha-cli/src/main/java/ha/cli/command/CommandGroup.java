@@ -24,7 +24,10 @@ enum CommandGroup {
       "disk",
       "Shared disks with message slots, for devices of agent disk.",
       "say create, list or clear"),
-  KEY("key", "The key with which the nodes encrypt what they say to each other.", "say renew"),
+  KEY(
+      "key",
+      "The cluster's key, and those with which the nodes prove their names.",
+      "say show, accept or renew"),
   AGENTS("agents", "The agents of this machine: what can be managed.", "say list, show or test"),
   AGENT("agent", "Runs the agent of one resource by hand.", "say run RESOURCE OPERATION"),
   DRBD(

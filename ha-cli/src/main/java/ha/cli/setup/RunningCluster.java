@@ -3,6 +3,8 @@ package ha.cli.setup;
 import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.Here;
+import ha.api.KeyAcceptance;
+import ha.api.NodeKeyList;
 import ha.api.Queries;
 import ha.api.Reply;
 import ha.cli.Context;
@@ -21,6 +23,8 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -105,6 +109,24 @@ record RunningCluster(Context context, Session session) implements ClusterText {
               case LEFT, FENCED, UNSEEN -> Stream.<Concern>empty();
             })
         .toList();
+  }
+
+  @Override
+  public SortedMap<NodeName, String> keys() {
+    // A daemon that is too old to be asked has none.
+    if (!(session.attempt(Endpoints.NODE_KEYS, new Queries.All(), Duration.ZERO)
+            instanceof Reply.Done<NodeKeyList>(NodeKeyList keys))
+        || keys.known().isEmpty()) {
+      return new TreeMap<>();
+    }
+    SortedMap<NodeName, String> all = new TreeMap<>(keys.known());
+    all.put(keys.node(), keys.key());
+    return all;
+  }
+
+  @Override
+  public void accept(String node, String key) {
+    session.ask(Endpoints.ACCEPT_KEY, new KeyAcceptance(new NodeName(node), key));
   }
 
   @Override

@@ -63,6 +63,8 @@ public final class ApiHandler {
       List.of(
           Endpoints.RENEW_KEY,
           Endpoints.FENCE_PASSWORD,
+          Endpoints.NODE_KEYS,
+          Endpoints.ACCEPT_KEY,
           Endpoints.CONSOLE,
           Endpoints.CLOSE_CONSOLE);
 

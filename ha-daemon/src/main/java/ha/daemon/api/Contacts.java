@@ -1,8 +1,10 @@
 package ha.daemon.api;
 
+import ha.api.NodeStatus.KeyOwner;
 import ha.api.NodeStatus.LinkState;
 import ha.api.NodeStatus.LinkStatus;
 import ha.api.NodeStatus.OneWay;
+import ha.api.NodeStatus.OtherKey;
 import ha.api.StatusProblem;
 import ha.model.FixedMap;
 import ha.model.NodeName;
@@ -35,11 +37,71 @@ public record Contacts(SortedMap<NodeName, List<LinkStatus>> links) {
 
   /** Why a node that lives and this one cannot talk; empty if they can, or nothing is heard. */
   public Optional<String> oneWay(NodeName node) {
-    return direction(node).map(way -> oneWay(node.value(), way, words(port(node))));
+    return unwelcome(node)
+        .map(StatusProblem::text)
+        .or(() -> direction(node).map(way -> oneWay(node.value(), way, words(port(node)))));
+  }
+
+  private Optional<OtherKey> otherKey(NodeName node) {
+    return of(node).stream().flatMap(link -> link.otherKey().stream()).findFirst();
+  }
+
+  /** The node lives, and does not hear this one because of its key. */
+  private Optional<StatusProblem> unwelcome(NodeName node) {
+    return otherKey(node)
+        .filter(key -> key.owner() == KeyOwner.THIS_NODE)
+        .map(key -> problem(node, key));
+  }
+
+  private static StatusProblem problem(NodeName node, OtherKey other) {
+    String somebody =
+        "somebody at " + other.at() + " has the cluster's key and says that it is " + node;
+    String thief = "hactl key renew, with --without for a node that others may have got at";
+    return switch (other.owner()) {
+      case THIS_NODE ->
+          problem(
+              Severity.ERROR,
+              node,
+              node + " knows " + other.at() + " by another key, and does not hear it",
+              "",
+              "on " + node + ": hactl key accept " + other.at() + " " + other.key().orElse(""));
+      case IMPOSTOR ->
+          problem(Severity.ERROR, node, somebody + ", which it is not", "it is not heard", thief);
+      case THAT_NODE ->
+          other
+              .key()
+              .map(key ->
+                  problem(
+                      Severity.ERROR,
+                      node,
+                      somebody + ", but has another key of its own",
+                      "it is not heard",
+                      "only if "
+                          + node
+                          + " was set up anew, and hactl key show there says the same: hactl key"
+                          + " accept "
+                          + node
+                          + " "
+                          + key))
+              .orElseGet(() ->
+                  problem(
+                      Severity.ERROR,
+                      node,
+                      somebody + ", but has no key of its own",
+                      "it is not heard",
+                      "if had on "
+                          + node
+                          + " is too old, install the version of the others; else: "
+                          + thief));
+    };
   }
 
   /** What to do about {@link #oneWay}. */
   public String wayOut(NodeName node) {
+    Optional<StatusProblem> unwelcome = unwelcome(node);
+    if (unwelcome.isPresent()) {
+      return unwelcome.get().remedy();
+    }
     boolean there = direction(node).equals(Optional.of(OneWay.ONLY_FROM_IT));
     return "let UDP port "
         + words(port(node))
@@ -82,7 +144,10 @@ public record Contacts(SortedMap<NodeName, List<LinkStatus>> links) {
     TreeMap<String, String> troubles = new TreeMap<>();
     links.forEach((node, all) ->
         all.forEach(link ->
-            trouble(node, link).ifPresent(trouble -> troubles.put(name(node, link), trouble))));
+            unwelcome(node)
+                .map(p -> p.text() + "; " + p.remedy())
+                .or(() -> trouble(node, link))
+                .ifPresent(trouble -> troubles.put(name(node, link), trouble))));
     return troubles;
   }
 
@@ -135,7 +200,10 @@ public record Contacts(SortedMap<NodeName, List<LinkStatus>> links) {
   List<StatusProblem> problems() {
     List<StatusProblem> found = new ArrayList<>();
     links.forEach((node, all) -> {
-      if (direction(node).isPresent()) {
+      Optional<OtherKey> key = otherKey(node);
+      if (key.isPresent()) {
+        found.add(problem(node, key.get()));
+      } else if (direction(node).isPresent()) {
         found.add(problem(Severity.ERROR, node, oneWay(node).orElse(""), "", wayOut(node)));
       } else {
         boolean reached = all.stream().anyMatch(link -> link.state() == LinkState.UP);

@@ -90,7 +90,7 @@ public sealed interface CoreEvent {
   record CallForwarded(NodeName from, long number, ApiCall call) implements CoreEvent {}
 
   /** The answer to a call that was passed on. */
-  record CallAnswered(long number, ApiReply reply) implements CoreEvent {}
+  record CallAnswered(NodeName from, long number, ApiReply reply) implements CoreEvent {}
 
   /** What {@link CoreEffect.OfFacts} asked for. */
   record FactsGathered(long number, ApiReply reply) implements CoreEvent {}

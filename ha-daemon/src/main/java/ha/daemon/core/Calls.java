@@ -1,5 +1,6 @@
 package ha.daemon.core;
 
+import ha.api.ApiError;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.CoreEffect;
@@ -32,6 +33,16 @@ final class Calls {
 
     boolean isHere() {
       return from.isEmpty();
+    }
+
+    /** A call is passed on once, so its author is somebody on the node that it comes from. */
+    Optional<ApiError> falsehood(ApiCall call) {
+      return from.filter(node -> !call.author().endsWith("@" + node))
+          .map(node ->
+              ApiError.of(
+                  ApiError.Kind.DENIED,
+                  node + " cannot speak for " + call.author(),
+                  "hactl status"));
     }
   }
 
@@ -66,7 +77,7 @@ final class Calls {
 
   /** Another node has answered a call that was passed on. */
   void answered(CoreEvent.CallAnswered e, List<CoreEffect> out) {
-    if (forwarded.answered(e.number())) {
+    if (forwarded.answered(e.number(), e.from())) {
       out.add(new CoreEffect.Answer(e.number(), e.reply()));
     }
   }

@@ -26,9 +26,10 @@ final class ForwardedCalls {
     calls.put(number, new Waiting(on, asLeader, now.plus(PATIENCE)));
   }
 
-  /** Whether anybody still waits for the answer that came. */
-  boolean answered(long number) {
-    return calls.remove(number) != null;
+  /** Whether anybody still waits for the answer that came, and from that node. */
+  boolean answered(long number, NodeName by) {
+    Waiting waiting = calls.get(number);
+    return waiting != null && waiting.on().equals(by) && calls.remove(number, waiting);
   }
 
   /** What was passed on to a node that leads no more is answered by nobody else. */

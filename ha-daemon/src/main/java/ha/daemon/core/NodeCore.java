@@ -151,7 +151,7 @@ public final class NodeCore {
     now = at;
     wall = wallClock;
     out.clear();
-    handle(event);
+    WitnessRights.admitted(event, agreement).ifPresent(this::handle);
     fencings.changed().ifPresent(this::agreement);
     careForLedger();
     tellOfRecord();
@@ -389,7 +389,14 @@ public final class NodeCore {
   // ---- the API -------------------------------------------------------------------------------
 
   private void called(Calls.Origin origin, ApiCall call) {
-    Optional<ApiError> refusal = Rights.refusal(call, controller.definitions());
+    NodeName cameIn = origin.from().orElse(self);
+    boolean witness = agreement.isWitness(cameIn);
+    Optional<ApiError> refusal =
+        origin
+            .falsehood(call)
+            .or(() ->
+                witness ? WitnessRights.refusal(call, cameIn, origin.isHere()) : Optional.empty())
+            .or(() -> Rights.refusal(call, controller.definitions()));
     if (refusal.isPresent()) {
       calls.answer(calls.take(origin), ApiReply.failed(refusal.get()), out);
       return;
@@ -412,7 +419,7 @@ public final class NodeCore {
     }
     Optional<NodeName> leader = controller.leader().filter(node -> !node.equals(self));
     boolean elsewhere = leader.isPresent() && asked.isEmpty() && ApiHandler.needsLeader(call);
-    if (elsewhere && origin.isHere()) {
+    if (elsewhere && origin.isHere() && !(witness && WitnessRights.answersItself(call))) {
       calls.toLeader(leader.get(), origin, call, now, out);
     } else {
       handler(handler.call(calls.take(origin), call, this::situation, now));

@@ -24,7 +24,6 @@ import ha.membership.ledger.LedgerStore;
 import ha.membership.links.KeyRing;
 import ha.membership.links.LinksConfig;
 import ha.membership.links.LinksException;
-import ha.membership.links.PrivateNodeKey;
 import ha.model.MonoTime;
 import ha.model.Term;
 import ha.model.definition.Definitions;
@@ -35,7 +34,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -66,6 +64,7 @@ public final class Daemon implements AutoCloseable {
   private final FenceRounds fenceRounds;
   private final DiskEdge disk;
   private final Workers workers;
+  private final KeysEdge nodeKeys;
   private final MessageEdge messages;
   private final Doors doors;
   private final Optional<MetricServer> metrics;
@@ -118,8 +117,10 @@ public final class Daemon implements AutoCloseable {
     agents = new AgentEdge(config, schedule, loop, this::failed);
     fences = new FenceEdge(config.directory(), config.node(), store.incarnation(), loop::post);
     OwnKeys keys = OwnKeys.read(config, this::rekey);
+    nodeKeys = new KeysEdge(config.node(), config.stateDirectory());
+    nodeKeys.keys().witnesses(definitions.witnesses());
     LinksConfig links = linksConfig(definitions, keys.ring());
-    SecretCalls secrets = new SecretCalls(config.node(), keys, fences, loop::call);
+    SecretCalls secrets = new SecretCalls(config.node(), keys, nodeKeys.keys(), fences, loop::call);
     alerts = new AlertEdge(config, definitions, loop);
     facts = new FactsEdge(config, blackBox, agents::lacks, secrets, alerts, loop);
     fences.use(definitions);
@@ -131,7 +132,7 @@ public final class Daemon implements AutoCloseable {
     metrics = config.metrics().map(at -> MetricServer.start(at, config.node(), loop::call));
     Practice.beforeLinksOpen();
     // Last of all: from here on the others hear this node, and count on it.
-    messages = new MessageEdge(links, loop::post, this::duplicate, this::failed);
+    messages = new MessageEdge(links, nodeKeys, loop::post, this::duplicate, this::failed);
   }
 
   private static Optional<NodeWatchdog> watchdog(NodeConfig config, BlackBox blackBox)
@@ -223,7 +224,7 @@ public final class Daemon implements AutoCloseable {
     }
   }
 
-  private LinksConfig linksConfig(Definitions definitions, KeyRing keys) throws LinksException {
+  private LinksConfig linksConfig(Definitions definitions, KeyRing keys) {
     return new LinksConfig(
         definitions.cluster().name(),
         config.node(),
@@ -231,8 +232,8 @@ public final class Daemon implements AutoCloseable {
         addresses.own(),
         addresses.peers(),
         keys,
-        PrivateNodeKey.readOrMake(config.stateDirectory().resolve("node-key")),
-        Map.of());
+        nodeKeys.keys().own(),
+        nodeKeys.keys().known().present());
   }
 
   private void rekey(KeyRing keys) {
@@ -331,6 +332,7 @@ public final class Daemon implements AutoCloseable {
     try {
       while (true) {
         Thread.sleep(Duration.ofSeconds(1));
+        nodeKeys.look();
         messages.look();
       }
     } catch (InterruptedException e) {
@@ -398,6 +400,7 @@ public final class Daemon implements AutoCloseable {
     relyOn(definitions);
     doors.know(definitions);
     alerts.use(definitions);
+    nodeKeys.keys().witnesses(definitions.witnesses());
     definitionsThread.execute(() -> {
       try {
         doors.admit();

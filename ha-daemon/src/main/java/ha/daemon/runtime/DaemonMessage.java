@@ -4,6 +4,7 @@ import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.ControllerMessage;
 import ha.membership.agreement.PeerMessage;
+import ha.membership.links.KnownKeys;
 import ha.model.Incarnation;
 import java.util.List;
 
@@ -20,6 +21,9 @@ sealed interface DaemonMessage {
    * @param accepts how its answer may be packed; older daemons do not say, and read plain text only
    */
   record Call(long number, ApiCall call, List<String> accepts) implements DaemonMessage {}
+
+  /** What the sender knows of the nodes' own keys; not for the core. */
+  record Keys(KnownKeys known) implements DaemonMessage {}
 
   record Reply(long number, ApiReply reply) implements DaemonMessage {}
 }

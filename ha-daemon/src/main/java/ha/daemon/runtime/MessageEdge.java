@@ -4,6 +4,7 @@ import ha.api.ApiJson;
 import ha.api.NodeStatus;
 import ha.api.NodeStatus.LinkState;
 import ha.api.NodeStatus.OneWay;
+import ha.api.NodeStatus.OtherKey;
 import ha.daemon.api.Contacts;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
@@ -11,6 +12,8 @@ import ha.fencing.watchdog.Urgency;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.PeerMessage;
+import ha.membership.links.KeyTrouble;
+import ha.membership.links.KnownKeys;
 import ha.membership.links.LinkStatus;
 import ha.membership.links.Links;
 import ha.membership.links.LinksConfig;
@@ -49,6 +52,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
   private final NodeName self;
   private final Consumer<CoreEvent> loop;
   private final Runnable duplicate;
+  private final KeysEdge keys;
   private final Links links;
   private final CountDownLatch open = new CountDownLatch(1);
   private final ReadFirst definitions;
@@ -66,28 +70,35 @@ final class MessageEdge implements LinksListener, AutoCloseable {
    * @param fatal told of what must not happen
    */
   MessageEdge(
-      LinksConfig config, Consumer<CoreEvent> loop, Runnable duplicate, Consumer<Throwable> fatal)
+      LinksConfig config,
+      KeysEdge keys,
+      Consumer<CoreEvent> loop,
+      Runnable duplicate,
+      Consumer<Throwable> fatal)
       throws LinksException {
     this.sender = new WorkThread(Urgency.threads("send"), fatal);
     this.self = config.self();
+    this.keys = keys;
     this.loop = loop;
     this.duplicate = duplicate;
     this.definitions = new ReadFirst(loop);
     this.links = Links.open(config, Urgency.threads("links"), this);
+    keys.opened(links);
     open.countDown();
   }
 
   void beat(AgreementEffect.Beat beat) {
+    beat.message().build().ifPresent(own -> keys.keys().format(own.needs()));
     links.beat(beat.to(), Json.bytes(new DaemonMessage.Peer(beat.life(), beat.message())));
   }
 
   void send(AgreementEffect.Send effect) {
-    DaemonMessage frame = new DaemonMessage.Peer(effect.life(), effect.message());
     boolean tellsAll = effect.message() instanceof PeerMessage.Promise;
     sender.execute(() -> {
       // It is asked for again and again until it is there, which takes as long as much runs here.
       if (!tellsAll || links.backlog(effect.to()) < MUCH_UNDER_WAY) {
-        links.send(effect.to(), Json.bytes(frame));
+        PeerMessage message = keys.keys().outgoing(effect.to(), effect.message());
+        links.send(effect.to(), Json.bytes(new DaemonMessage.Peer(effect.life(), message)));
       }
     });
   }
@@ -124,14 +135,17 @@ final class MessageEdge implements LinksListener, AutoCloseable {
       return;
     }
     TreeMap<NodeName, List<NodeStatus.LinkStatus>> seen = new TreeMap<>();
+    SortedMap<NodeName, KeyTrouble> ofKeys = links.keyTroubles();
     for (LinkStatus link : links.status()) {
-      seen.computeIfAbsent(link.peer(), p -> new ArrayList<>()).add(inWordsOfApi(link));
+      Optional<OtherKey> key =
+          Optional.ofNullable(ofKeys.get(link.peer())).map(KeysEdge::inWordsOfApi);
+      seen.computeIfAbsent(link.peer(), p -> new ArrayList<>()).add(inWordsOfApi(link, key));
     }
     tellTroubles(new Contacts(seen));
     loop.accept(new CoreEvent.LinksSeen(seen));
   }
 
-  private static NodeStatus.LinkStatus inWordsOfApi(LinkStatus link) {
+  private static NodeStatus.LinkStatus inWordsOfApi(LinkStatus link, Optional<OtherKey> key) {
     Optional<OneWay> oneWay =
         switch (link.way()) {
           case ONLY_THEIRS -> Optional.of(OneWay.ONLY_FROM_IT);
@@ -147,7 +161,8 @@ final class MessageEdge implements LinksListener, AutoCloseable {
         Optional.of(link.remote().getPort()),
         oneWay,
         link.longestPacket().stream().boxed().findFirst(),
-        link.lostPercent() < HARMFUL_LOSS ? Optional.empty() : Optional.of(link.lostPercent()));
+        link.lostPercent() < HARMFUL_LOSS ? Optional.empty() : Optional.of(link.lostPercent()),
+        key);
   }
 
   /** What the status says of links that are not simply down belongs into the log, once. */
@@ -184,6 +199,13 @@ final class MessageEdge implements LinksListener, AutoCloseable {
           unpacking.remove(from);
         }
       }
+      if (frame instanceof DaemonMessage.Keys(KnownKeys known)) {
+        keys.keys().told(from, known);
+        return Optional.empty();
+      }
+      if (frame instanceof DaemonMessage.Peer(Incarnation life, PeerMessage message)) {
+        frame = new DaemonMessage.Peer(life, keys.keys().incoming(from, message));
+      }
       return Optional.of(event(from, frame));
     } catch (IllegalArgumentException e) {
       LOG.warn("{} sent what this version does not understand: {}", from, e.getMessage());
@@ -198,7 +220,8 @@ final class MessageEdge implements LinksListener, AutoCloseable {
           new CoreEvent.ForAgreement(new AgreementEvent.PeerSaid(from, f.life(), f.message()));
       case DaemonMessage.Controller f -> new CoreEvent.ControllerSaid(from, f.message());
       case DaemonMessage.Call f -> new CoreEvent.CallForwarded(from, f.number(), f.call());
-      case DaemonMessage.Reply f -> new CoreEvent.CallAnswered(f.number(), f.reply());
+      case DaemonMessage.Reply f -> new CoreEvent.CallAnswered(from, f.number(), f.reply());
+      case DaemonMessage.Keys _ -> throw new IllegalArgumentException("keys are not for the core");
     };
   }
 
@@ -213,6 +236,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
       }
       case PeerHint.LinkUp h -> {
         LOG.info("link {} to {} is up", h.link(), h.peer());
+        keys.heardAnew(h.peer());
         look();
       }
       case PeerHint.DuplicateName h -> {

@@ -2,6 +2,7 @@ package ha.daemon.secret;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.api.ClusterStatus;
 import ha.api.FencePasswordChange;
 import ha.api.FencePasswordChanged;
 import ha.api.FencePasswordChanged.OnNode;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Gives all nodes another password of a fence device. All have it on disk, beside the former one,
@@ -33,7 +35,11 @@ final class PasswordChange {
 
   FencePasswordChanged run(FencePasswordChange wanted) throws Refusal {
     DeviceId device = wanted.device();
-    List<NodeName> present = Present.of(nodes.status(), wanted.without(), "password");
+    ClusterStatus status = nodes.status();
+    // A witness asks no device, and must not be able to.
+    List<NodeName> without =
+        Stream.concat(wanted.without().stream(), status.witnesses().stream()).distinct().toList();
+    List<NodeName> present = Present.of(status, without, "password");
     propose(wanted, present);
     if (wanted.atDevice()) {
       changeAtDevice(device, present);

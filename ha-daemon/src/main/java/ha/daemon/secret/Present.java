@@ -13,7 +13,8 @@ final class Present {
   private Present() {}
 
   /**
-   * The nodes that take part: all but those that are to be left out.
+   * The nodes that take part: all but those that are to be left out. A witness can be left out
+   * while it votes, for that is how one is shut out that was stolen.
    *
    * @param secret what is changed, in a word
    */
@@ -27,7 +28,7 @@ final class Present {
     for (NodeStatus node : status.nodes()) {
       boolean leftOut = unknown.remove(node.name());
       boolean away = node.standing() != Standing.MEMBER;
-      if (leftOut && !away) {
+      if (leftOut && !away && !status.witnesses().contains(node.name())) {
         throw new Refusal(
             Kind.REFUSED,
             node.name() + " takes part, and needs the " + secret,

@@ -7,6 +7,7 @@ import ha.api.ClusterStatus;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.FencePasswordChange;
+import ha.api.KeyAcceptance;
 import ha.api.KeyRenewal;
 import ha.api.NodeSecrets;
 import ha.api.NodeSecrets.Trial;
@@ -37,10 +38,13 @@ public final class SecretCalls {
       List.of(
           Endpoints.NODE_SECRETS.path(),
           Endpoints.RENEW_KEY.path(),
+          Endpoints.NODE_KEYS.path(),
+          Endpoints.ACCEPT_KEY.path(),
           Endpoints.FENCE_PASSWORD.path());
 
   private final NodeName self;
   private final OwnKeys keys;
+  private final NodeKeys nodeKeys;
   private final Function<ApiCall, CompletableFuture<ApiReply>> api;
   private final OwnPasswords passwords;
   private final Letterbox letterbox = new Letterbox();
@@ -51,10 +55,12 @@ public final class SecretCalls {
   public SecretCalls(
       NodeName self,
       OwnKeys keys,
+      NodeKeys nodeKeys,
       FenceDevices devices,
       Function<ApiCall, CompletableFuture<ApiReply>> api) {
     this.self = self;
     this.keys = keys;
+    this.nodeKeys = nodeKeys;
     this.passwords = new OwnPasswords(devices);
     this.api = api;
   }
@@ -68,6 +74,12 @@ public final class SecretCalls {
   public ApiReply answer(ApiCall call) {
     try {
       byte[] body = call.body().getBytes(StandardCharsets.UTF_8);
+      if (call.path().equals(Endpoints.NODE_KEYS.path())) {
+        return ApiReply.ok(nodeKeys.list());
+      }
+      if (call.path().equals(Endpoints.ACCEPT_KEY.path())) {
+        return ApiReply.ok(nodeKeys.accept(ApiJson.read(body, KeyAcceptance.class), call.author()));
+      }
       if (call.path().equals(Endpoints.RENEW_KEY.path())) {
         KeyRenewal wanted = ApiJson.read(body, KeyRenewal.class);
         return ApiReply.ok(new KeyChange(new Others(call.author())).run(wanted, keys.fresh()));

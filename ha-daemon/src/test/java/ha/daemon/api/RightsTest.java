@@ -72,12 +72,12 @@ final class RightsTest {
   void questionsTakeARole() {
     assertThat(refused("carl", "staff"))
         .isEqualTo(
-            "situation node-facts node-lacks restart-daemon node-secrets key/renew fence-password"
-                + " node-alerts/test node-alerts/share node-alerts/relay"
-                + " config config/apply orders/preview orders fence-peer audit console/close");
+            "situation node-facts node-lacks restart-daemon node-secrets key/renew key/accept"
+                + " fence-password node-alerts/test node-alerts/share node-alerts/relay config"
+                + " config/apply orders/preview orders fence-peer audit console/close");
     assertThat(refused("anna", "staff"))
         .isEqualTo(
-            "restart-daemon node-secrets key/renew fence-password"
+            "restart-daemon node-secrets key/renew key/accept fence-password"
                 + " node-alerts/share node-alerts/relay fence-peer audit");
     assertThat(refused("dora", "staff", "cluster")).isEmpty();
     assertThat(refused("eve", "users").split(" ")).hasSameSizeAs(Endpoints.ALL);

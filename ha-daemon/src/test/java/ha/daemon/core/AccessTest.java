@@ -52,11 +52,12 @@ final class AccessTest {
           + " MaintenanceOrder TargetRoleOrder RestartOrder CleanupOrder FenceOrder FenceTestOrder";
 
   private static final String OF_ADMINS =
-      "restart-daemon node-secrets key/renew fence-password fence-peer audit apply TicketOrder"
-          + " ReplicaCurrentOrder FenceConfirmOrder LeadAloneOrder";
+      "restart-daemon node-secrets key/renew key/accept fence-password fence-peer audit apply"
+          + " TicketOrder ReplicaCurrentOrder FenceConfirmOrder LeadAloneOrder";
 
   private static final String NOT_IN_A_BROWSER =
-      "node-lacks node-secrets key/renew fence-password fence-peer console console/close";
+      "node-lacks node-secrets key/renew key/accept fence-password fence-peer console"
+          + " console/close";
 
   /** None is carried out: they name what is not there. */
   private static final List<Order> ORDERS = orders(new NodeName("zoe"), new ResourceId("none"));

@@ -13,6 +13,7 @@ import ha.membership.agreement.AgreementConfig;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.Build;
+import ha.membership.agreement.PeerMessage;
 import ha.membership.ledger.DiskWrite;
 import ha.membership.ledger.Durable;
 import ha.membership.ledger.Electorate;
@@ -39,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /** Whole nodes that hear each other at once and whose disks never fail, in virtual time. */
 final class Bus {
@@ -52,6 +54,9 @@ final class Bus {
 
   /** What an agent says that fails, by operation, resource and node: {@code start web@alice}. */
   final TreeMap<String, String> failing = new TreeMap<>();
+
+  /** What becomes of a message on its way. */
+  UnaryOperator<PeerMessage> edge = message -> message;
 
   Plan plan = Plan.EMPTY;
   Decider decider = (definitions, snapshot, at) -> plan;
@@ -77,8 +82,8 @@ final class Bus {
                   name,
                   Build.of("test"),
                   definitions.cluster(),
-                  electorate(definitions),
-                  text -> known(text).map(Bus::electorate)),
+                  Electorate.of(definitions),
+                  text -> known(text).map(Electorate::of)),
               new Incarnation(1),
               Durable.fresh(new Incarnation(1)),
               (d, snapshot, at) -> decider.decide(d, snapshot, at),
@@ -99,15 +104,6 @@ final class Bus {
 
   private static Optional<Definitions> read(String yaml) {
     return new YamlReader().read("test.yaml", yaml).definitions();
-  }
-
-  private static Electorate electorate(Definitions definitions) {
-    TreeMap<NodeName, Electorate.Voter> voters = new TreeMap<>();
-    definitions
-        .nodes()
-        .forEach((name, node) ->
-            voters.put(name, new Electorate.Voter(node.votes(), node.preference())));
-    return new Electorate(voters);
   }
 
   NodeCore core(NodeName name) {
@@ -164,6 +160,11 @@ final class Bus {
         .forEach(effect -> carryOut(name, effect));
   }
 
+  /** What the node wants done; nobody does it. */
+  List<CoreEffect> effects(NodeName name, CoreEvent event) {
+    return core(name).step(event, mono, wall);
+  }
+
   void settle() {
     while (!waiting.isEmpty()) {
       waiting.remove().run();
@@ -191,14 +192,15 @@ final class Bus {
           send(
               from,
               e.to(),
-              new CoreEvent.ForAgreement(new AgreementEvent.PeerSaid(from, e.life(), e.message())));
+              new CoreEvent.ForAgreement(
+                  new AgreementEvent.PeerSaid(from, e.life(), edge.apply(e.message()))));
       case CoreEffect.SendController e ->
           send(from, e.to(), new CoreEvent.ControllerSaid(from, e.message()));
       case CoreEffect.ForwardCall e ->
           send(from, e.to(), new CoreEvent.CallForwarded(from, e.number(), e.call()));
       case CoreEffect.ForwardAnswer e -> {
         passedBack.add(e.reply());
-        send(from, e.to(), new CoreEvent.CallAnswered(e.number(), e.reply()));
+        send(from, e.to(), new CoreEvent.CallAnswered(from, e.number(), e.reply()));
       }
       case CoreEffect.Elsewhere e -> waiting.add(() -> step(from, e.work().get()));
       case CoreEffect.Answer e -> answers(e.number()).add(e.reply());

@@ -20,6 +20,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -32,6 +33,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What travels between a daemon that leads, and another that passes on what it is asked. */
 final class MessageEdgeTest {
@@ -45,6 +47,8 @@ final class MessageEdgeTest {
   private final Map<NodeName, InetSocketAddress> addresses = new TreeMap<>();
   private final Queue<Throwable> broken = new ConcurrentLinkedQueue<>();
   private final Queue<CoreEvent> leaderHeard = new ConcurrentLinkedQueue<>();
+
+  @TempDir private Path state;
 
   @BeforeEach
   void findPorts() throws Exception {
@@ -89,7 +93,12 @@ final class MessageEdgeTest {
   }
 
   private MessageEdge leader() throws LinksException {
-    return new MessageEdge(config(LEADER, ASKED), ofCalls(leaderHeard), () -> {}, broken::add);
+    return new MessageEdge(
+        config(LEADER, ASKED),
+        new KeysEdge(LEADER, state),
+        ofCalls(leaderHeard),
+        () -> {},
+        broken::add);
   }
 
   private CoreEvent.CallForwarded forwarded() {
@@ -102,7 +111,12 @@ final class MessageEdgeTest {
     Queue<CoreEvent> heard = new ConcurrentLinkedQueue<>();
     try (MessageEdge leader = leader();
         MessageEdge asked =
-            new MessageEdge(config(ASKED, LEADER), ofCalls(heard), () -> {}, broken::add)) {
+            new MessageEdge(
+                config(ASKED, LEADER),
+                new KeysEdge(ASKED, state),
+                ofCalls(heard),
+                () -> {},
+                broken::add)) {
       await()
           .atMost(SOON)
           .until(() -> {
@@ -112,7 +126,7 @@ final class MessageEdgeTest {
       assertThat(forwarded().call()).isEqualTo(CALL);
       leader.send(new CoreEffect.ForwardAnswer(ASKED, 7, LONG));
       await().atMost(SOON).until(() -> !heard.isEmpty());
-      assertThat(heard).containsExactly(new CoreEvent.CallAnswered(7, LONG));
+      assertThat(heard).containsExactly(new CoreEvent.CallAnswered(LEADER, 7, LONG));
       assertThat(leader.links().status().getFirst().sent())
           .as("datagrams; as it is the answer fills a thousand")
           .isLessThan(500);

@@ -64,7 +64,7 @@ final class ReadFirstTest {
     String yaml = definitions(2000);
     CoreEvent applied = applied(yaml);
     CoreEvent after = said(BOB, new PeerMessage.Appended(TERM, 1));
-    CoreEvent answer = new CoreEvent.CallAnswered(1, ApiReply.ok(new Here(BOB)));
+    CoreEvent answer = new CoreEvent.CallAnswered(BOB, 1, ApiReply.ok(new Here(BOB)));
     CountDownLatch answered = new CountDownLatch(1);
     try (ReadFirst first =
         new ReadFirst(event -> {

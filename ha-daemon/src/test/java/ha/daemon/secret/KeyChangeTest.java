@@ -76,7 +76,9 @@ class KeyChangeTest {
       store = new KeyStore(key(name), Optional.empty());
       ring = store.read();
       OwnKeys keys = new OwnKeys(store, ring, r -> ring = r);
-      wires.calls.put(name, new SecretCalls(name, keys, NO_DEVICES, wires::carry));
+      wires.calls.put(
+          name,
+          new SecretCalls(name, keys, new HeardNodes().of(name, root), NO_DEVICES, wires::carry));
     }
 
     String seals() {
@@ -139,7 +141,7 @@ class KeyChangeTest {
   /** Alice, who reaches the others in another way. */
   private SecretCalls alice(Function<ApiCall, CompletableFuture<ApiReply>> others) {
     OwnKeys keys = new OwnKeys(node(ALICE).store, node(ALICE).ring, ring -> {});
-    return new SecretCalls(ALICE, keys, NO_DEVICES, others);
+    return new SecretCalls(ALICE, keys, new HeardNodes().of(ALICE, root), NO_DEVICES, others);
   }
 
   private void allHaveOnly(String key) {

@@ -128,7 +128,10 @@ class PasswordChangeTest {
       KeyFile.create(key);
       KeyStore store = new KeyStore(key, Optional.empty());
       OwnKeys keys = new OwnKeys(store, store.read(), ring -> {});
-      wires.calls.put(name, new SecretCalls(name, keys, node, wires::carry));
+      wires.calls.put(
+          name,
+          new SecretCalls(
+              name, keys, new HeardNodes().of(name, node.directory()), node, wires::carry));
     }
   }
 

@@ -72,6 +72,11 @@ public final class Agreement {
     return state.election.isComing(node);
   }
 
+  /** Whether a node only votes, by the newest definitions that this one has. */
+  public boolean isWitness(NodeName node) {
+    return state.electorate().isWitness(node);
+  }
+
   /** When the right to act ends unless it is renewed. */
   public MonoTime leaseUntil() {
     return state.role.leaseUntil();

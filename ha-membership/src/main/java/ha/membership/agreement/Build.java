@@ -29,6 +29,9 @@ public record Build(String version, int needs, int knows) {
   /** From this format on definitions may say who is told when something happens. */
   public static final int ALERTS = 4;
 
+  /** From this format on a node is heard with its own key only. */
+  public static final int NODE_KEYS = 4;
+
   private static final int OLDEST = 0;
 
   /** A daemon from before there were formats. */

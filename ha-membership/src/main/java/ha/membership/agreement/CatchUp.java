@@ -22,6 +22,7 @@ final class CatchUp {
   private final Position newest;
   private MonoTime askedAt;
   private boolean taken;
+  private String misfit;
 
   /** Towards the newest ledger that somebody promised with; the own one if none is newer. */
   CatchUp(AgreementState state, Term term, Map<NodeName, PeerMessage.Promise> promises) {
@@ -37,6 +38,7 @@ final class CatchUp {
     this.term = term;
     this.source = best;
     this.newest = last;
+    this.misfit = "the ledger of " + best + " does not fit this one's";
     this.askedAt = state.now;
   }
 
@@ -63,6 +65,11 @@ final class CatchUp {
     return source;
   }
 
+  /** Why an answer was not taken. */
+  String misfit() {
+    return misfit;
+  }
+
   boolean isDone() {
     return state.journal.last().equals(newest);
   }
@@ -83,8 +90,32 @@ final class CatchUp {
     }
   }
 
+  /**
+   * Of a witness counts only what a leader has vouched for, or this node has anyway; and nothing
+   * that is committed here is replaced on its word.
+   */
+  private boolean believes(PeerMessage.Fetched answer) {
+    Journal journal = state.journal;
+    boolean back =
+        !taken
+            && answer.snapshot().filter(s -> s.position().index() <= journal.commit()).isPresent();
+    return !(back && state.electorate().isWitness(source))
+        && answer.doubted().stream().allMatch(at -> journal.at(at.index()).equals(Optional.of(at)));
+  }
+
   /** Takes over what the source sent, and asks for more; false if it does not fit. */
   boolean take(PeerMessage.Fetched answer) {
+    if (!believes(answer)) {
+      state.election.shun(source);
+      state.election.retryLater();
+      misfit =
+          "the witness "
+              + source
+              + " has a newer ledger, for which no node that may lead has vouched: start the node"
+              + " that led last";
+      state.say("No term " + term + ": " + misfit + ".");
+      return false;
+    }
     answer.snapshot().ifPresent(this::take);
     if (answer.snapshot().isEmpty() && !state.journal.put(answer.after(), answer.entries())) {
       return false;

@@ -215,7 +215,9 @@ final class Journal {
   /** Replaces the committed entries up to {@code index} by the controller's fold of them. */
   void compact(long index, Term term, String fold) {
     boolean ours = index <= commit && at(index).equals(Optional.of(new Position(term, index)));
-    if (!ours || index <= base.position().index()) {
+    boolean given =
+        state.electorate().isWitness(state.self) && tailMembership.format() >= Build.NODE_KEYS;
+    if (!ours || given || index <= base.position().index()) {
       return;
     }
     MembershipRecord membership = base.membership();
@@ -223,8 +225,21 @@ final class Journal {
     for (LogEntry entry : entries.subList(0, count)) {
       membership = membership.apply(entry.entry(), state.config.reader());
     }
-    LedgerSnapshot snapshot = new LedgerSnapshot(new Position(term, index), membership, fold);
-    entries.subList(0, count).clear();
+    compact(new LedgerSnapshot(new Position(term, index), membership, fold));
+  }
+
+  /** The same by a leader's snapshot. A witness takes no other: nobody would believe its own. */
+  void compactAsLeader(LedgerSnapshot snapshot) {
+    Position place = snapshot.position();
+    if (place.index() > base.position().index()
+        && place.index() <= Math.min(commit, durable)
+        && at(place.index()).equals(Optional.of(place))) {
+      compact(snapshot);
+    }
+  }
+
+  private void compact(LedgerSnapshot snapshot) {
+    entries.subList(0, (int) (snapshot.position().index() - base.position().index())).clear();
     base = snapshot;
     state.disk.add(new DiskWrite.Compact(snapshot), () -> {});
   }

@@ -207,7 +207,7 @@ final class LeaderTerm {
       return;
     }
     if (!catchUp.take(answer)) {
-      drop("the ledger of " + from + " does not fit this one's");
+      drop(catchUp.misfit());
       return;
     }
     progressAt = state.now;

@@ -144,11 +144,26 @@ public sealed interface PeerMessage {
   /** "Give me what you have after this place." */
   record Fetch(Term term, Position after) implements PeerMessage {}
 
-  /** Answer to {@link Fetch}: a snapshot if {@code after} is before it, else entries. */
+  /**
+   * Answer to {@link Fetch}: a snapshot if {@code after} is before it, else entries.
+   *
+   * @param doubted set by the receiver's edge: the places of what a witness has sent without the
+   *     word of a leader
+   */
   record Fetched(
-      Term term, Optional<LedgerSnapshot> snapshot, Position after, List<LogEntry> entries)
+      Term term,
+      Optional<LedgerSnapshot> snapshot,
+      Position after,
+      List<LogEntry> entries,
+      List<Position> doubted)
       implements PeerMessage {
+    public Fetched(
+        Term term, Optional<LedgerSnapshot> snapshot, Position after, List<LogEntry> entries) {
+      this(term, snapshot, after, entries, List.of());
+    }
+
     public Fetched {
+      doubted = List.copyOf(doubted);
       entries = List.copyOf(entries);
     }
   }

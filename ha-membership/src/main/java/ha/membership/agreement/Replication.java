@@ -1,5 +1,6 @@
 package ha.membership.agreement;
 
+import ha.membership.ledger.LedgerSnapshot;
 import ha.membership.ledger.LogEntry;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -21,6 +22,9 @@ final class Replication {
   private final Term term;
   private final TreeMap<NodeName, Progress> members = new TreeMap<>();
 
+  /** Of the snapshot that a witness was given last, or that there was when the term began. */
+  private Position shared;
+
   private static final class Progress {
     long next;
     long match;
@@ -34,6 +38,7 @@ final class Replication {
   Replication(AgreementState state, Term term) {
     this.state = state;
     this.term = term;
+    this.shared = state.journal.base().position();
   }
 
   /** Starts to bring a member up from what it said it has committed. */
@@ -130,6 +135,7 @@ final class Replication {
 
   /** Says again what was not answered. */
   void upkeep() {
+    shareSnapshot();
     members.forEach((member, progress) -> {
       boolean lacks =
           progress.snapshot
@@ -138,6 +144,20 @@ final class Replication {
       if (lacks && isDue(progress)) {
         progress.repeats++;
         send(member, progress);
+      }
+    });
+  }
+
+  /** A witness makes no snapshots. If this one gets lost, it keeps the entries until the next. */
+  private void shareSnapshot() {
+    LedgerSnapshot base = state.journal.base();
+    if (base.position().equals(shared)) {
+      return;
+    }
+    shared = base.position();
+    members.forEach((member, progress) -> {
+      if (state.electorate().isWitness(member) && progress.match >= shared.index()) {
+        state.send(member, new PeerMessage.Install(term, base, false));
       }
     });
   }

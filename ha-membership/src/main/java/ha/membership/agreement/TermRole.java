@@ -381,6 +381,9 @@ final class TermRole {
     } else if (state.journal.commit() < place.index()) {
       state.journal.takeSnapshot(message.snapshot(), this::acknowledge);
     }
+    if (state.electorate().isWitness(state.self)) {
+      state.journal.compactAsLeader(message.snapshot());
+    }
     matched = Math.max(matched, place.index());
     acknowledge();
   }

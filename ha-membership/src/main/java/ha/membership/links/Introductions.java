@@ -21,6 +21,7 @@ final class Introductions {
   private static final long LASTS_NANOS = Duration.ofSeconds(5).toNanos();
 
   private final Wire wire;
+  private final NodeName self;
   private final PrivateNodeKey own;
   private final long silenceNanos;
   private final Complaints complaints = new Complaints();
@@ -31,6 +32,7 @@ final class Introductions {
 
   Introductions(Wire wire, LinksConfig config) {
     this.wire = wire;
+    this.self = config.self();
     this.own = config.nodeKey();
     this.known = config.known();
     this.silenceNanos = config.tuning().linkTimeout().toNanos();
@@ -67,10 +69,10 @@ final class Introductions {
   }
 
   /** What goes before a hello to the peer. */
-  Card cardFor(Peer peer, String cluster, PeerIdentity self) {
+  Card cardFor(Peer peer, String cluster, PeerIdentity process) {
     Salt none = Salt.NONE;
     return new Card(
-        own.shown(), peer.key(), new Hello(cluster, self, true, none, none, none, none));
+        own.shown(), peer.key(), new Hello(cluster, process, true, none, none, none, none));
   }
 
   /**
@@ -109,7 +111,7 @@ final class Introductions {
   boolean isWelcome(Peer peer, Card card, long now) {
     boolean welcome = card.expected().equals(Optional.of(own.shown()));
     if (!welcome && card.expected().isPresent() && !isHeard(peer, now)) {
-      troubles.put(peer.name, new Seen(new KeyTrouble.Unwelcome(own.shown()), now));
+      troubles.put(peer.name, new Seen(new KeyTrouble.Unwelcome(self, own.shown()), now));
     }
     return welcome;
   }

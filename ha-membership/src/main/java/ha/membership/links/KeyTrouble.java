@@ -1,5 +1,6 @@
 package ha.membership.links;
 
+import ha.model.NodeName;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 
@@ -15,5 +16,5 @@ public sealed interface KeyTrouble {
       implements KeyTrouble {}
 
   /** The peer knows this node by another key than {@code own}. */
-  record Unwelcome(NodeKey own) implements KeyTrouble {}
+  record Unwelcome(NodeName self, NodeKey own) implements KeyTrouble {}
 }

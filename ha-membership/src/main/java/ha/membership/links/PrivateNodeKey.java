@@ -20,6 +20,9 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** A node's own key, which never leaves it. With another's public half it gives their secret. */
 public final class PrivateNodeKey {
+  /** Its file in the state directory, which is neither copied to others nor in a backup. */
+  public static final String FILE = "node-key";
+
   private static final String CURVE = "X25519";
 
   /** The base point of RFC 7748, section 4.1. */

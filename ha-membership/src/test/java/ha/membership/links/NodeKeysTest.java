@@ -48,7 +48,7 @@ class NodeKeysTest {
       await().atMost(SOON).until(() -> other.links.keyTroubles().containsKey(A));
       await().atMost(SOON).until(() -> a.links.counters().forged() > 5);
       assertThat(other.links.keyTroubles().get(A))
-          .isEqualTo(new KeyTrouble.Unwelcome(key("other")));
+          .isEqualTo(new KeyTrouble.Unwelcome(B, key("other")));
       assertThat(a.links.keyTroubles().get(B))
           .isInstanceOfSatisfying(
               KeyTrouble.Refused.class,

@@ -1,5 +1,6 @@
 package ha.setup.door;
 
+import ha.membership.links.KnownKeys;
 import ha.setup.survey.Concern;
 import ha.setup.survey.LinkTrial;
 import ha.setup.survey.MachineFacts;
@@ -73,6 +74,12 @@ public sealed interface JoinMessage {
 
   /** Host: who else manages what these definitions name? */
   record LookForManagers(String definitions) implements JoinMessage {}
+
+  /** Host: know the nodes by these keys; which is your own? */
+  record AskKey(KnownKeys known) implements JoinMessage {}
+
+  /** Guest: this is its public half. */
+  record KeyTold(String key) implements JoinMessage {}
 
   /** Host: start the daemon, now and at each boot. */
   record StartDaemon() implements JoinMessage {}

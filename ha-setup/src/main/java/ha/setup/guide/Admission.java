@@ -1,5 +1,7 @@
 package ha.setup.guide;
 
+import ha.membership.links.KnownKeys;
+import ha.membership.links.NodeKey;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.yaml.ReadResult;
@@ -271,6 +273,16 @@ public final class Admission {
     files.add(FirstServer.nodeFile(there.name()));
     files.add(new SetupFile(FirstServer.DEFINITIONS, text));
     done(new Keep(files));
+    // Before the name is defined, so that nobody else can be the first to come with it.
+    KnownKeys known = KnownKeys.NONE;
+    for (var node : cluster.keys().entrySet()) {
+      known = known.with(node.getKey(), new NodeKey(node.getValue()));
+    }
+    if (!known.nodes().isEmpty()) {
+      cluster.accept(
+          there.name(),
+          talk.ask(new JoinMessage.AskKey(known), JoinMessage.KeyTold.class, WORK).key());
+    }
     cluster.write(text, there.name() + " joins");
     talk.say(new StartDaemon());
     machine.startDaemon();

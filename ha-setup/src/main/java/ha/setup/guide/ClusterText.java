@@ -1,8 +1,11 @@
 package ha.setup.guide;
 
+import ha.model.NodeName;
 import ha.setup.SetupFailure;
 import ha.setup.survey.Concern;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The text of the definitions that a server is added to. */
 public interface ClusterText {
@@ -17,4 +20,12 @@ public interface ClusterText {
 
   /** Whether a daemon holds them already, and so has the links' port. */
   boolean inForce();
+
+  /** The keys with which its nodes prove their names; none before they rely on them. */
+  default SortedMap<NodeName, String> keys() {
+    return new TreeMap<>();
+  }
+
+  /** Has the nodes know one more by its key; only called if they know {@link #keys}. */
+  default void accept(String node, String key) {}
 }

@@ -1,5 +1,7 @@
 package ha.setup.guide;
 
+import ha.membership.links.KnownKeys;
+import ha.membership.links.NodeKey;
 import ha.model.definition.Definitions;
 import ha.setup.SetupFailure;
 import ha.setup.door.SetupFile;
@@ -24,6 +26,9 @@ public interface FutureNode {
 
   /** Makes the cluster's key unless there is one. */
   void makeKey() throws SetupFailure;
+
+  /** Will know the other nodes by these keys; makes its own unless it has one, and shows it. */
+  NodeKey introduce(KnownKeys others) throws SetupFailure;
 
   /** Listens on its links. */
   Links listen(String node, List<String> own, int port, String token);

@@ -1,5 +1,6 @@
 package ha.setup.guide;
 
+import ha.membership.links.KnownKeys;
 import ha.model.yaml.YamlReader;
 import ha.setup.SetupFailure;
 import ha.setup.door.BmcAccess;
@@ -118,6 +119,8 @@ public final class JoiningServer {
                       .definitions()
                       .map(machine::managers)
                       .orElse(List.of())));
+      case JoinMessage.AskKey(KnownKeys known) ->
+          talk.say(new JoinMessage.KeyTold(machine.introduce(known).text()));
       case StartDaemon _ -> {
         machine.startDaemon();
         talk.say(new Done(List.of()));

@@ -4,8 +4,14 @@ import ha.agents.command.CommandJournal;
 import ha.agents.command.CommandRunner;
 import ha.fencing.ipmi.IpmiSettings;
 import ha.membership.links.KeyFile;
+import ha.membership.links.KnownKeys;
 import ha.membership.links.LinksException;
+import ha.membership.links.NodeKey;
+import ha.membership.links.PrivateNodeKey;
 import ha.model.definition.Definitions;
+import ha.model.file.PrivateFiles;
+import ha.model.node.NodeConfigReader;
+import ha.model.node.NodeConfigReader.InvalidNodeConfig;
 import ha.setup.SetupFailure;
 import ha.setup.door.SetupFile;
 import ha.setup.survey.BmcTrial;
@@ -121,6 +127,18 @@ public record ThisMachine(Path config) implements FutureNode {
       }
     } catch (LinksException e) {
       throw new SetupFailure(String.valueOf(e.getMessage()), "run it as root");
+    }
+  }
+
+  @Override
+  public NodeKey introduce(KnownKeys others) throws SetupFailure {
+    try {
+      Path state = NodeConfigReader.read(config, _ -> {}).stateDirectory();
+      PrivateFiles.makeDirectory(state);
+      others.write(state.resolve(KnownKeys.FILE));
+      return PrivateNodeKey.readOrMake(state.resolve(PrivateNodeKey.FILE)).shown();
+    } catch (InvalidNodeConfig | IOException | LinksException e) {
+      throw new SetupFailure("this server gets no key: " + e.getMessage(), "run it as root");
     }
   }
 

@@ -18,8 +18,10 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +41,7 @@ class ConversationTest {
       new FakePerson().answers("this server's BMC", "10.0.9.2").answers("Password", "right");
 
   private List<Concern> against = List.of();
+  private final SortedMap<NodeName, String> keys = new ConcurrentSkipListMap<>();
   private final ClusterText text =
       new ClusterText() {
         @Override
@@ -54,6 +57,16 @@ class ConversationTest {
         @Override
         public List<Concern> against(String node) {
           return against;
+        }
+
+        @Override
+        public SortedMap<NodeName, String> keys() {
+          return keys;
+        }
+
+        @Override
+        public void accept(String node, String key) {
+          keys.put(new NodeName(node), key);
         }
 
         @Override
@@ -104,6 +117,19 @@ class ConversationTest {
       admission.admit();
       return true;
     }
+  }
+
+  @Test
+  void whereNodesAreKnownByTheirKeysBothSidesLearnThem() throws Exception {
+    prepare();
+    keys.put(new NodeName("alice"), alice.key().text());
+    try (Door door = door()) {
+      CompletableFuture<Void> joined = comes(door.code().toString());
+      assertThat(admits(door.next().orElseThrow())).isTrue();
+      joined.join();
+    }
+    assertThat(keys).containsEntry(new NodeName("bob"), bob.key().text());
+    assertThat(bob.known.of(new NodeName("alice"))).containsExactly(alice.key());
   }
 
   @Test

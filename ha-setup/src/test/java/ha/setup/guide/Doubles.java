@@ -1,5 +1,7 @@
 package ha.setup.guide;
 
+import ha.membership.links.KnownKeys;
+import ha.membership.links.NodeKey;
 import ha.model.definition.Definitions;
 import ha.setup.SetupFailure;
 import ha.setup.door.SetupFile;
@@ -31,6 +33,7 @@ final class Doubles {
     volatile String rightPassword = "right";
     volatile boolean started;
     volatile boolean loses;
+    volatile KnownKeys known = KnownKeys.NONE;
 
     FakeMachine(String name, int number) {
       this.name = name;
@@ -42,6 +45,16 @@ final class Doubles {
           name,
           Machines.at("eth0", "10.0.0." + number, 24, 1500),
           Machines.at("eth1", "192.168.9." + number, 24, 1500));
+    }
+
+    NodeKey key() {
+      return new NodeKey(String.valueOf(number).repeat(42) + "A");
+    }
+
+    @Override
+    public NodeKey introduce(KnownKeys others) {
+      known = others;
+      return key();
     }
 
     @Override

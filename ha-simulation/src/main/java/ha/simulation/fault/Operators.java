@@ -8,6 +8,7 @@ import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.json.Json;
@@ -25,12 +26,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** People with {@code hactl}: they order, and remember what was acknowledged. */
 public final class Operators {
-  private static final String AUTHOR = "root@simulation";
+  private static final String AUTHOR = "root@";
 
   private final World world;
   private final Dice dice;
@@ -130,7 +132,7 @@ public final class Operators {
         record.fences().reversed().stream()
             .filter(f -> f.node().equals(machine.name()))
             .findFirst()
-            .filter(f -> f.by().equals(AUTHOR))
+            .filter(f -> f.by().startsWith(AUTHOR))
             .isPresent();
     return machine.isFenced()
         && (vouched
@@ -236,10 +238,22 @@ public final class Operators {
     call(at, Endpoints.ORDER, new OrderRequest(order), reply -> {});
   }
 
+  /** Who is told on the witness that nothing is commanded from there goes to another machine. */
+  private Machine commanding(Machine near) {
+    Set<NodeName> witnesses = world.blueprint().definitions().witnesses();
+    return Stream.concat(
+            Stream.of(near), world.machines().stream().filter(m -> m.daemon().isPresent()))
+        .filter(machine -> !witnesses.contains(machine.name()))
+        .findFirst()
+        .orElse(near);
+  }
+
   private void call(
-      Machine at, Endpoint<?, ?> endpoint, Object request, Consumer<ApiReply> answer) {
+      Machine near, Endpoint<?, ?> endpoint, Object request, Consumer<ApiReply> answer) {
+    Machine at = commanding(near);
     ApiCall call =
-        new ApiCall(endpoint.method().name(), endpoint.path(), "", Json.text(request), AUTHOR);
+        new ApiCall(
+            endpoint.method().name(), endpoint.path(), "", Json.text(request), AUTHOR + at.name());
     long asked = round;
     at.daemon()
         .ifPresent(daemon -> {

@@ -276,7 +276,7 @@ public final class SimulatedDaemon {
       case CoreEffect.ForwardCall e ->
           send(e.to(), new CoreEvent.CallForwarded(machine.name(), e.number(), e.call()));
       case CoreEffect.ForwardAnswer e ->
-          send(e.to(), new CoreEvent.CallAnswered(e.number(), e.reply()));
+          send(e.to(), new CoreEvent.CallAnswered(machine.name(), e.number(), e.reply()));
       case CoreEffect.Answer e -> {
         Consumer<ApiReply> waiting = calls.remove(e.number());
         if (waiting != null) {

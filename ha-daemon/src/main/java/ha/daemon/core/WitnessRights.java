@@ -1,0 +1,155 @@
+package ha.daemon.core;
+
+import ha.api.ApiError;
+import ha.api.Endpoint;
+import ha.api.Endpoints;
+import ha.daemon.api.ApiHandler;
+import ha.daemon.api.ApiView;
+import ha.daemon.blackbox.FormerEnd;
+import ha.daemon.call.ApiCall;
+import ha.daemon.controller.ControllerMessage;
+import ha.daemon.controller.ControllerMessage.Change;
+import ha.daemon.controller.CoreEvent;
+import ha.daemon.controller.NodeReport;
+import ha.membership.agreement.Agreement;
+import ha.membership.agreement.AgreementEvent;
+import ha.membership.agreement.PeerMessage;
+import ha.model.NodeName;
+import ha.model.definition.AccessRole;
+import ha.model.json.JsonText;
+import ha.model.snapshot.Standing;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * All that a witness may: vote, keep the ledger, say how its own daemon does, and ask what a viewer
+ * may. Whatever comes from one passes here before the core hears of it, for it may be stolen.
+ */
+final class WitnessRights {
+  /** What it may say of itself; people read it, and no plan does. */
+  private static final Set<String> ATTRIBUTES = Set.of(FormerEnd.ATTRIBUTE, ApiView.INSTALLED);
+
+  private WitnessRights() {}
+
+  /** What counts of an event; empty if nothing does. */
+  static Optional<CoreEvent> admitted(CoreEvent event, Agreement agreement) {
+    if (event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerSaid said)
+        && agreement.isWitness(said.from())) {
+      return admitted(said.message(), agreement.isPledged())
+          .map(message ->
+              new CoreEvent.ForAgreement(
+                  new AgreementEvent.PeerSaid(said.from(), said.incarnation(), message)));
+    }
+    if (event instanceof CoreEvent.ControllerSaid said && agreement.isWitness(said.from())) {
+      return admitted(said.message()).map(m -> new CoreEvent.ControllerSaid(said.from(), m));
+    }
+    return Optional.of(event);
+  }
+
+  private static Optional<PeerMessage> admitted(PeerMessage message, boolean inTerm) {
+    return switch (message) {
+      case PeerMessage.Beat beat ->
+          beat.lastMan()
+                  || beat.role() == PeerMessage.Role.LEADING
+                  || beat.role() == PeerMessage.Role.PROPOSING
+              ? Optional.empty()
+              : Optional.of(beat);
+      case PeerMessage.Promise p ->
+          Optional.of(
+              new PeerMessage.Promise(
+                  p.term(), p.beat(), p.last(), p.commit(), p.leases(), p.rank(), own(p.report())));
+      // Who is told that it is off stops everything. On a witness's word it only begins a new
+      // life, and only if it is in no term; a leader then tells it what may run there.
+      case PeerMessage.Outcast o ->
+          inTerm
+              ? Optional.empty()
+              : Optional.of(new PeerMessage.Outcast(o.incarnation(), Standing.LOST, o.newest()));
+      // What it hands over of the ledger counts as far as a leader has vouched for it: CatchUp.
+      case PeerMessage.Fetched _,
+          PeerMessage.Refuse _,
+          PeerMessage.Appended _,
+          PeerMessage.Mismatch _,
+          PeerMessage.Farewell _ ->
+          Optional.of(message);
+      case PeerMessage.Propose _,
+          PeerMessage.Noticed _,
+          PeerMessage.Fetch _,
+          PeerMessage.Append _,
+          PeerMessage.Install _ ->
+          Optional.empty();
+    };
+  }
+
+  private static JsonText own(JsonText text) {
+    try {
+      NodeReport said = NodeReport.of(text);
+      SortedMap<String, String> attributes = new TreeMap<>(said.attributes());
+      attributes.keySet().retainAll(ATTRIBUTES);
+      return JsonText.of(
+          new NodeReport(
+              said.version(), List.of(), List.of(), attributes, said.leaving(), List.of()));
+    } catch (IllegalArgumentException e) {
+      return JsonText.of(NodeReport.EMPTY);
+    }
+  }
+
+  private static Optional<ControllerMessage> admitted(ControllerMessage message) {
+    return switch (message) {
+      case ControllerMessage.Report r ->
+          Optional.of(
+              new ControllerMessage.Report(
+                  r.term(),
+                  r.incarnation(),
+                  r.changes().stream().map(WitnessRights::own).toList()));
+      case ControllerMessage.CommandAccepted _ -> Optional.of(message);
+      case ControllerMessage.MemberCommand _,
+          ControllerMessage.ReportReceived _,
+          ControllerMessage.Released _ ->
+          Optional.empty();
+    };
+  }
+
+  /** Changes are counted without gaps, so one that changes nothing takes the place. */
+  private static Change own(Change change) {
+    return switch (change) {
+      case Change.LeaveAsked _ -> change;
+      case Change.AttributeSet set when ATTRIBUTES.contains(set.attribute()) -> change;
+      case Change.AttributeSet _,
+          Change.AttributeOrdered _,
+          Change.OperationEnded _,
+          Change.Remarked _ ->
+          new Change.AttributeSet(change.version(), "", Optional.empty());
+    };
+  }
+
+  /** Whether a witness answers this of its own operator itself: it keeps the definitions. */
+  static boolean answersItself(ApiCall call) {
+    return call.path().equals(Endpoints.CONFIG.path());
+  }
+
+  /**
+   * Why a call is not taken that came in at a witness; empty if it is.
+   *
+   * @param here whether this is that witness, and not a node that it has passed the call on to
+   */
+  static Optional<ApiError> refusal(ApiCall call, NodeName witness, boolean here) {
+    Optional<Endpoint<?, ?>> endpoint = Endpoints.find(call.method(), call.path());
+    boolean looks = endpoint.map(e -> e.role() == AccessRole.VIEWER).orElse(true);
+    boolean forAll =
+        endpoint
+            .filter(e -> e.equals(Endpoints.RENEW_KEY) || e.equals(Endpoints.FENCE_PASSWORD))
+            .isPresent();
+    boolean ownAffair =
+        answersItself(call) || ApiHandler.nodeThatKnows(call).equals(Optional.of(witness));
+    return looks || (here && ownAffair && !forAll)
+        ? Optional.empty()
+        : Optional.of(
+            ApiError.of(
+                ApiError.Kind.DENIED,
+                witness + " is a witness: from there the cluster can only be looked at",
+                "type the same command on a node that is no witness"));
+  }
+}

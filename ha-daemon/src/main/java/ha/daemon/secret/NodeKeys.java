@@ -1,0 +1,197 @@
+package ha.daemon.secret;
+
+import ha.api.ApiError.Kind;
+import ha.api.KeyAcceptance;
+import ha.api.NodeKeyList;
+import ha.membership.agreement.Build;
+import ha.membership.agreement.PeerMessage;
+import ha.membership.links.KnownKeys;
+import ha.membership.links.LinksException;
+import ha.membership.links.NodeKey;
+import ha.membership.links.PrivateNodeKey;
+import ha.model.NodeName;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This node's own key, and those that it knows the others by. Once the cluster works in {@link
+ * Build#NODE_KEYS}, the first key with which a name is proven stays that node's, until a person
+ * accepts another one. Nodes tell each other what they know, beside the ledger: one that has missed
+ * a change gets no entry before it hears all members. Thread-safe; only {@link #look} and {@link
+ * #accept} wait for the disk.
+ */
+public final class NodeKeys {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeKeys.class);
+
+  /** What is needed of the links. */
+  public interface Heard {
+    /** The keys with which peers have proved their names. */
+    Map<NodeName, NodeKey> proven();
+
+    /** Whether the node is heard at this moment. */
+    boolean isThere(NodeName node);
+
+    /** From now on these peers are heard with these keys only. */
+    void know(Map<NodeName, NodeKey> keys);
+  }
+
+  private final NodeName self;
+  private final PrivateNodeKey own;
+  private final Path file;
+  private final Heard links;
+  private final Vouchers vouchers;
+  private final Map<NodeName, KnownKeys> told = new ConcurrentHashMap<>();
+  private volatile KnownKeys known;
+  private volatile Set<NodeName> witnesses = Set.of();
+  private volatile int format;
+  private KnownKeys written;
+
+  /** As the state directory has them; the own key is made if it is not there. */
+  public NodeKeys(NodeName self, Path stateDirectory, Heard links) throws LinksException {
+    this.self = self;
+    this.own = PrivateNodeKey.readOrMake(stateDirectory.resolve(PrivateNodeKey.FILE));
+    this.file = stateDirectory.resolve(KnownKeys.FILE);
+    this.links = links;
+    this.vouchers = new Vouchers(self, own);
+    this.known = KnownKeys.read(file);
+    this.written = known;
+  }
+
+  /** This node's. */
+  public PrivateNodeKey own() {
+    return own;
+  }
+
+  /** Those of the others. */
+  public KnownKeys known() {
+    return known;
+  }
+
+  /** These only vote. */
+  public void witnesses(Set<NodeName> nodes) {
+    witnesses = Set.copyOf(nodes);
+  }
+
+  /** The cluster works in this format. */
+  public void format(int number) {
+    format = number;
+  }
+
+  /** What a peer knows; of a witness it counts for nothing. */
+  public void told(NodeName by, KnownKeys theirs) {
+    if (!witnesses.contains(by) && (known.nodes().containsKey(by) || known.nodes().isEmpty())) {
+      told.put(by, theirs);
+    }
+  }
+
+  /** Takes up what was told and who has come. */
+  public synchronized void look() {
+    KnownKeys next = known;
+    for (Map.Entry<NodeName, KnownKeys> news : Map.copyOf(told).entrySet()) {
+      next = next.and(news.getValue());
+      told.remove(news.getKey(), news.getValue());
+    }
+    if (format >= Build.NODE_KEYS || !next.nodes().isEmpty()) {
+      for (Map.Entry<NodeName, NodeKey> peer : links.proven().entrySet()) {
+        if (!next.nodes().containsKey(peer.getKey())) {
+          next = next.with(peer.getKey(), peer.getValue());
+        }
+      }
+    }
+    boolean news = !next.equals(known);
+    try {
+      write(next);
+    } catch (IOException e) {
+      if (news) {
+        LOG.warn("cannot write {}, and go on trying: {}", file, e.getMessage());
+      }
+    }
+    use(next);
+  }
+
+  private void write(KnownKeys next) throws IOException {
+    if (!next.equals(written)) {
+      next.write(file);
+      written = next;
+    }
+  }
+
+  private void use(KnownKeys next) {
+    if (next.equals(known)) {
+      return;
+    }
+    Map<NodeName, NodeKey> before = known.present();
+    known = next;
+    links.know(next.present());
+    next.present()
+        .forEach((node, key) -> {
+          if (!node.equals(self) && !key.equals(before.get(node))) {
+            LOG.info("node {} is heard with its key {} only, from now on", node, key);
+          }
+        });
+  }
+
+  /** A person says that this is the node's key. */
+  synchronized NodeKeyList accept(KeyAcceptance wanted, String author) throws Refusal {
+    NodeName node = wanted.node();
+    NodeKey key = new NodeKey(wanted.key());
+    if (node.equals(self)) {
+      throw new Refusal(Kind.REFUSED, "this is " + node + " itself", "say it on another node");
+    }
+    if (known.nodes().isEmpty() && format < Build.NODE_KEYS) {
+      throw new Refusal(
+          Kind.REFUSED,
+          self + " knows no node by its key yet, so there is none to accept",
+          "hactl status");
+    }
+    if (links.isThere(node) && !key.equals(links.proven().get(node))) {
+      throw new Refusal(
+          Kind.CONFLICT,
+          node + " is heard at this moment, and has another key",
+          "compare with hactl key show on " + node);
+    }
+    KnownKeys next = known.with(node, key);
+    try {
+      write(next);
+    } catch (IOException e) {
+      throw new Refusal(Kind.INTERNAL, "cannot write " + file + ": " + e.getMessage(), "");
+    }
+    LOG.info("{} accepts the key {} of {}", author, key, node);
+    use(next);
+    return list();
+  }
+
+  NodeKeyList list() {
+    SortedMap<NodeName, String> others = new TreeMap<>();
+    known.present().forEach((node, key) -> others.put(node, key.text()));
+    others.remove(self);
+    return new NodeKeyList(self, own.shown().text(), others);
+  }
+
+  /** What is sent for {@code message}: a witness gets vouchers with the ledger. */
+  public PeerMessage outgoing(NodeName to, PeerMessage message) {
+    if (!witnesses.contains(to)) {
+      return message;
+    }
+    Map<NodeName, NodeKey> readers = new TreeMap<>(links.proven());
+    readers.putAll(known.present());
+    readers.keySet().removeAll(witnesses);
+    return vouchers.vouched(message, readers);
+  }
+
+  /** What the core is told of it. A node that knows no leader's key has only the witness's word. */
+  public PeerMessage incoming(NodeName from, PeerMessage message) {
+    return message instanceof PeerMessage.Fetched fetched
+            && witnesses.contains(from)
+            && !witnesses.containsAll(known.nodes().keySet())
+        ? vouchers.checked(fetched, known, witnesses)
+        : message;
+  }
+}
