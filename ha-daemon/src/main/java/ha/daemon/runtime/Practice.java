@@ -8,7 +8,6 @@ import ha.api.OrderRequest;
 import ha.daemon.api.ApiHandler;
 import ha.daemon.api.ApplyHandler;
 import ha.daemon.call.ApiCall;
-import ha.daemon.controller.ControllerEvent.FenceProgress;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
 import ha.daemon.controller.Holding;
@@ -241,15 +240,8 @@ final class Practice {
       }
       case CoreEffect.Fence e -> {
         fenced = true;
-        later(
-            name,
-            new CoreEvent.FenceProgressed(
-                e.request(),
-                new FenceProgress.OffConfirmed("pdu", "practice", e.incarnation(), true)));
-        later(
-            name,
-            new CoreEvent.FenceProgressed(
-                e.request(), new FenceProgress.OnEnded(true, "practice")));
+        PractisedFence.of(e, mono)
+            .forEach(heard -> later(name, new CoreEvent.FenceProgressed(e.request(), heard)));
       }
       case CoreEffect ignored -> {}
     }

@@ -35,6 +35,8 @@ final class StartedWith {
 
   StartedWith(Path directory) {
     this.remembered = new Remembered(directory);
+    // The first of its kind takes Jackson long, and on a node in reserve a takeover waits for it.
+    var _ = Json.text(new Started(AgentRef.parse("dummy"), new TreeMap<>(), new TreeMap<>()));
   }
 
   /** What the agent is to be given; asked when the operation begins, on its thread. */
