@@ -120,6 +120,15 @@ def await_answer(ping, after, patience):
         time.sleep(0.05)
 
 
+def await_caches():
+    """Start-up caches are made in the background when a program is first run."""
+    making = "/var/cache/ha/*" + os.environ["HA_HOME"].replace("/", "-") + ".aot.making"
+    end = mono() + 120
+    time.sleep(0.2)
+    while glob.glob(making) and mono() < end:
+        time.sleep(0.2)
+
+
 class Had:
     name = "had"
 
@@ -141,8 +150,6 @@ class Had:
 
             ipmi.start(self.lab)
         self.lab.ask(f"delay {REBOOT_DELAY_S}")
-        for node in self.lab.nodes:
-            self.lab.ask("on " + node)
         self.victim = self.lab.nodes[-1]
         self.stays = self.lab.nodes[0]
         self.address = f"10.77.{self.lab.cfg['subnet']}.100"
@@ -162,12 +169,12 @@ class Had:
 
     def ready(self):
         """Until both run, with the start-up caches that each server has after its first minute."""
+        await_caches()
+        for node in self.lab.nodes:
+            self.lab.ask("on " + node)
         self.settle(self.victim)
-        self.lab.run(self.stays, os.environ["HA_HOME"] + "/bin/hactl", "status")
-        making = "/var/cache/ha/*" + os.environ["HA_HOME"].replace("/", "-") + ".aot.making"
-        end = mono() + 120
-        while glob.glob(making) and mono() < end:
-            time.sleep(0.2)
+        self.lab.run(self.stays, os.environ["HA_HOME"] + "/bin/hactl", "status", check=False)
+        await_caches()
 
     def start_began(self, log):
         """When the executor of the node that stays began the address's start, by its history."""

@@ -29,7 +29,7 @@ def fence_device(lab, net, node, kind):
     return f"{{agent: ipmi, address: {net}.{number}, user: admin, password-file: bmc-password}}"
 
 
-def definitions(lab, kind, timings, victim, dummies):
+def definitions(lab, kind, timings, victim, dummies, agent):
     """The group that the peer gets as well: a service address and a Dummy behind it, preferring victim.
 
     Of two nodes that lose each other the one with the service would go on, and nothing would have to
@@ -50,7 +50,7 @@ def definitions(lab, kind, timings, victim, dummies):
     lines += [f"  {n}-power: {fence_device(lab, net, n, kind)}" for n in nodes]
     lines.append("resources:")
     if dummies:
-        lines += [f"  d{i:03d}: {{agent: 'ocf:pacemaker:Dummy'}}" for i in range(dummies)]
+        lines += [f"  d{i:03d}: {{agent: '{agent}'}}" for i in range(dummies)]
     else:
         lines += [
             "  service:",
@@ -66,7 +66,7 @@ def definitions(lab, kind, timings, victim, dummies):
     return "\n".join(lines) + "\n"
 
 
-def prepare(lab, kind="ns", timings=None, victim=None, dummies=0, home=None):
+def prepare(lab, kind="ns", timings=None, victim=None, dummies=0, home=None, agent="ocf:pacemaker:Dummy"):
     lab = pathlib.Path(lab)
     home = pathlib.Path(home or os.environ["HA_HOME"])
     shared = lab / "had"
@@ -77,7 +77,7 @@ def prepare(lab, kind="ns", timings=None, victim=None, dummies=0, home=None):
     password = shared / "bmc-password"
     password.write_text("secret")
     password.chmod(0o600)
-    text = definitions(lab, kind, timings or {}, victim, dummies)
+    text = definitions(lab, kind, timings or {}, victim, dummies, agent)
     (shared / "cluster.yaml").write_text(text)
     for node in nodes_of(lab)[0]:
         own = lab / node / "had"
