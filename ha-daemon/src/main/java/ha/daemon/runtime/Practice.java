@@ -18,6 +18,7 @@ import ha.membership.ledger.LedgerStore;
 import ha.membership.ledger.MemoryDisk;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.plan.PlannedAction;
@@ -147,9 +148,15 @@ final class Practice {
       return false;
     }
     ask(Endpoints.STATUS, "");
+    Order move =
+        new Order.MigrateOrder(new ResourceId("web"), Optional.of(STAYS), Optional.empty(), "");
+    ask(Endpoints.ORDER, Json.text(new OrderRequest(move)));
+    if (!passUntil(() -> isSettled() && answers == 2)) {
+      return false;
+    }
     Order standby = new Order.StandbyOrder(GOES, true, Optional.empty(), "practice");
     ask(Endpoints.ORDER, Json.text(new OrderRequest(standby)));
-    if (!passUntil(() -> isSettled() && answers == 2)) {
+    if (!passUntil(() -> isSettled() && answers == 3)) {
       return false;
     }
     actors.remove(GOES);

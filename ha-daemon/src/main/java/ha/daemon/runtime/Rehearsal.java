@@ -2,11 +2,14 @@ package ha.daemon.runtime;
 
 import ha.api.ApiClient;
 import ha.api.Endpoints;
+import ha.api.Order;
+import ha.api.OrderRequest;
 import ha.api.ProgressPage;
 import ha.api.Queries;
 import ha.api.Reply;
 import ha.membership.links.KeyFile;
 import ha.membership.links.LinksException;
+import ha.model.ResourceId;
 import ha.model.node.NodeConfig;
 import ha.model.node.NodeConfigReader;
 import java.io.IOException;
@@ -73,7 +76,9 @@ public final class Rehearsal {
           .daemon()
           .start(() -> {
             try {
-              waitUntilSettled(new ApiClient(config.socket(), PATIENCE));
+              ApiClient client = new ApiClient(config.socket(), PATIENCE);
+              waitUntilSettled(client);
+              askAsPeopleDo(client);
             } catch (InterruptedException e) {
               Thread.currentThread().interrupt();
             }
@@ -105,6 +110,17 @@ public final class Rehearsal {
         Thread.sleep(BEFORE_ASKING_AGAIN);
       }
     }
+  }
+
+  /** Whatever comes of it: what answers has been loaded then. */
+  private static void askAsPeopleDo(ApiClient client) {
+    ResourceId first = new ResourceId("first");
+    OrderRequest move =
+        new OrderRequest(new Order.MigrateOrder(first, Optional.empty(), Optional.empty(), ""));
+    client.call(Endpoints.STATUS, new Queries.All());
+    client.call(Endpoints.EXPLAIN, new Queries.OfResource(first, Optional.empty()));
+    client.call(Endpoints.PREVIEW, move);
+    client.call(Endpoints.ORDER, move);
   }
 
   private static void delete(Path directory) throws IOException {
