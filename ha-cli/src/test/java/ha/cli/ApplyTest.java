@@ -244,8 +244,7 @@ class ApplyTest extends CommandTest {
             """);
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
 
-    Run again = run().hactl("apply", file());
-    assertThat(again.out()).as("it did not run before either").contains("✔ revision 13");
+    assertThat(run().hactl("apply", file()).out()).as("nor before").contains("✔ revision 13");
     assertThat(run().hactl("start", "mail").out())
         .endsWith(
             """
