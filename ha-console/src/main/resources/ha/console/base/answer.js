@@ -9,6 +9,7 @@ const AT_MOST_EVERY_MS = 1000;
 
 /** Some answers change although the status does not. */
 const AT_LEAST_EVERY_MS = 15_000;
+const AFTER_REFUSAL_MS = 5000;
 
 /**
  * Neither of both while it is first asked.
@@ -37,9 +38,8 @@ export function useAnswer(ask, about = "") {
           (refusal) => ({ refusal }),
         );
         if (wanted) setTold({ ...result, about });
-        const due = performance.now() + AT_LEAST_EVERY_MS;
-        const isCurrent = () =>
-          status.value === basis && performance.now() < due && "answer" in result;
+        const due = performance.now() + ("answer" in result ? AT_LEAST_EVERY_MS : AFTER_REFUSAL_MS);
+        const isCurrent = () => status.value === basis && performance.now() < due;
         do await pause(AT_MOST_EVERY_MS);
         while (wanted && (document.hidden || silentSince.value || isCurrent()));
       }
