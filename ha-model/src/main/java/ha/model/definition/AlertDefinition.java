@@ -1,10 +1,13 @@
 package ha.model.definition;
 
 import ha.model.FixedMap;
+import ha.model.SecretNames;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * One recipient of alerts.
@@ -32,6 +35,22 @@ public record AlertDefinition(
    * How alerts get there. Paths of secrets may be relative to the directory of {@code had.yaml}.
    */
   public sealed interface Channel {
+    /** The files that it reads: secrets and certificates. */
+    default List<String> files() {
+      return switch (this) {
+        case ByAgent agent ->
+            agent.parameters().entrySet().stream()
+                .filter(parameter -> SecretNames.heldByFile(parameter.getKey()).isPresent())
+                .map(Map.Entry::getValue)
+                .toList();
+        case ByWebhook hook ->
+            Stream.of(hook.urlFile(), hook.tokenFile(), hook.caFile())
+                .flatMap(Optional::stream)
+                .toList();
+        case ByMail _ -> List.of();
+      };
+    }
+
     /** What is told where the definitions do not say. */
     default List<AlertKind> usualKinds() {
       return this instanceof ByAgent

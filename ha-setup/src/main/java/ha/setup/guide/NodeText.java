@@ -10,6 +10,7 @@ import ha.setup.survey.Concern;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What stands in the definitions of a node and its BMC, and how it gets there. */
 final class NodeText {
@@ -50,14 +51,18 @@ final class NodeText {
             + (running ? " in the definitions: hactl apply" : ": Ctrl-C, then hactl init"));
   }
 
-  /** The files with what its nodes need to use the fence devices. */
+  /** The files with what its nodes need to use the fence devices, and to send alerts. */
   static List<String> secrets(Definitions definitions) {
-    return definitions.fenceDevices().values().stream()
-        .flatMap(device -> device.parameters().entrySet().stream())
-        .filter(parameter -> parameter.getKey().endsWith("-file"))
-        .map(Map.Entry::getValue)
-        .distinct()
-        .toList();
+    Stream<String> ofDevices =
+        definitions.fenceDevices().values().stream()
+            .flatMap(device -> device.parameters().entrySet().stream())
+            .filter(parameter -> parameter.getKey().endsWith("-file"))
+            .map(Map.Entry::getValue);
+    Stream<String> ofAlerts =
+        definitions.alerts().values().stream()
+            .flatMap(alert -> alert.channel().files().stream())
+            .filter(file -> !file.startsWith("/"));
+    return Stream.concat(ofDevices, ofAlerts).distinct().toList();
   }
 
   /** The text with that node and its BMC, whether or not it was there before. */
