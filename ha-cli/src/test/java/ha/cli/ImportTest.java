@@ -20,6 +20,7 @@ class ImportTest {
        </resources>
        <constraints/>
        <alerts><alert id="a" path="/bin/true"/></alerts>
+       <acls><acl_role id="r"/></acls>
       </configuration></cib>
       """;
 
