@@ -65,31 +65,9 @@ final class Election {
     if (bound || state.departure.leaving()) {
       return;
     }
-    if (!state.configured(state.self)) {
-      waits =
-          state.self + " is not among the configured nodes of the newest definitions known here";
-      return;
-    }
-    if (!state.fit()) {
-      waits = state.disk.trouble().orElse("this life of " + state.self + " is over by the record");
-      return;
-    }
-    if (state.electorate().isWitness(state.self)) {
-      waits = "a witness never leads";
-      return;
-    }
-    Optional<String> outdated = state.formats.quarrel(state.self);
-    if (outdated.isPresent()) {
-      waits = outdated.get();
-      return;
-    }
-    if (!state.hubs.includeSelf()) {
-      waits =
-          state
-              .formats
-              .quarrel()
-              .or(() -> lacksQuorum(state.peers.hearsWithSelf()))
-              .orElse(NOT_ITS_TURN);
+    Optional<String> unable = cannotPropose();
+    if (unable.isPresent()) {
+      waits = unable.get();
       return;
     }
     shunned.values().removeIf(until -> !state.now.before(until));
@@ -118,6 +96,30 @@ final class Election {
     }
     state.leaderTerm = proposal;
     proposal.begin();
+  }
+
+  /** Why this node is not one to propose now, whoever else is there; empty if it is. */
+  private Optional<String> cannotPropose() {
+    if (!state.configured(state.self)) {
+      return Optional.of(
+          state.self + " is not among the configured nodes of the newest definitions known here");
+    }
+    if (!state.fit()) {
+      return Optional.of(
+          state.disk.trouble().orElse("this life of " + state.self + " is over by the record"));
+    }
+    if (state.electorate().isWitness(state.self)) {
+      return Optional.of("a witness never leads");
+    }
+    Optional<String> outdated = state.formats.quarrel(state.self);
+    if (outdated.isPresent() || state.hubs.includeSelf()) {
+      return outdated;
+    }
+    return state
+        .formats
+        .quarrel()
+        .or(() -> lacksQuorum(state.peers.hearsWithSelf()))
+        .or(() -> Optional.of(NOT_ITS_TURN));
   }
 
   /**

@@ -262,13 +262,7 @@ public final class SimulatedDaemon {
 
   private void carryOut(CoreEffect effect) {
     switch (effect) {
-      case CoreEffect.OfAgreement(AgreementEffect.Beat e) -> {
-        CoreEvent event = said(e.life(), e.message());
-        e.to()
-            .ifPresentOrElse(
-                to -> world.network().beat(this, world.machine(to), event),
-                () -> others(m -> world.network().beat(this, m, event)));
-      }
+      case CoreEffect.OfAgreement(AgreementEffect.Beat e) -> beat(e);
       case CoreEffect.OfAgreement(AgreementEffect.Send e) ->
           send(e.to(), said(e.life(), spoilt(e.message())));
       case CoreEffect.SendController e ->
@@ -363,10 +357,11 @@ public final class SimulatedDaemon {
     return message;
   }
 
-  private void others(Consumer<Machine> what) {
+  private void beat(AgreementEffect.Beat beat) {
+    CoreEvent event = said(beat.life(), beat.message());
     for (Machine other : world.machines()) {
-      if (other != machine) {
-        what.accept(other);
+      if (other != machine && beat.isFor(other.name())) {
+        world.network().beat(this, other, event);
       }
     }
   }
