@@ -56,7 +56,7 @@ class CompletionTest extends CommandTest {
     assertThat(offered("hactl", "fence", "now", "--of")).isEqualTo("--off");
     assertThat(offered("hactl", "status", "-o", "")).isEqualTo("text wide json");
     assertThat(offered("hactl", "maintenance", "")).isEqualTo("on off");
-    assertThat(offered("hactl", "help", "co")).isEqualTo("config completion");
+    assertThat(offered("hactl", "help", "co")).isEqualTo("console config completion");
     assertThat(offered("hactl", "agents", "test", "-p", "connect-t")).isEqualTo("connect-timeout=");
   }
 
