@@ -42,14 +42,14 @@ class SecretChangesTest {
     String old = keys(cluster).getFirst();
     cluster.client().forgetGap();
 
-    for (TestNode node : cluster.nodes()) {
+    for (TestNode node : cluster.nodes().subList(0, 2)) {
       Tool.Result renewed = cluster.hactl(node.name(), "key", "renew");
       assertThat(renewed.exitCode()).as(renewed.said()).isEqualTo(ExitCode.OK);
       assertThat(keys(cluster)).doesNotContain(old).allMatch(keys(cluster).getFirst()::equals);
       old = keys(cluster).getFirst();
     }
 
-    ThreeNodesTest.report("key renewed three times", cluster);
+    ThreeNodesTest.report("key renewed twice", cluster);
     ClusterStatus after = cluster.awaitWhole();
     assertThat(after.term()).as("nobody was lost").isEqualTo(before.term());
     assertThat(cluster.webNode()).isEqualTo(home);
@@ -82,7 +82,8 @@ class SecretChangesTest {
   void whoIsAwayIsNamedAndGetsTheKeyLater(TestCluster cluster) throws IOException {
     TestNode witness = cluster.nodes().getLast();
     String asked = cluster.nodes().getFirst().name();
-    Tool.Result present = cluster.hactl(asked, "key", "renew", "--without", witness.name());
+    String member = cluster.nodes().get(1).name();
+    Tool.Result present = cluster.hactl(asked, "key", "renew", "--without", member);
     assertThat(present.exitCode()).isEqualTo(ExitCode.REFUSED);
     kill(cluster, witness);
 

@@ -64,7 +64,7 @@ public record Contacts(SortedMap<NodeName, List<LinkStatus>> links) {
               node,
               node + " knows " + other.at() + " by another key, and does not hear it",
               "",
-              "on " + node + ": hactl key accept " + other.at() + " " + other.key().orElse(""));
+              "on another node: hactl key accept " + other.at() + " " + other.key().orElse(""));
       case IMPOSTOR ->
           problem(Severity.ERROR, node, somebody + ", which it is not", "it is not heard", thief);
       case THAT_NODE ->

@@ -166,6 +166,15 @@ class KeyChangeTest {
     allHaveOnly(renewed.key());
   }
 
+  @Test
+  void aWitnessIsShutOutWhileItVotes() {
+    wires.witnesses = List.of(CAROL);
+    wires.afterwards = () -> {};
+    KeyRenewed renewed = done(renew(BOB, CAROL));
+    assertThat(node(ALICE).ring.names()).containsExactly(renewed.key());
+    assertThat(node(CAROL).ring.names()).containsExactly(old);
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void brokenOffAnywhereItGoesOnAndIsFinishedFromAnyNode(boolean onlyAnswerLost) throws Exception {

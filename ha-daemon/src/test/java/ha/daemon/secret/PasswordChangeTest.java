@@ -162,6 +162,15 @@ class PasswordChangeTest {
   }
 
   @Test
+  void aWitnessGetsNone() {
+    wires.witnesses = List.of(Wires.CAROL);
+    done(change("for-nodes-only", true));
+    assertThat(root.resolve("bob/bmc")).hasContent("for-nodes-only");
+    assertThat(root.resolve("carol/bmc")).hasContent(FORMER);
+    assertThat(root.resolve("carol/bmc.next")).doesNotExist();
+  }
+
+  @Test
   void allNodesTakeWhatTheDeviceHas() throws IOException {
     user.change(NEXT.getBytes(StandardCharsets.UTF_8));
     assertThat(done(change(NEXT, false)).nodes()).hasSize(3).allMatch(OnNode::works);

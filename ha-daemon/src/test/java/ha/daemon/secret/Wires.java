@@ -29,6 +29,8 @@ final class Wires {
   final Map<NodeName, SecretCalls> calls = new TreeMap<>();
   final Map<NodeName, Standing> standings = new TreeMap<>();
 
+  List<NodeName> witnesses = List.of();
+
   /** Done after each step. */
   Runnable afterwards = () -> {};
 
@@ -91,7 +93,7 @@ final class Wires {
         false,
         true,
         all,
-        List.of(),
+        witnesses,
         List.of(),
         List.of(),
         List.of(),
