@@ -5,6 +5,12 @@ public interface Name {
   /** The name as written. */
   String value();
 
+  /** Whether a name may hold this character. */
+  static boolean allows(int c) {
+    boolean letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
+    return letter || "._-:@".indexOf(c) >= 0;
+  }
+
   /**
    * Checks a name's characters and length.
    *
@@ -17,8 +23,7 @@ public interface Name {
     }
     for (int i = 0; i < value.length(); i++) {
       char c = value.charAt(i);
-      boolean letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-      if (!letter && "._-:@".indexOf(c) < 0) {
+      if (!allows(c)) {
         throw new IllegalArgumentException(
             kind
                 + " name '"

@@ -11,4 +11,9 @@ public enum Role {
   public boolean isActive() {
     return this != STOPPED;
   }
+
+  /** Whether only an instance of what can be promoted ever has it. */
+  public boolean ofPromotable() {
+    return this == UNPROMOTED || this == PROMOTED;
+  }
 }

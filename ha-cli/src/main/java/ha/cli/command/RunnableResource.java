@@ -3,12 +3,8 @@ package ha.cli.command;
 import ha.cli.CommandFailure;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
-import ha.model.definition.ResourceDefinition;
-import ha.model.definition.ResourceDefinition.Clone;
-import ha.model.definition.ResourceDefinition.Group;
 import ha.model.definition.ResourceDefinition.Primitive;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -31,7 +27,10 @@ record RunnableResource(
    */
   static RunnableResource of(Definitions definitions, String name) {
     List<Found> all = new ArrayList<>();
-    definitions.resources().values().forEach(r -> collect(r, List.of(), all));
+    definitions
+        .resources()
+        .values()
+        .forEach(r -> r.withParameters((p, sets) -> all.add(new Found(p, sets))));
     int colon = name.indexOf(':');
     String base = colon < 0 ? name : name.substring(0, colon);
     Found found =
@@ -44,26 +43,6 @@ record RunnableResource(
                     base,
                     all.stream().map(f -> f.primitive().id().value()).toList()));
     return resolved(found);
-  }
-
-  private static void collect(
-      ResourceDefinition resource, List<AttributeSet> inherited, List<Found> all) {
-    switch (resource) {
-      case Primitive primitive ->
-          all.add(new Found(primitive, joined(primitive.parameters(), inherited)));
-      case Group group ->
-          group.members().forEach(m -> collect(m, joined(group.parameters(), inherited), all));
-      case Clone clone -> collect(clone.child(), joined(clone.parameters(), inherited), all);
-      case ResourceDefinition.Bundle bundle ->
-          bundle.child().ifPresent(child -> collect(child, inherited, all));
-    }
-  }
-
-  private static List<AttributeSet> joined(List<AttributeSet> own, List<AttributeSet> inherited) {
-    List<AttributeSet> all = new ArrayList<>(own);
-    all.sort(Comparator.comparing(AttributeSet::priority).reversed());
-    all.addAll(inherited);
-    return all;
   }
 
   /** Rules depend on the cluster's state, which a command by hand knows nothing of. */

@@ -1,16 +1,6 @@
 package ha.daemon.controller;
 
-import ha.model.definition.AttributeSet;
-import ha.model.definition.Constraint;
-import ha.model.definition.Constraint.Location;
-import ha.model.definition.Constraint.Preference;
-import ha.model.definition.Constraint.Preference.ScoredRule;
 import ha.model.definition.Definitions;
-import ha.model.definition.OperationDefinition;
-import ha.model.definition.ResourceDefinition;
-import ha.model.definition.ResourceDefinition.Clone;
-import ha.model.definition.ResourceDefinition.Group;
-import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.Rule;
 import ha.model.definition.Rule.Expression;
 import java.time.Instant;
@@ -31,18 +21,7 @@ final class TimedRules {
   /** Those of all rules in {@code definitions}. */
   static TimedRules of(Definitions definitions) {
     TimedRules found = new TimedRules();
-    found.sets(definitions.clusterOptions());
-    found.sets(definitions.resourceDefaults());
-    found.sets(definitions.operationDefaults());
-    definitions
-        .nodes()
-        .values()
-        .forEach(node -> {
-          found.sets(node.attributes());
-          found.sets(node.utilization());
-        });
-    definitions.resources().values().forEach(found::resource);
-    definitions.constraints().forEach(found::constraint);
+    definitions.rules().flatMap(Rule::conditions).forEach(found::expression);
     return found;
   }
 
@@ -56,43 +35,9 @@ final class TimedRules {
     return Optional.of(edge.filter(minute::isAfter).orElse(minute));
   }
 
-  private void resource(ResourceDefinition definition) {
-    sets(definition.options());
-    switch (definition) {
-      case Primitive p -> {
-        sets(p.parameters());
-        sets(p.utilization());
-        p.operations().stream().map(OperationDefinition::options).forEach(this::sets);
-      }
-      case Group g -> {
-        sets(g.parameters());
-        g.members().forEach(this::resource);
-      }
-      case Clone c -> {
-        sets(c.parameters());
-        resource(c.child());
-      }
-      case ResourceDefinition.Bundle b -> b.child().ifPresent(this::resource);
-    }
-  }
-
-  private void constraint(Constraint constraint) {
-    if (constraint instanceof Location l && l.preference() instanceof Preference.ByRule byRule) {
-      byRule.rules().stream().map(ScoredRule::rule).forEach(this::rule);
-    }
-  }
-
-  private void sets(Iterable<AttributeSet> sets) {
-    sets.forEach(set -> set.rule().ifPresent(this::rule));
-  }
-
-  private void rule(Rule rule) {
-    rule.expressions().forEach(this::expression);
-  }
-
   private void expression(Expression expression) {
     switch (expression) {
-      case Expression.Nested e -> rule(e.rule());
+      case Expression.Nested ignored -> {}
       case Expression.DateRange e -> {
         e.start().ifPresent(edges::add);
         e.end().ifPresent(edges::add);

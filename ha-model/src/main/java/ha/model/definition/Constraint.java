@@ -10,9 +10,46 @@ import java.util.stream.Stream;
 
 /** A wish or rule about where and when resources run. */
 public sealed interface Constraint {
+  /** What of a resource can be ordered. */
+  List<String> ACTIONS = List.of("start", "stop", "promote", "demote");
+
   String id();
 
   SourcePosition position();
+
+  /** Its sets of resources; most have none. */
+  default List<ResourceSet> sets() {
+    return List.of();
+  }
+
+  /** The resources, tags and templates that it speaks of by name. */
+  default List<ResourceId> named() {
+    return switch (this) {
+      case Location l -> l.resources() instanceof Selector.Ids ids ? ids.ids() : List.of();
+      case Colocation c -> List.of(c.with().resource(), c.dependent().resource());
+      case Order o -> List.of(o.first().resource(), o.then().resource());
+      case ColocationSets _, OrderSets _, Ticket _ ->
+          sets().stream().flatMap(set -> set.members().stream()).toList();
+    };
+  }
+
+  /** The rules by which it scores nodes; only a location may have some. */
+  default List<Preference.ScoredRule> rules() {
+    return this instanceof Location l && l.preference() instanceof Preference.ByRule by
+        ? by.rules()
+        : List.of();
+  }
+
+  /** What takes an action back; what is none of {@link #ACTIONS} is its own. */
+  static String inverse(String action) {
+    return switch (action) {
+      case "start" -> "stop";
+      case "stop" -> "start";
+      case "promote" -> "demote";
+      case "demote" -> "promote";
+      default -> action;
+    };
+  }
 
   /** How much {@code resources} want one node, or the nodes for which a rule holds. */
   record Location(
@@ -88,6 +125,11 @@ public sealed interface Constraint {
     public Ticket {
       resources = List.copyOf(resources);
     }
+
+    @Override
+    public List<ResourceSet> sets() {
+      return resources;
+    }
   }
 
   /** Which resources a location speaks of. */
@@ -148,6 +190,20 @@ public sealed interface Constraint {
       boolean listedOrder) {
     public ResourceSet {
       members = List.copyOf(members);
+    }
+
+    /** One of which nothing else is said. */
+    public static ResourceSet plain(String id, List<ResourceId> members, Optional<Role> role) {
+      return new ResourceSet(
+          id,
+          members,
+          true,
+          true,
+          role,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          true);
     }
   }
 

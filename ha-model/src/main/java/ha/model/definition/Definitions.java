@@ -4,6 +4,7 @@ import ha.model.DeviceId;
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.Constraint.Preference.ScoredRule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Everything the operator defined, valid as a whole: every name that is used is defined.
@@ -55,6 +57,25 @@ public record Definitions(
   /** Every primitive, also those in groups, clones and bundles, in the order written. */
   public List<ResourceDefinition.Primitive> primitives() {
     return resources.values().stream().flatMap(r -> r.primitives().stream()).toList();
+  }
+
+  /** Every set of values, wherever it is written. */
+  public Stream<AttributeSet> sets() {
+    return Stream.of(
+            Stream.of(clusterOptions, resourceDefaults, operationDefaults),
+            nodes.values().stream().flatMap(n -> Stream.of(n.attributes(), n.utilization())),
+            resources.values().stream()
+                .flatMap(r -> r.withParts().stream())
+                .map(ResourceDefinition::sets))
+        .flatMap(lists -> lists)
+        .flatMap(List::stream);
+  }
+
+  /** Every rule that is in no other one: those of sets, and those of locations. */
+  public Stream<Rule> rules() {
+    return Stream.concat(
+        sets().flatMap(set -> set.rule().stream()),
+        constraints.stream().flatMap(c -> c.rules().stream()).map(ScoredRule::rule));
   }
 
   /**
@@ -152,5 +173,12 @@ public record Definitions(
   /** An option of the cluster as it is first set, whatever rule it stands under; empty: nowhere. */
   public Optional<String> clusterOption(String name) {
     return AttributeSet.first(clusterOptions, name);
+  }
+
+  /** An option of the cluster as it holds whatever any rule says, or else its default. */
+  public String clusterOptionWithoutRule(String name) {
+    return AttributeSet.withoutRule(clusterOptions, name)
+        .or(() -> DefinitionKeys.CLUSTER_OPTIONS.get(name).usual())
+        .orElse("");
   }
 }

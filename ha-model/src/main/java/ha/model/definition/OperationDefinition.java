@@ -1,5 +1,6 @@
 package ha.model.definition;
 
+import ha.model.Durations;
 import java.time.Duration;
 import java.util.List;
 
@@ -20,9 +21,29 @@ public record OperationDefinition(
     List<AttributeSet> options,
     List<AttributeSet> parameters,
     SourcePosition position) {
+  /** The operations that the cluster runs. */
+  public static final List<String> NAMES =
+      List.of(
+          "start",
+          "stop",
+          "monitor",
+          "promote",
+          "demote",
+          "notify",
+          "migrate_to",
+          "migrate_from",
+          "reload",
+          "reload-agent",
+          "validate-all");
+
   public OperationDefinition {
     options = List.copyOf(options);
     parameters = List.copyOf(parameters);
+  }
+
+  /** What an operation is called where nothing is written. */
+  public static String standardId(String resource, String name, Duration interval) {
+    return resource + "-" + name + "-" + Durations.text(interval);
   }
 
   /** An operation without parameters of its own. */

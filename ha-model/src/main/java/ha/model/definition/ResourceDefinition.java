@@ -2,8 +2,10 @@ package ha.model.definition;
 
 import ha.model.ResourceId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +44,24 @@ public sealed interface ResourceDefinition {
     List<Primitive> all = new ArrayList<>();
     parts().forEach(part -> all.addAll(part.primitives()));
     return all;
+  }
+
+  /**
+   * Hands on every primitive in it with all that its agent may be given, in the order in which that
+   * counts: its own sets by their priority, then those of what it is in.
+   */
+  default void withParameters(BiConsumer<Primitive, List<AttributeSet>> each) {
+    List<AttributeSet> own =
+        parameters().stream()
+            .sorted(Comparator.comparing(AttributeSet::priority).reversed())
+            .toList();
+    if (this instanceof Primitive primitive) {
+      each.accept(primitive, own);
+    }
+    for (ResourceDefinition part : parts()) {
+      part.withParameters((primitive, inner) ->
+          each.accept(primitive, Stream.concat(inner.stream(), own.stream()).toList()));
+    }
   }
 
   /**

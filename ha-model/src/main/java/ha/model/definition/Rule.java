@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * A condition on a node's attributes, the date, a resource's agent or an operation.
@@ -15,6 +16,10 @@ import java.util.SortedMap;
  * @param role only for this role of the resource, where the rule places one
  */
 public record Rule(String id, Combine combine, List<Expression> expressions, Optional<Role> role) {
+  /** A condition that holds at no time. */
+  public static final Expression NEVER =
+      new Expression.DateRange(Optional.empty(), Optional.of(Instant.EPOCH));
+
   public Rule {
     expressions = List.copyOf(expressions);
   }
@@ -30,10 +35,14 @@ public record Rule(String id, Combine combine, List<Expression> expressions, Opt
     return all;
   }
 
+  /** Its conditions, and those of every rule in it. */
+  public Stream<Expression> conditions() {
+    return withParts().stream().flatMap(rule -> rule.expressions().stream());
+  }
+
   /** The node attributes that it asks for. */
   public List<String> attributes() {
-    return withParts().stream()
-        .flatMap(rule -> rule.expressions().stream())
+    return conditions()
         .filter(Expression.Attribute.class::isInstance)
         .map(expression -> ((Expression.Attribute) expression).attribute())
         .toList();

@@ -23,10 +23,7 @@ final class AccessReader {
   SortedMap<AccessRole, List<String>> read(Fields fields) {
     SortedMap<AccessRole, List<String>> access = new TreeMap<>();
     for (AccessRole role : AccessRole.values()) {
-      List<String> who =
-          fields.take(Spelling.of(role)).map(value -> values.each(value, this::who)).stream()
-              .flatMap(List::stream)
-              .toList();
+      List<String> who = fields.each(Spelling.of(role), this::who);
       if (!who.isEmpty()) {
         access.put(role, who);
       }

@@ -6,7 +6,6 @@ import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.ResourceDefinition.Primitive;
 import java.net.InetAddress;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -48,14 +47,14 @@ final class AddressChecks {
   }
 
   private void owned(String address, String owner) {
-    read(address).ifPresent(read -> owners.putIfAbsent(read, owner));
+    LinkAddresses.read(address).ifPresent(read -> owners.putIfAbsent(read, owner));
   }
 
   private void primitive(Primitive resource) {
     Optional.ofNullable(AGENTS.get(resource.agent().toString()))
         .flatMap(name -> AttributeSet.withoutRule(resource.parameters(), name))
         .ifPresent(written ->
-            read(written)
+            LinkAddresses.read(written)
                 .flatMap(address -> Optional.ofNullable(owners.get(address)))
                 .ifPresent(owner ->
                     findings.error(
@@ -68,14 +67,5 @@ final class AddressChecks {
                             + owner,
                         "an address that belongs to no machine",
                         "write a free address of that network")));
-  }
-
-  /** Only what is written in figures: nobody is asked for names. */
-  static Optional<InetAddress> read(String text) {
-    List<String> parts = List.of(text.split("[%/]", 2));
-    String address = parts.getFirst();
-    return LinkAddresses.good(address) && !LinkAddresses.isName(address)
-        ? Optional.of(InetAddress.ofLiteral(address))
-        : Optional.empty();
   }
 }

@@ -3,8 +3,6 @@ package ha.model.yaml;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Colocation;
-import ha.model.definition.Constraint.Location;
-import ha.model.definition.Constraint.Preference;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.ResourceDefinition;
@@ -66,10 +64,8 @@ final class AttributeChecks {
 
   private void constraint(Constraint constraint) {
     SourcePosition position = constraint.position();
-    if (constraint instanceof Location location
-        && location.preference() instanceof Preference.ByRule by) {
-      by.rules().forEach(scored -> attributes(scored.attributes(), position));
-    } else if (constraint instanceof Colocation colocation) {
+    constraint.rules().forEach(scored -> attributes(scored.attributes(), position));
+    if (constraint instanceof Colocation colocation) {
       attribute(colocation.nodeAttribute(), position);
     }
   }

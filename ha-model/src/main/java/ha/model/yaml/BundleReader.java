@@ -23,6 +23,7 @@ final class BundleReader {
   static final String CONTAINERS = "containers";
   static final String RUN = "run";
 
+  private static final String HAS = "containers, run, and options of resources";
   private static final Keys INSIDE = DefinitionKeys.of("containers");
   private static final Keys MOUNT = DefinitionKeys.of("mount");
   private static final List<String> NETWORK =
@@ -49,10 +50,15 @@ final class BundleReader {
   /** The bundle, or empty after a finding. */
   Optional<Bundle> read(String name, Fields fields, SourcePosition position) {
     for (String key : List.of("agent", "template", "operations", "utilization", "with", "group")) {
-      refuse(fields, key);
+      fields.refuse(key, "a bundle has no '" + key + "'", HAS, "move it to the resource under run");
     }
-    refuse(fields, "clone");
-    refuse(fields, CloneReader.PROMOTABLE);
+    for (String key : List.of("clone", CloneReader.PROMOTABLE)) {
+      fields.refuse(
+          key,
+          "a bundle has no '" + key + "'",
+          HAS,
+          "write replicas or promoted-max under containers");
+    }
     Optional<Fields> inside = fields.inside(CONTAINERS, "containers of '" + name + "'", INSIDE);
     Optional<Primitive> child = fields.mapping(RUN).flatMap(run -> child(name, run));
     SortedMap<String, String> plain = options.beside(fields, DefinitionKeys.RESOURCE_OPTIONS);
@@ -63,7 +69,7 @@ final class BundleReader {
     }
     Container container = container(inside.get());
     Optional<Network> network = network(inside.get());
-    List<Mount> mounts = mounts(inside.get());
+    List<Mount> mounts = inside.get().each("mounts", this::mount);
     if (child.isPresent() && !reachable(network)) {
       reading.findings.error(
           inside.get().position(),
@@ -80,19 +86,6 @@ final class BundleReader {
             child,
             OptionReader.joined(name + "-options", Score.ZERO, plain, listed),
             position));
-  }
-
-  private void refuse(Fields fields, String key) {
-    fields
-        .entry(key)
-        .ifPresent(entry ->
-            reading.findings.error(
-                entry.position(),
-                "a bundle has no '" + key + "'",
-                "containers, run, and options of resources",
-                key.equals("clone") || key.equals(CloneReader.PROMOTABLE)
-                    ? "write replicas or promoted-max under containers"
-                    : "move it to the resource under run"));
   }
 
   private Optional<Primitive> child(String name, Yaml.Mapping run) {
@@ -133,10 +126,7 @@ final class BundleReader {
             fields.given("interface"),
             fields.given("control-port"),
             fields.given("add-hosts").map(Boolean::valueOf).orElse(true),
-            fields
-                .take("ports")
-                .map(value -> reading.values.each(value, this::port))
-                .orElse(List.of())));
+            fields.each("ports", this::port)));
   }
 
   private Optional<String> address(Fields fields) {
@@ -144,8 +134,7 @@ final class BundleReader {
     return first.filter(text -> {
       boolean good = LinkAddresses.good(text);
       if (!good) {
-        reading.values.wrong(
-            fields.take("first-address").orElseThrow(),
+        fields.wrong(
             "first-address",
             "an IPv4 or IPv6 address",
             "write it as in 192.168.9.10; netmask has a key of its own");
@@ -176,13 +165,6 @@ final class BundleReader {
     return network
         .map(n -> n.rangeStart().isPresent() || n.controlPort().isPresent())
         .orElse(false);
-  }
-
-  private List<Mount> mounts(Fields fields) {
-    return fields
-        .take("mounts")
-        .map(value -> reading.values.each(value, this::mount))
-        .orElse(List.of());
   }
 
   private Optional<Mount> mount(Yaml value) {

@@ -62,10 +62,10 @@ final class CloneReader {
     return new Spelling(entry, beside);
   }
 
-  private void refuse(Fields fields, String option) {
+  private static void refuse(Fields fields, String option) {
     boolean promoting = PROMOTING.contains(option);
-    reading.findings.error(
-        fields.entry(option).orElseThrow().position(),
+    fields.refuse(
+        option,
         "'"
             + option
             + "' stands on a resource that is "

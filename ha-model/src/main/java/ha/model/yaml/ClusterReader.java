@@ -72,8 +72,7 @@ final class ClusterReader {
   private String name(Fields fields) {
     Optional<String> name = fields.given("name");
     if (name.isPresent() && !Names.good(name.get(), LONGEST_NAME)) {
-      reading.values.wrong(
-          fields.take("name").orElseThrow(),
+      fields.wrong(
           "name",
           "1 to " + LONGEST_NAME + " letters, digits or ._-:@",
           "write " + Names.repaired(name.get()));

@@ -1,7 +1,5 @@
 package ha.model.yaml;
 
-import ha.model.ResourceId;
-import ha.model.Role;
 import ha.model.Score;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.ActionReference;
@@ -183,11 +181,7 @@ final class ConstraintReader {
     List<Pair> pairs = neighbours(places(fields, "together", Suffix.ROLE));
     Score score = fields.score("score");
     if (score.compareTo(Score.ZERO) < 0) {
-      reading.values.wrong(
-          fields.take("score").orElseThrow(),
-          "score",
-          "a score from 0 on",
-          "write apart instead of together");
+      fields.wrong("score", "a score from 0 on", "write apart instead of together");
     }
     pairs(fields, "together", pairs, score);
   }
@@ -202,11 +196,7 @@ final class ConstraintReader {
     }
     Score score = fields.score("score");
     if (score.compareTo(Score.ZERO) <= 0) {
-      reading.values.wrong(
-          fields.take("score").orElseThrow(),
-          "score",
-          "a score above zero: how much they avoid each other",
-          "");
+      fields.wrong("score", "a score above zero: how much they avoid each other", "");
     }
     crowded(fields, all);
     pairs(fields, "apart", pairs, score.negated());
@@ -273,11 +263,5 @@ final class ConstraintReader {
             sets.sets(fields, "together-sets", id),
             fields.given("influence").map(Boolean::valueOf),
             fields.position()));
-  }
-
-  /** A plain set of these members. */
-  static ResourceSet plainSet(String id, List<ResourceId> members, Optional<Role> role) {
-    return new ResourceSet(
-        id, members, true, true, role, Optional.empty(), Optional.empty(), Optional.empty(), true);
   }
 }

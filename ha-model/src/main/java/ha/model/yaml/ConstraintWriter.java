@@ -202,7 +202,7 @@ final class ConstraintWriter {
       boolean joins = before.filter(role -> role.equals(set.role())).isPresent();
       if (joins
           || set.members().isEmpty()
-          || !set.equals(ConstraintReader.plainSet(id, set.members(), set.role()))) {
+          || !set.equals(ResourceSet.plain(id, set.members(), set.role()))) {
         return Optional.empty();
       }
       before = Optional.of(set.role());

@@ -153,17 +153,13 @@ final class DeviceReader {
     }
     List<FencingLevel> levels = new ArrayList<>();
     for (Yaml item : items) {
-      List<DeviceId> names = names(item);
+      List<DeviceId> names = reading.values.each(item, this::name);
       if (!names.isEmpty() && levels.size() < MOST_LEVELS) {
         levels.add(
             new FencingLevel(new Target.Node(node), levels.size() + 1, names, item.position()));
       }
     }
     return levels;
-  }
-
-  private List<DeviceId> names(Yaml value) {
-    return reading.values.each(value, this::name);
   }
 
   private Optional<DeviceId> name(Yaml value) {
@@ -174,11 +170,12 @@ final class DeviceReader {
               boolean known = reading.names.devices().contains(name);
               if (!known) {
                 Spelling.nearest(name, reading.names.devices()).ifPresent(used::add);
-                reading.findings.error(
-                    value.position(),
-                    "there is no fence device '" + name + "'",
-                    "a name from fence-devices",
-                    Spelling.meant(name, reading.names.devices(), "define it under fence-devices"));
+                reading.undefined(
+                    "fence device",
+                    name,
+                    "fence-devices",
+                    reading.names.devices(),
+                    value.position());
               }
               return known && Names.good(name, 255);
             })
@@ -193,7 +190,7 @@ final class DeviceReader {
   private void level(Fields fields) {
     Optional<Target> target = target(fields);
     Optional<Integer> index = fields.given("level").map(Integer::valueOf);
-    List<DeviceId> names = fields.take("devices").map(this::names).orElse(List.of());
+    List<DeviceId> names = fields.each("devices", this::name);
     if (target.isPresent() && index.isPresent() && !names.isEmpty()) {
       topology.add(new FencingLevel(target.get(), index.get(), names, fields.position()));
     }
@@ -214,7 +211,7 @@ final class DeviceReader {
       return Optional.empty();
     }
     if (node.isPresent()) {
-      return NodeNames.read(reading, node.get()).map(Target.Node::new);
+      return reading.node(node.get()).map(Target.Node::new);
     }
     if (pattern.isPresent()) {
       return fields.given("nodes-matching").map(Target.Pattern::new);

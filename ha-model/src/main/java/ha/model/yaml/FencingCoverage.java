@@ -36,7 +36,7 @@ final class FencingCoverage {
 
   static void run(DefinitionsReader.Result read, Reading reading) {
     FencingCoverage checks = new FencingCoverage(read, reading);
-    String fencing = WithoutRule.option(read.definitions(), OptionNames.Cluster.FENCING);
+    String fencing = read.definitions().clusterOptionWithoutRule(OptionNames.Cluster.FENCING);
     if (fencing.equals("true")) {
       checks.nodes();
     } else {

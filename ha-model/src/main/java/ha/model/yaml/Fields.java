@@ -8,6 +8,7 @@ import ha.model.key.Keys;
 import ha.model.key.Spelling;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The values of one mapping, each read as its key is declared. */
 final class Fields {
@@ -95,6 +96,26 @@ final class Fields {
 
   Optional<Yaml.Sequence> sequence(String key) {
     return take(key).flatMap(value -> reading.values.sequence(value, key, example(key)));
+  }
+
+  /** The elements of the list under {@code key}; none where it is missing, or no list. */
+  List<Yaml> items(String key) {
+    return sequence(key).map(Yaml.Sequence::items).orElse(List.of());
+  }
+
+  /** What {@code read} can read of a list, or of a single value that stands for one. */
+  <T> List<T> each(String key, Function<Yaml, Optional<T>> read) {
+    return take(key).map(value -> reading.values.each(value, read)).orElse(List.of());
+  }
+
+  /** Tells of a value that is wrong in a way that its declaration does not know. */
+  void wrong(String key, String expected, String fix) {
+    entry(key).ifPresent(entry -> reading.values.wrong(entry.value(), key, expected, fix));
+  }
+
+  /** Tells of a key that is declared, but must not stand here. */
+  void refuse(String key, String message, String expected, String fix) {
+    entry(key).ifPresent(entry -> reading.findings.error(entry.position(), message, expected, fix));
   }
 
   /** The keys of the mapping under {@code key}. */

@@ -101,7 +101,7 @@ final class LocationReader {
     }
     if (node.isPresent()) {
       refuse(fields, "node", List.of("score-attribute"));
-      Optional<NodeName> name = NodeNames.read(reading, node.get());
+      Optional<NodeName> name = reading.node(node.get());
       Optional<Score> score = neededScore(fields);
       return name.flatMap(n -> score.map(s -> new Preference.OfNode(n, s)));
     }
@@ -114,16 +114,13 @@ final class LocationReader {
   }
 
   /** Tells of keys that mean nothing beside another one. */
-  private void refuse(Fields fields, String beside, List<String> keys) {
+  private static void refuse(Fields fields, String beside, List<String> keys) {
     for (String key : keys) {
-      fields
-          .entry(key)
-          .ifPresent(entry ->
-              reading.findings.error(
-                  entry.position(),
-                  "'" + key + "' means nothing beside '" + beside + "'",
-                  "it beside rule",
-                  "remove it"));
+      fields.refuse(
+          key,
+          "'" + key + "' means nothing beside '" + beside + "'",
+          "it beside rule",
+          "remove it");
     }
   }
 
@@ -155,7 +152,7 @@ final class LocationReader {
 
   private List<ScoredRule> rules(Fields location, String id) {
     List<ScoredRule> found = new ArrayList<>();
-    for (Yaml item : location.sequence("rules").map(Yaml.Sequence::items).orElse(List.of())) {
+    for (Yaml item : location.items("rules")) {
       reading
           .fields(item, "a scored rule", SCORED)
           .flatMap(fields ->

@@ -1,6 +1,7 @@
 package ha.model.yaml;
 
 import ha.model.ResourceId;
+import ha.model.definition.Constraint;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Bundle;
 import ha.model.definition.ResourceDefinition.Clone;
@@ -45,7 +46,7 @@ record Moment(ResourceId resource, String action, boolean end) {
 
   /** Every action ends after it began; promotion follows the start, stopping the demotion. */
   private static void actions(ResourceId resource, BiConsumer<Moment, Moment> then) {
-    for (String action : References.ACTIONS) {
+    for (String action : Constraint.ACTIONS) {
       then.accept(begin(resource, action), end(resource, action));
     }
     then.accept(end(resource, ConstraintReader.START), begin(resource, "promote"));

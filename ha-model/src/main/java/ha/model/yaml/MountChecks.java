@@ -48,7 +48,7 @@ final class MountChecks {
     this.volumes =
         definitions.primitives().stream().flatMap(p -> DrbdVolumes.name(p).stream()).toList();
     this.anyMayBeBarred =
-        WithoutRule.option(definitions, OptionNames.Cluster.SYMMETRIC).equals("false");
+        definitions.clusterOptionWithoutRule(OptionNames.Cluster.SYMMETRIC).equals("false");
   }
 
   static void run(Definitions definitions, Ties ties, Findings findings) {

@@ -1,5 +1,6 @@
 package ha.model.yaml;
 
+import ha.model.Name;
 import ha.model.NodeName;
 import ha.model.definition.OptionNames;
 import ha.model.definition.SourcePosition;
@@ -208,7 +209,7 @@ final class Names {
 
   /** Whether {@code name} has 1 to {@code longest} allowed characters. */
   static boolean good(String name, int longest) {
-    return !name.isEmpty() && name.length() <= longest && name.chars().allMatch(Names::allowed);
+    return !name.isEmpty() && name.length() <= longest && name.chars().allMatch(Name::allows);
   }
 
   /** {@code name} with a hyphen for each character that is not allowed. */
@@ -216,14 +217,7 @@ final class Names {
     StringBuilder repaired = new StringBuilder();
     name.codePoints()
         .limit(63)
-        .forEach(c -> repaired.append(allowed(c) ? Character.toString(c) : "-"));
+        .forEach(c -> repaired.append(Name.allows(c) ? Character.toString(c) : "-"));
     return repaired.isEmpty() ? "a-name" : repaired.toString();
-  }
-
-  private static boolean allowed(int c) {
-    return (c >= 'a' && c <= 'z')
-        || (c >= 'A' && c <= 'Z')
-        || (c >= '0' && c <= '9')
-        || "._-:@".indexOf(c) >= 0;
   }
 }

@@ -85,7 +85,7 @@ final class NodeChecks {
   private static List<Optional<ByteBuffer>> networks(NodeDefinition node) {
     return node.links().stream()
         .map(link ->
-            AddressChecks.read(link)
+            LinkAddresses.read(link)
                 .map(InetAddress::getAddress)
                 .map(a -> ByteBuffer.wrap(a, 0, a.length == 4 ? 3 : 8)))
         .toList();
@@ -154,7 +154,7 @@ final class NodeChecks {
           "a fence-delay above the time that a power switch needs to answer",
           "write fence-delay: 1s under cluster");
     }
-    String policy = WithoutRule.option(definitions, OptionNames.Cluster.NO_QUORUM_POLICY);
+    String policy = definitions.clusterOptionWithoutRule(OptionNames.Cluster.NO_QUORUM_POLICY);
     if (policy.equals("ignore")) {
       findings.warning(
           read.clusterPlaces().getOrDefault(OptionNames.Cluster.NO_QUORUM_POLICY, place),

@@ -1,5 +1,8 @@
 package ha.model.yaml;
 
+import static ha.model.definition.OperationDefinition.NAMES;
+import static ha.model.definition.OperationDefinition.standardId;
+
 import ha.model.Durations;
 import ha.model.Score;
 import ha.model.definition.AgentRef;
@@ -29,19 +32,6 @@ final class OperationReader {
   /** How often a resource is watched where nothing is said. */
   private static final Duration USUAL_INTERVAL = Duration.ofSeconds(10);
 
-  private static final List<String> NAMES =
-      List.of(
-          "start",
-          "stop",
-          MONITOR,
-          "promote",
-          "demote",
-          "notify",
-          "migrate_to",
-          "migrate_from",
-          "reload",
-          "reload-agent",
-          "validate-all");
   private static final Keys KEYS =
       DefinitionKeys.of("operation").and(DefinitionKeys.OPERATION_OPTIONS);
   private static final Keys LISTED = DefinitionKeys.of("listed operation").and(KEYS);
@@ -97,11 +87,6 @@ final class OperationReader {
     List<AttributeSet> sets =
         OptionReader.joined(id + "-options", Score.INFINITY, values, List.of());
     return new OperationDefinition(id, MONITOR, interval, sets, owner.position());
-  }
-
-  /** What an operation is called where nothing is written. */
-  static String standardId(String resource, String operation, Duration interval) {
-    return resource + "-" + operation + "-" + Durations.text(interval);
   }
 
   private List<OperationDefinition> byName(Yaml.Mapping mapping, Owner owner) {

@@ -4,12 +4,8 @@ import ha.model.SecretNames;
 import ha.model.definition.AgentRef;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
-import ha.model.definition.ResourceDefinition;
-import ha.model.definition.ResourceDefinition.Clone;
-import ha.model.definition.ResourceDefinition.Group;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.key.Spelling;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,24 +30,7 @@ final class ParameterChecks {
 
   static void run(Definitions definitions, Reading reading) {
     ParameterChecks checks = new ParameterChecks(reading);
-    definitions.resources().values().forEach(r -> checks.resource(r, List.of()));
-  }
-
-  private void resource(ResourceDefinition resource, List<AttributeSet> handedDown) {
-    switch (resource) {
-      case Primitive primitive -> primitive(primitive, joined(primitive.parameters(), handedDown));
-      case Group group ->
-          group.members().forEach(m -> resource(m, joined(group.parameters(), handedDown)));
-      case Clone clone -> resource(clone.child(), joined(clone.parameters(), handedDown));
-      case ResourceDefinition.Bundle bundle ->
-          bundle.child().ifPresent(child -> resource(child, handedDown));
-    }
-  }
-
-  private static List<AttributeSet> joined(List<AttributeSet> own, List<AttributeSet> handedDown) {
-    List<AttributeSet> all = new ArrayList<>(own);
-    all.addAll(handedDown);
-    return all;
+    definitions.resources().values().forEach(r -> r.withParameters(checks::primitive));
   }
 
   private void primitive(Primitive primitive, List<AttributeSet> parameters) {

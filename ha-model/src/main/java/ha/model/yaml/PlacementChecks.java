@@ -50,7 +50,7 @@ final class PlacementChecks {
     }
     never.forEach((resource, nodes) -> check(List.of(resource)));
     TogetherChecks.bound(definitions, ties).forEach(this::check);
-    if (WithoutRule.option(definitions, OptionNames.Cluster.SYMMETRIC).equals("false")) {
+    if (definitions.clusterOptionWithoutRule(OptionNames.Cluster.SYMMETRIC).equals("false")) {
       definitions.resources().values().forEach(this::unwanted);
     }
   }

@@ -35,9 +35,7 @@ public final class PlainFile {
 
   /** Tells of a value that is wrong in a way that its declaration does not know. */
   public void refuse(String key, String expected, String fix) {
-    fields
-        .flatMap(all -> all.entry(key))
-        .ifPresent(entry -> new Values(findings).wrong(entry.value(), key, expected, fix));
+    fields.ifPresent(all -> all.wrong(key, expected, fix));
   }
 
   /** All that is wrong, by place. */

@@ -2,6 +2,7 @@ package ha.model.yaml;
 
 import ha.model.ResourceId;
 import ha.model.Role;
+import ha.model.definition.Constraint;
 import ha.model.definition.DefinitionKeys;
 import ha.model.definition.SourcePosition;
 import ha.model.key.Keys;
@@ -16,7 +17,6 @@ import java.util.Optional;
  * disk.promote}, or a mapping where that is not enough.
  */
 final class References {
-  static final List<String> ACTIONS = List.of("start", "stop", "promote", "demote");
   private static final Keys REFERENCE = DefinitionKeys.of("reference");
   private static final List<String> ROLES = Arrays.stream(Role.values()).map(Spelling::of).toList();
 
@@ -41,7 +41,7 @@ final class References {
     private List<String> words() {
       return switch (this) {
         case ROLE -> ROLES;
-        case ACTION -> ACTIONS;
+        case ACTION -> Constraint.ACTIONS;
         case NONE -> List.of();
       };
     }

@@ -130,14 +130,8 @@ final class ResourceReader {
   private Group group(String name, Fields fields, SourcePosition position) {
     Optional<Yaml.Mapping> members = fields.mapping("group");
     for (String key : List.of("agent", "template", "operations", "utilization")) {
-      fields
-          .entry(key)
-          .ifPresent(entry ->
-              reading.findings.error(
-                  entry.position(),
-                  "a group has no '" + key + "'",
-                  "it at the members",
-                  "move it to the members"));
+      fields.refuse(
+          key, "a group has no '" + key + "'", "it at the members", "move it to the members");
     }
     List<Primitive> read = new ArrayList<>();
     boolean promotable = mayBePromoted(name);
@@ -176,14 +170,12 @@ final class ResourceReader {
       Yaml.Entry entry, String owner, String whole, boolean promotable) {
     Optional<Fields> fields = fields(entry, owner, PART);
     for (String key : List.of("clone", PROMOTABLE, "group", "prefers", "avoids")) {
-      fields
-          .flatMap(f -> f.entry(key))
-          .ifPresent(wrong ->
-              reading.findings.error(
-                  wrong.position(),
-                  owner + " has '" + key + "', which only the whole " + whole + " can have",
-                  "a plain resource there",
-                  "move it to the " + whole + ", or take the resource out of it"));
+      fields.ifPresent(found ->
+          found.refuse(
+              key,
+              owner + " has '" + key + "', which only the whole " + whole + " can have",
+              "a plain resource there",
+              "move it to the " + whole + ", or take the resource out of it"));
     }
     return fields.map(f -> primitive(entry.key(), f, promotable, entry.position()));
   }
@@ -261,7 +253,7 @@ final class ResourceReader {
       if (MissingSpace.told(wish, reading.findings)) {
         continue;
       }
-      Optional<NodeName> node = NodeNames.read(reading, wish.key(), wish.position());
+      Optional<NodeName> node = reading.node(wish.key(), wish.position());
       Optional<Score> score = wishScore(wish, key).map(signed);
       if (node.isPresent() && score.isPresent()) {
         locations.add(

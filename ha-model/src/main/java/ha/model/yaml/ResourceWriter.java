@@ -154,7 +154,7 @@ final class ResourceWriter {
   private static Map<String, Object> operation(ResourceId resource, OperationDefinition operation) {
     Map<String, Object> map = new LinkedHashMap<>();
     Duration interval = operation.interval();
-    String standard = OperationReader.standardId(resource.value(), operation.name(), interval);
+    String standard = OperationDefinition.standardId(resource.value(), operation.name(), interval);
     if (!operation.id().equals(standard)) {
       map.put("id", operation.id());
     }

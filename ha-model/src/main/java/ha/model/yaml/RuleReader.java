@@ -85,7 +85,7 @@ final class RuleReader {
   }
 
   private List<Expression> several(Fields fields, String key, String id) {
-    List<Yaml> items = fields.sequence(key).map(Yaml.Sequence::items).orElse(List.of());
+    List<Yaml> items = fields.items(key);
     if (items.isEmpty() && fields.take(key).orElseThrow() instanceof Yaml.Sequence none) {
       reading.values.wrong(none, key, "at least one condition", "remove the rule");
     }

@@ -59,7 +59,7 @@ final class SetReader {
       boolean last = i + 1 == targets.size();
       if (last || !targets.get(i + 1).role().equals(targets.get(i).role())) {
         String id = standardId(constraintId, sets.size());
-        sets.add(ConstraintReader.plainSet(id, members, targets.get(i).role()));
+        sets.add(ResourceSet.plain(id, members, targets.get(i).role()));
         members.clear();
       }
     }
@@ -69,7 +69,7 @@ final class SetReader {
   /** The sets in full that stand under {@code key}. */
   List<ResourceSet> sets(Fields fields, String key, String constraintId) {
     List<ResourceSet> sets = new ArrayList<>();
-    for (Yaml item : fields.sequence(key).map(Yaml.Sequence::items).orElse(List.of())) {
+    for (Yaml item : fields.items(key)) {
       String id = standardId(constraintId, sets.size());
       reading.fields(item, "a set of resources", KEYS).ifPresent(set -> sets.add(set(set, id)));
     }
@@ -78,11 +78,7 @@ final class SetReader {
 
   private ResourceSet set(Fields fields, String standardId) {
     String id = fields.id(standardId);
-    List<Target> targets =
-        fields
-            .take("resources")
-            .map(v -> reading.values.each(v, one -> references.read(one, Suffix.NONE)))
-            .orElse(List.of());
+    List<Target> targets = fields.each("resources", one -> references.read(one, Suffix.NONE));
     Optional<Role> role = fields.givenWord("role", Role.class);
     Optional<String> action = fields.given("action");
     for (Target target : targets) {

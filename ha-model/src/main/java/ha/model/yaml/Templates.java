@@ -1,6 +1,5 @@
 package ha.model.yaml;
 
-import ha.model.key.Spelling;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -84,11 +83,8 @@ final class Templates {
     return text.filter(name -> {
       boolean known = reading.names.templates().contains(name);
       if (!known) {
-        reading.findings.error(
-            value.position(),
-            "there is no template '" + name + "'",
-            "a name from templates",
-            Spelling.meant(name, reading.names.templates(), "define it under templates"));
+        reading.undefined(
+            "template", name, "templates", reading.names.templates(), value.position());
       }
       return known;
     });

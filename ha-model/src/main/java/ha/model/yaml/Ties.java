@@ -49,7 +49,7 @@ final class Ties {
     definitions.resources().values().forEach(this::resource);
     several = definitions.collectiveNames();
     several.forEach((name, members) -> {
-      for (String action : References.ACTIONS) {
+      for (String action : Constraint.ACTIONS) {
         around(name, members, action);
       }
     });
@@ -150,17 +150,8 @@ final class Ties {
     String next = order.then().action();
     earlier.edge(begin(then, next), end(first, one));
     if (order.symmetrical().orElse(true)) {
-      earlier.edge(begin(first, undoing(one)), end(then, undoing(next)));
+      earlier.edge(begin(first, Constraint.inverse(one)), end(then, Constraint.inverse(next)));
     }
-  }
-
-  private static String undoing(String action) {
-    return switch (action) {
-      case "stop" -> ConstraintReader.START;
-      case "promote" -> "demote";
-      case "demote" -> "promote";
-      default -> "stop";
-    };
   }
 
   private void order(List<ResourceSet> inOrder) {
@@ -209,7 +200,7 @@ final class Ties {
   /** Where a copy in that role is, there is a copy. */
   private Reference place(ResourceId resource, Optional<Role> role) {
     Reference one = anywhere(whole(resource));
-    Optional<Role> certain = role.filter(r -> r == Role.PROMOTED || r == Role.UNPROMOTED);
+    Optional<Role> certain = role.filter(Role::ofPromotable);
     certain.ifPresent(r -> company.edge(in(one.resource(), r), one));
     return certain.map(r -> in(one.resource(), r)).orElse(one);
   }

@@ -34,7 +34,7 @@ final class TimeChecks {
   }
 
   private void primitive(Primitive primitive) {
-    boolean fencing = WithoutRule.option(definitions, Cluster.FENCING).equals("true");
+    boolean fencing = definitions.clusterOptionWithoutRule(Cluster.FENCING).equals("true");
     if (fencing && primitive.agent().equals(O2CB)) {
       deadAfter(primitive);
     }
@@ -74,6 +74,6 @@ final class TimeChecks {
   }
 
   private Duration option(String name) {
-    return Durations.read(WithoutRule.option(definitions, name)).orElse(Duration.ZERO);
+    return Durations.read(definitions.clusterOptionWithoutRule(name)).orElse(Duration.ZERO);
   }
 }

@@ -1,13 +1,10 @@
 package ha.model.yaml;
 
-import ha.model.definition.AttributeSet;
 import ha.model.definition.Constraint;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Primitive;
-import ha.model.definition.Rule;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /** Which names definitions hold, and which ids occur more than once in them. */
@@ -20,13 +17,13 @@ final class WrittenIds {
 
   static WrittenIds of(Definitions definitions) {
     WrittenIds ids = new WrittenIds();
-    ids.sets(definitions.clusterOptions());
-    definitions.nodes().values().forEach(node -> ids.sets(node.attributes()));
-    definitions.nodes().values().forEach(node -> ids.sets(node.utilization()));
+    definitions.sets().forEach(set -> ids.id(set.id()));
+    definitions.rules().forEach(rule -> rule.withParts().forEach(part -> ids.id(part.id())));
     definitions.resources().values().forEach(ids::resource);
-    definitions.constraints().forEach(ids::constraint);
-    ids.sets(definitions.resourceDefaults());
-    ids.sets(definitions.operationDefaults());
+    for (Constraint constraint : definitions.constraints()) {
+      ids.id(constraint.id());
+      constraint.sets().forEach(set -> ids.id(set.id()));
+    }
     ids.targets.addAll(definitions.tags().keySet());
     return ids;
   }
@@ -47,41 +44,14 @@ final class WrittenIds {
     }
   }
 
-  private void sets(List<AttributeSet> sets) {
-    for (AttributeSet set : sets) {
-      id(set.id());
-      set.rule().ifPresent(this::rule);
-    }
-  }
-
-  private void rule(Rule rule) {
-    rule.withParts().forEach(part -> id(part.id()));
-  }
-
   private void resource(ResourceDefinition resource) {
     for (ResourceDefinition part : resource.withParts()) {
       targets.add(part.id().value());
-      sets(part.sets());
+
       if (part instanceof Primitive primitive) {
         primitive.fromTemplate().ifPresent(targets::add);
         primitive.operations().forEach(operation -> id(operation.id()));
       }
-    }
-  }
-
-  private void constraint(Constraint constraint) {
-    id(constraint.id());
-    switch (constraint) {
-      case Constraint.Location location -> {
-        if (location.preference() instanceof Constraint.Preference.ByRule by) {
-          by.rules().forEach(scored -> rule(scored.rule()));
-        }
-      }
-      case Constraint.ColocationSets sets -> sets.sets().forEach(set -> id(set.id()));
-      case Constraint.OrderSets sets -> sets.sets().forEach(set -> id(set.id()));
-      case Constraint.Ticket ticket -> ticket.resources().forEach(set -> id(set.id()));
-      case Constraint.Colocation colocation -> {}
-      case Constraint.Order order -> {}
     }
   }
 }

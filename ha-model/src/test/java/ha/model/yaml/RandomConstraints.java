@@ -210,7 +210,7 @@ final class RandomConstraints {
     List<ResourceSet> sets =
         dice.chance(2)
             ? List.of(
-                ConstraintReader.plainSet(
+                Constraint.ResourceSet.plain(
                     SetReader.standardId(id, 0),
                     List.of(first.id(), second.id()),
                     Optional.empty()))

@@ -361,7 +361,7 @@ final class RandomDefinitions {
       if (i == 1) {
         interval = Duration.ZERO;
       }
-      String standard = OperationReader.standardId(name, operation, interval);
+      String standard = OperationDefinition.standardId(name, operation, interval);
       String id = dice.chance(4) ? "op" + ids++ : standard;
       List<AttributeSet> options =
           new ArrayList<>(sets(id + "-options", () -> operationOptions(operation)));

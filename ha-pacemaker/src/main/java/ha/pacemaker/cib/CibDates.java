@@ -1,5 +1,6 @@
 package ha.pacemaker.cib;
 
+import ha.model.definition.Rule;
 import ha.model.definition.Rule.Expression;
 import ha.policy.options.OptionValues;
 import java.time.DateTimeException;
@@ -113,7 +114,7 @@ public final class CibDates {
   }
 
   private static Expression range(Optional<Instant> start, Optional<Instant> end) {
-    return start.isEmpty() && end.isEmpty() ? CibRules.NEVER : new Expression.DateRange(start, end);
+    return start.isEmpty() && end.isEmpty() ? Rule.NEVER : new Expression.DateRange(start, end);
   }
 
   /** The last second belongs to the range. */

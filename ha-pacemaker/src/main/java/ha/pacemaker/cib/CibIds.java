@@ -1,6 +1,7 @@
 package ha.pacemaker.cib;
 
 import ha.model.DeviceId;
+import ha.model.Name;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 
@@ -25,8 +26,7 @@ final class CibIds {
     StringBuilder spelled = new StringBuilder(written.length());
     for (int i = 0; i < written.length(); i++) {
       char c = written.charAt(i);
-      boolean letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-      if (letter || "._-:@".indexOf(c) >= 0) {
+      if (Name.allows(c)) {
         spelled.append(c);
       } else {
         spelled.append('_').append(Integer.toHexString(c));

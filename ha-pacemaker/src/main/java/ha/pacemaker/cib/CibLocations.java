@@ -94,7 +94,7 @@ final class CibLocations {
       return new Preference.OfNode(CibIds.node(name), score);
     }
     List<Expression> conditions = new ArrayList<>();
-    conditions.add(nobody ? CibRules.NEVER : CibRules.isNode(name));
+    conditions.add(nobody ? Rule.NEVER : CibRules.isNode(name));
     lifetime.ifPresent(conditions::add);
     Rule rule = new Rule(e.id() + "-rule", Combine.AND, conditions, Optional.empty());
     return new Preference.ByRule(List.of(new ScoredRule(rule, score, Optional.empty())));
@@ -120,10 +120,10 @@ final class CibLocations {
     if (rule.role().equals(Optional.of(Role.STARTED)) && startedCounts) {
       return new Rule(rule.id(), rule.combine(), rule.expressions(), Optional.empty());
     }
-    boolean placed = rule.role().map(r -> r == Role.PROMOTED || r == Role.UNPROMOTED).orElse(false);
+    boolean placed = rule.role().map(Role::ofPromotable).orElse(false);
     return placed || said.attribute("role").isEmpty()
         ? rule
-        : new Rule(rule.id(), Combine.AND, List.of(CibRules.NEVER), Optional.empty());
+        : new Rule(rule.id(), Combine.AND, List.of(Rule.NEVER), Optional.empty());
   }
 
   private static Rule both(Rule rule, Expression lifetime) {
@@ -151,7 +151,7 @@ final class CibLocations {
       if (condition instanceof Expression.Nested(Rule inner)) {
         conditions.add(new Expression.Nested(nodeless(inner)));
       } else {
-        conditions.add(condition instanceof Expression.Attribute ? CibRules.NEVER : condition);
+        conditions.add(condition instanceof Expression.Attribute ? Rule.NEVER : condition);
       }
     }
     return new Rule(rule.id(), rule.combine(), conditions, rule.role());

@@ -9,7 +9,6 @@ import ha.model.definition.Rule.ValueSource;
 import ha.model.definition.Rule.ValueType;
 import ha.policy.facts.OperationOptions;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,9 +18,6 @@ import java.util.Set;
 
 /** Reads rules. */
 final class CibRules {
-  /** Holds at no time. */
-  static final Expression NEVER =
-      new Expression.DateRange(Optional.empty(), Optional.of(Instant.EPOCH));
 
   private final CibReferences references;
   private final CibDates dates;

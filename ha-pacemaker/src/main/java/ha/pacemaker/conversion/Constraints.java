@@ -25,7 +25,6 @@ import java.util.regex.PatternSyntaxException;
 
 /** Takes over constraints, without what they say of things that are not there. */
 final class Constraints {
-  private static final Set<String> ACTIONS = Set.of("start", "stop", "promote", "demote");
 
   private final Notes notes;
   private final ImportedRules rules;
@@ -85,7 +84,7 @@ final class Constraints {
 
   /** Whether it can ever be in that role; without a role, always. */
   private boolean suits(ResourceId resource, Optional<Role> role) {
-    boolean promoting = role.map(r -> r == Role.PROMOTED || r == Role.UNPROMOTED).orElse(false);
+    boolean promoting = role.map(Role::ofPromotable).orElse(false);
     return !promoting || known.promotable().contains(resource);
   }
 
@@ -231,7 +230,7 @@ final class Constraints {
       return Optional.empty();
     }
     for (ActionReference end : List.of(o.first(), o.then())) {
-      if (!ACTIONS.contains(end.action())) {
+      if (!Constraint.ACTIONS.contains(end.action())) {
         leftOut(o, "'" + end.action() + "' is nothing that can be ordered");
         return Optional.empty();
       }
@@ -280,7 +279,7 @@ final class Constraints {
               set.sequential(),
               set.requireAll(),
               set.role(),
-              set.action().filter(ACTIONS::contains),
+              set.action().filter(Constraint.ACTIONS::contains),
               set.score(),
               set.kind(),
               set.listedOrder()));
@@ -298,17 +297,7 @@ final class Constraints {
     for (ResourceSet set : t.resources()) {
       List<ResourceId> members = members(t, set);
       if (!members.isEmpty()) {
-        sets.add(
-            new ResourceSet(
-                t.id() + "-set-" + (sets.size() + 1),
-                members,
-                true,
-                true,
-                set.role(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                true));
+        sets.add(ResourceSet.plain(t.id() + "-set-" + (sets.size() + 1), members, set.role()));
       }
     }
     if (sets.isEmpty()) {

@@ -1,5 +1,6 @@
 package ha.pacemaker.conversion;
 
+import ha.model.definition.DefinitionKeys;
 import ha.model.definition.Rule;
 import ha.model.definition.Rule.Combine;
 import ha.model.definition.Rule.Comparison;
@@ -7,13 +8,13 @@ import ha.model.definition.Rule.Expression;
 import ha.model.definition.Rule.ValueSource;
 import ha.model.definition.Rule.ValueType;
 import ha.model.definition.SourcePosition;
+import ha.model.key.Keys;
 import ha.pacemaker.importing.Notes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,22 +24,8 @@ final class ImportedRules {
   private static final Expression TRUE =
       new Expression.DateRange(Optional.of(Instant.EPOCH), Optional.empty());
 
-  private static final Expression FALSE =
-      new Expression.DateRange(Optional.empty(), Optional.of(Instant.EPOCH));
-  private static final Set<String> FIELDS =
-      Set.of(
-          "seconds",
-          "minutes",
-          "hours",
-          "monthdays",
-          "weekdays",
-          "yeardays",
-          "months",
-          "weeks",
-          "years",
-          "weekyears");
-  private static final Set<String> SPANS =
-      Set.of("seconds", "minutes", "hours", "days", "weeks", "months", "years");
+  private static final Keys FIELDS = DefinitionKeys.of("calendar").without("zone");
+  private static final Keys SPANS = DefinitionKeys.of("calendar duration");
 
   private final Notes notes;
   private final Map<String, String> nodeIds;
@@ -57,8 +44,8 @@ final class ImportedRules {
   static boolean neverHolds(Rule rule) {
     return rule.combine() == Combine.AND
         && rule.expressions().stream()
-            .anyMatch(
-                e -> e.equals(FALSE) || (e instanceof Expression.Nested n && neverHolds(n.rule())));
+            .anyMatch(e ->
+                e.equals(Rule.NEVER) || (e instanceof Expression.Nested n && neverHolds(n.rule())));
   }
 
   /** The same rule under another id; {@code place} is for notes. */
@@ -103,7 +90,7 @@ final class ImportedRules {
         }
         notes.changed(place, "a rule compares '" + a.attribute() + "' with nothing", "");
         yield new Expression.Nested(
-            new Rule(nestedId, Combine.AND, List.of(FALSE), Optional.empty()));
+            new Rule(nestedId, Combine.AND, List.of(Rule.NEVER), Optional.empty()));
       }
     };
   }
@@ -144,9 +131,9 @@ final class ImportedRules {
             && !range.start().get().isBefore(range.end().get());
     if (never) {
       notes.changed(place, "a rule has a date that ends before it begins: it never holds", "");
-      return FALSE;
+      return Rule.NEVER;
     }
-    if (!range.equals(FALSE)) {
+    if (!range.equals(Rule.NEVER)) {
       datesAreLocal(place);
     }
     return range;
@@ -154,13 +141,13 @@ final class ImportedRules {
 
   private Expression span(Expression.DateDuration span, SourcePosition place) {
     SortedMap<String, Long> known = new TreeMap<>(span.duration());
-    known.keySet().retainAll(SPANS);
+    known.keySet().retainAll(SPANS.names());
     if (known.size() < span.duration().size()) {
       notes.leftOut(place, "a rule's duration has parts that are none: " + span.duration(), "");
     }
     if (known.values().stream().anyMatch(amount -> amount < 0)) {
       notes.changed(place, "a rule has a duration below zero: it never holds", "");
-      return FALSE;
+      return Rule.NEVER;
     }
     datesAreLocal(place);
     return new Expression.DateDuration(span.start(), known);
@@ -170,7 +157,7 @@ final class ImportedRules {
     SortedMap<String, String> known = new TreeMap<>();
     spec.fields()
         .forEach((field, range) -> {
-          if (FIELDS.contains(field) && range.matches("\\d{1,4}(-(\\d{1,4})?)?|-\\d{1,4}")) {
+          if (FIELDS.find(field).flatMap(key -> key.kind().read(range)).isPresent()) {
             known.put(field, range);
           } else {
             notes.leftOut(

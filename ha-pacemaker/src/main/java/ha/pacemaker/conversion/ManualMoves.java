@@ -2,7 +2,6 @@ package ha.pacemaker.conversion;
 
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Location;
-import ha.model.definition.Constraint.Preference;
 import ha.model.definition.Rule;
 import ha.model.definition.Rule.Expression;
 import ha.pacemaker.importing.Notes;
@@ -47,10 +46,8 @@ final class ManualMoves {
 
   /** When the last of its rules ends, if all do. */
   private static Optional<Instant> end(Location move) {
-    if (!(move.preference() instanceof Preference.ByRule by)) {
-      return Optional.empty();
-    }
-    List<Optional<Instant>> ends = by.rules().stream().map(rule -> end(rule.rule())).toList();
+
+    List<Optional<Instant>> ends = move.rules().stream().map(rule -> end(rule.rule())).toList();
     return ends.stream().allMatch(Optional::isPresent)
         ? ends.stream().flatMap(Optional::stream).max(Instant::compareTo)
         : Optional.empty();

@@ -4,7 +4,6 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.definition.AttributeSet;
-import ha.model.definition.Constraint;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.SourcePosition;
@@ -252,7 +251,7 @@ public final class PacemakerImport {
 
   private SortedMap<String, List<ResourceId>> tags() {
     Set<String> used = new HashSet<>();
-    written.constraints().forEach(constraint -> uses(constraint, used));
+    written.constraints().forEach(c -> c.named().forEach(name -> used.add(name.value())));
     SortedMap<String, List<ResourceId>> tags = new TreeMap<>();
     written
         .tags()
@@ -278,30 +277,5 @@ public final class PacemakerImport {
           }
         });
     return tags;
-  }
-
-  private static void uses(Constraint constraint, Set<String> used) {
-    switch (constraint) {
-      case Constraint.Location l -> {
-        if (l.resources() instanceof Constraint.Selector.Ids ids) {
-          ids.ids().forEach(id -> used.add(id.value()));
-        }
-      }
-      case Constraint.Colocation c -> {
-        used.add(c.dependent().resource().value());
-        used.add(c.with().resource().value());
-      }
-      case Constraint.Order o -> {
-        used.add(o.first().resource().value());
-        used.add(o.then().resource().value());
-      }
-      case Constraint.ColocationSets c -> sets(c.sets(), used);
-      case Constraint.OrderSets o -> sets(o.sets(), used);
-      case Constraint.Ticket t -> sets(t.resources(), used);
-    }
-  }
-
-  private static void sets(List<Constraint.ResourceSet> sets, Set<String> used) {
-    sets.forEach(set -> set.members().forEach(member -> used.add(member.value())));
   }
 }

@@ -1,6 +1,5 @@
 package ha.pacemaker.conversion;
 
-import ha.model.Durations;
 import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.definition.AgentRef;
@@ -32,19 +31,6 @@ import java.util.Set;
 /** Takes over resources; those that are fence devices go their own way. */
 final class Resources {
   private static final Set<String> STANDARDS = Set.of("ocf", "systemd", "lsb", "service", "fence");
-  private static final Set<String> OPERATIONS =
-      Set.of(
-          "start",
-          "stop",
-          "monitor",
-          "promote",
-          "demote",
-          "notify",
-          "migrate_to",
-          "migrate_from",
-          "reload",
-          "reload-agent",
-          "validate-all");
 
   private final Notes notes;
   private final ImportedSets sets;
@@ -212,7 +198,7 @@ final class Resources {
       Optional<OperationDefinition> first =
           p.operations().stream().filter(o -> alike(o, op)).findFirst();
       String named = "operation " + op.name() + " of resource " + p.id();
-      if (!OPERATIONS.contains(op.name())) {
+      if (!OperationDefinition.NAMES.contains(op.name())) {
         notes.leftOut(op.position(), named + ": the cluster never runs it", "");
       } else if (same > 1 && !op.interval().isZero()) {
         notes.toDo(
@@ -233,8 +219,7 @@ final class Resources {
   }
 
   private OperationDefinition operation(Primitive p, OperationDefinition op, String named) {
-    String interval = Durations.text(op.interval());
-    String id = p.id() + "-" + op.name() + "-" + interval;
+    String id = OperationDefinition.standardId(p.id().value(), op.name(), op.interval());
     Options.Owner owner = new Options.Owner(named, op.position());
     return new OperationDefinition(
         id,

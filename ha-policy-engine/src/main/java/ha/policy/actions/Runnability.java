@@ -1,6 +1,5 @@
 package ha.policy.actions;
 
-import ha.model.Role;
 import ha.model.plan.Meaning.NoQuorum;
 import ha.model.plan.Meaning.Unavailable;
 import ha.model.plan.Meaning.Unavailable.Because;
@@ -76,8 +75,7 @@ final class Runnability {
     }
     QuorumPolicy policy = graph.facts.options.quorumPolicy();
     if (policy == QuorumPolicy.DEMOTE) {
-      boolean promotable = r.role == Role.PROMOTED || r.role == Role.UNPROMOTED;
-      return promotable ? QuorumPolicy.IGNORE : QuorumPolicy.STOP;
+      return r.role.ofPromotable() ? QuorumPolicy.IGNORE : QuorumPolicy.STOP;
     }
     return policy;
   }

@@ -2,14 +2,12 @@ package ha.policy.explanation;
 
 import ha.model.ResourceId;
 import ha.model.definition.Constraint;
-import ha.model.definition.Constraint.ResourceSet;
 import ha.model.definition.ResourceDefinition;
 import ha.model.plan.Decision;
 import ha.model.plan.Meaning;
 import ha.model.plan.Reason;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The other resource of a constraint that speaks of two. */
 final class PartnerAnswers {
@@ -27,7 +25,8 @@ final class PartnerAnswers {
     }
     List<ResourceId> others =
         known.constraint(reason.definition()).stream()
-            .flatMap(PartnerAnswers::resources)
+            .filter(c -> !(c instanceof Constraint.Location || c instanceof Constraint.Ticket))
+            .flatMap(constraint -> constraint.named().stream())
             .flatMap(name -> meant(name).stream())
             .filter(other -> !known.top(other).equals(known.top(mine)))
             .distinct()
@@ -78,20 +77,5 @@ final class PartnerAnswers {
       case Meaning.NothingKnown ignored -> Optional.empty();
       case Meaning.NoQuorum ignored -> Optional.empty();
     };
-  }
-
-  private static Stream<ResourceId> resources(Constraint constraint) {
-    return switch (constraint) {
-      case Constraint.Colocation c -> Stream.of(c.with().resource(), c.dependent().resource());
-      case Constraint.Order o -> Stream.of(o.first().resource(), o.then().resource());
-      case Constraint.ColocationSets c -> members(c.sets());
-      case Constraint.OrderSets o -> members(o.sets());
-      case Constraint.Location ignored -> Stream.empty();
-      case Constraint.Ticket ignored -> Stream.empty();
-    };
-  }
-
-  private static Stream<ResourceId> members(List<ResourceSet> sets) {
-    return sets.stream().flatMap(set -> set.members().stream());
   }
 }

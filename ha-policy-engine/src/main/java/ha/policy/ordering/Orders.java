@@ -168,7 +168,13 @@ public final class Orders {
     Set<Effect> order = EnumSet.noneOf(Effect.class);
     for (Resource above : thens) {
       for (Resource below : firsts) {
-        apply(above, inverse(action(after)), below, inverse(action(before)), order, true);
+        apply(
+            above,
+            Constraint.inverse(action(after)),
+            below,
+            Constraint.inverse(action(before)),
+            order,
+            true);
       }
     }
   }
@@ -215,7 +221,13 @@ public final class Orders {
       if (givesWay) {
         inverse.add(Effect.GIVES_WAY);
       }
-      apply(then, inverse(thenAction), first, inverse(firstAction), inverse, someInstances);
+      apply(
+          then,
+          Constraint.inverse(thenAction),
+          first,
+          Constraint.inverse(firstAction),
+          inverse,
+          someInstances);
     }
   }
 
@@ -233,16 +245,6 @@ public final class Orders {
       }
     }
     return effects;
-  }
-
-  private static String inverse(String action) {
-    return switch (action) {
-      case "start" -> "stop";
-      case "stop" -> "start";
-      case "promote" -> "demote";
-      case "demote" -> "promote";
-      default -> action;
-    };
   }
 
   private static boolean isDown(String action) {

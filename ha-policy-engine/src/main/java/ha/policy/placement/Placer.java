@@ -64,7 +64,7 @@ public final class Placer {
         !places.facts.quorate
             && places.facts.options.quorumPolicy() == QuorumPolicy.DEMOTE
             && place.nextRole.equals(Optional.of(Role.PROMOTED))
-            && (r.role == Role.PROMOTED || r.role == Role.UNPROMOTED)
+            && r.role.ofPromotable()
             && r.requires != Resource.Requires.NOTHING;
     if (demoted) {
       place.setNextRole(Role.UNPROMOTED, Reason.of("quorum", NoQuorum.DEMOTED));
