@@ -1,9 +1,9 @@
 package ha.daemon;
 
 import ha.api.WhyEnded;
+import ha.daemon.runtime.CacheTraining;
 import ha.daemon.runtime.Daemon;
 import ha.daemon.runtime.Daemon.CannotStart;
-import ha.daemon.runtime.Rehearsal;
 import ha.membership.links.KeyFile;
 import ha.membership.links.LinksException;
 import ha.model.node.NodeConfig;
@@ -95,7 +95,7 @@ public final class Had {
 
   private static int rehearse(PrintStream err) {
     try {
-      return Rehearsal.run();
+      return CacheTraining.run();
     } catch (IOException | NodeConfigReader.InvalidNodeConfig | LinksException | CannotStart e) {
       err.println("had: " + e.getMessage());
       return FAILED;

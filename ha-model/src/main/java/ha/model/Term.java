@@ -3,7 +3,7 @@ package ha.model;
 import java.time.Instant;
 
 /**
- * Number of a reign: one leader at most, one agreed set of members. Grows by one or more with each
+ * Number of a term: one leader at most, one agreed set of members. Grows by one or more with each
  * agreement and is the fencing token of every operation (executors refuse an older one).
  */
 public record Term(long number) implements Comparable<Term> {

@@ -42,7 +42,10 @@ final class HealthAgent implements ResourceAgent {
 
   /** The parameters, read. */
   private record Wanted(
-      List<Path> disks, Shade.Limits free, Shade.Limits load, Shade.Limits memory) {
+      List<Path> disks,
+      HealthColour.Limits free,
+      HealthColour.Limits load,
+      HealthColour.Limits memory) {
     static Wanted of(AgentCall call) {
       ParameterValues values = ParameterValues.of(METADATA, call);
       List<String> disks = List.of(values.need("disks").strip().split("[,\\s]+"));
@@ -51,9 +54,9 @@ final class HealthAgent implements ResourceAgent {
       }
       return new Wanted(
           disks.stream().map(Path::of).toList(),
-          Shade.Limits.parse("disk-free", values.need("disk-free"), false),
-          Shade.Limits.parse("load", values.need("load"), true),
-          Shade.Limits.parse("memory-pressure", values.need("memory-pressure"), true));
+          HealthColour.Limits.parse("disk-free", values.need("disk-free"), false),
+          HealthColour.Limits.parse("load", values.need("load"), true),
+          HealthColour.Limits.parse("memory-pressure", values.need("memory-pressure"), true));
     }
   }
 
@@ -94,50 +97,51 @@ final class HealthAgent implements ResourceAgent {
 
   @Override
   public void forecast(AgentCall call) {
-    ATTRIBUTES.forEach(name -> call.attributes().set(name, Optional.of(Shade.GREEN.word())));
+    ATTRIBUTES.forEach(name -> call.attributes().set(name, Optional.of(HealthColour.GREEN.word())));
   }
 
   /** What this node cannot tell gets no attribute, rather than a good one. */
   private AgentResult look(AgentCall call) {
     Wanted wanted = Wanted.of(call);
-    SortedMap<String, Optional<Shade>> shades = new TreeMap<>();
-    shades.put(DISK, disks(wanted));
-    shades.put(LOAD, load(wanted));
-    shades.put(MEMORY, memory(wanted));
-    shades.forEach((name, shade) -> call.attributes().set(name, shade.map(Shade::word)));
+    SortedMap<String, Optional<HealthColour>> colours = new TreeMap<>();
+    colours.put(DISK, disks(wanted));
+    colours.put(LOAD, load(wanted));
+    colours.put(MEMORY, memory(wanted));
+    colours.forEach((name, colour) -> call.attributes().set(name, colour.map(HealthColour::word)));
     return AgentResult.OK;
   }
 
-  private static Optional<Shade> disks(Wanted wanted) {
-    Optional<Shade> worst = Optional.empty();
+  private static Optional<HealthColour> disks(Wanted wanted) {
+    Optional<HealthColour> worst = Optional.empty();
     for (Path disk : wanted.disks()) {
       try {
         FileStore store = Files.getFileStore(disk);
         double share = 100.0 * store.getUsableSpace() / Math.max(1, store.getTotalSpace());
-        Shade shade = Shade.below(share, wanted.free());
-        worst = worst.filter(w -> w.compareTo(shade) >= 0).or(() -> Optional.of(shade));
+        HealthColour colour = HealthColour.below(share, wanted.free());
+        worst = worst.filter(w -> w.compareTo(colour) >= 0).or(() -> Optional.of(colour));
       } catch (IOException e) {
-        return Optional.of(Shade.RED);
+        return Optional.of(HealthColour.RED);
       }
     }
     return worst;
   }
 
-  private Optional<Shade> load(Wanted wanted) {
+  private Optional<HealthColour> load(Wanted wanted) {
     try {
       String[] figures = Files.readString(proc.resolve("loadavg")).split(" ", -1);
       int processors = Runtime.getRuntime().availableProcessors();
-      return Optional.of(Shade.above(Double.parseDouble(figures[1]) / processors, wanted.load()));
+      return Optional.of(
+          HealthColour.above(Double.parseDouble(figures[1]) / processors, wanted.load()));
     } catch (IOException | NumberFormatException | ArrayIndexOutOfBoundsException e) {
       return Optional.empty();
     }
   }
 
-  private Optional<Shade> memory(Wanted wanted) {
+  private Optional<HealthColour> memory(Wanted wanted) {
     try {
       Matcher some = STALLED.matcher(Files.readString(proc.resolve("pressure/memory")));
       return some.find()
-          ? Optional.of(Shade.above(Double.parseDouble(some.group(1)), wanted.memory()))
+          ? Optional.of(HealthColour.above(Double.parseDouble(some.group(1)), wanted.memory()))
           : Optional.empty();
     } catch (IOException | NumberFormatException e) {
       return Optional.empty();

@@ -27,9 +27,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One reign: gathers what the members report, decides, and carries the plan out. Made when a term
- * begins here, thrown away when it ends; nothing in it needs to survive, because the next leader
- * gets the record from the ledger and the rest from the members.
+ * The leader in one term: gathers what the members report, decides, and carries the plan out. Made
+ * when a term begins here, thrown away when it ends; nothing in it needs to survive, because the
+ * next leader gets the record from the ledger and the rest from the members.
  */
 final class Leadership {
   private final Term term;

@@ -15,8 +15,8 @@ import ha.daemon.secret.OwnKeys;
 import ha.daemon.secret.SecretCalls;
 import ha.daemon.selffence.Disks;
 import ha.daemon.selffence.NodeWatchdog;
-import ha.daemon.selffence.Reliance;
-import ha.daemon.selffence.Trial;
+import ha.daemon.selffence.WatchdogFacts;
+import ha.daemon.selffence.WatchdogPromise;
 import ha.fencing.watchdog.Urgency;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.ledger.DirectoryDisk;
@@ -130,7 +130,7 @@ public final class Daemon implements AutoCloseable {
     fences.tellAttemptsTo(fenceRounds::attempted);
     doors = new Doors(config, definitions, loop::call);
     metrics = config.metrics().map(at -> MetricServer.start(at, config.node(), loop::call));
-    Practice.beforeLinksOpen();
+    WarmUp.beforeLinksOpen();
     // Last of all: from here on the others hear this node, and count on it.
     messages = new MessageEdge(links, nodeKeys, loop::post, this::duplicate, this::failed);
   }
@@ -151,12 +151,12 @@ public final class Daemon implements AutoCloseable {
 
   /** What the others wait for to hold this node for off. */
   private void relyOn(Definitions definitions) {
-    Reliance reliance = Reliance.of(definitions, config.node());
+    WatchdogPromise promise = WatchdogPromise.of(definitions, config.node());
     watchdog.ifPresent(w -> {
-      w.relyOn(reliance);
+      w.relyOn(promise);
       disks.use(definitions);
     });
-    if (watchdog.isEmpty() && reliance != Reliance.NOTHING) {
+    if (watchdog.isEmpty() && promise != WatchdogPromise.NOTHING) {
       LOG.warn(
           "the definitions count on this node's watchdog, but its configuration names none: set"
               + " 'watchdog' in had.yaml");
@@ -181,7 +181,7 @@ public final class Daemon implements AutoCloseable {
     watchdog.ifPresent(w -> {
       w.tick(
           now,
-          new Trial(
+          new WatchdogFacts(
               core.mayAct(now),
               core.holding(),
               disks.readable(),

@@ -35,7 +35,7 @@ public final class NodeWatchdog {
   private final Recorder blackBox;
   private Optional<Running> running = Optional.empty();
   private boolean mayHold = true;
-  private Reliance reliance = Reliance.NOTHING;
+  private WatchdogPromise promise = WatchdogPromise.NOTHING;
   private Optional<MonoTime> complained = Optional.empty();
   private Optional<MonoTime> tried = Optional.empty();
 
@@ -86,8 +86,8 @@ public final class NodeWatchdog {
   }
 
   /** What the others rely on from now on. */
-  public void relyOn(Reliance now) {
-    reliance = now;
+  public void relyOn(WatchdogPromise now) {
+    promise = now;
   }
 
   /** Whether the countdown was begun. */
@@ -101,20 +101,20 @@ public final class NodeWatchdog {
 
   /** Within what time a life that may not act is reset; empty while that cannot be relied on. */
   public Optional<Duration> resetWithin() {
-    return running.filter(r -> reliance == Reliance.AUTHORITY).map(r -> timeout);
+    return running.filter(r -> promise == WatchdogPromise.AUTHORITY).map(r -> timeout);
   }
 
   /** The loop runs: feeds the watchdog if this node deserves it. */
-  public void tick(MonoTime now, Trial trial) {
+  public void tick(MonoTime now, WatchdogFacts facts) {
     if (running.isEmpty()) {
-      if (trial.mayAct() || !suspicious) {
+      if (facts.mayAct() || !suspicious) {
         beginOrComplain(now);
       }
       return;
     }
     Running r = running.get();
-    mayHold = mayHold(trial.holding());
-    Feeding.Verdict verdict = r.feeding.at(now, trial.guilt(reliance, mayHold), trial.spared());
+    mayHold = mayHold(facts.holding());
+    Feeding.Verdict verdict = r.feeding.at(now, facts.guilt(promise, mayHold), facts.spared());
     verdict
         .sentence()
         .ifPresent(sentence -> {

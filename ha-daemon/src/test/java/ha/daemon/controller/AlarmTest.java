@@ -65,6 +65,23 @@ final class AlarmTest {
   }
 
   @Test
+  void rulesInTheParametersOfAnOperationCount() {
+    String resources =
+        """
+        resources:
+          web:
+            agent: ocf:heartbeat:Dummy
+            operations:
+              start:
+                with: [{rule: {date: {from: "2026-01-01T10:00:37Z"}}, values: {state: /run/web}}]
+        """;
+    Definitions definitions =
+        Samples.read(Samples.yaml(List.of(ALICE, BOB), resources)).orElseThrow();
+
+    assertThat(TimedRules.of(definitions).next(AT)).contains(AT.plusSeconds(7));
+  }
+
+  @Test
   void windowsAreLookedAtEachMinute() {
     TimedRules window = rules(new Expression.Window("0 0 2 * * ?", Duration.ofHours(1), "UTC"));
 

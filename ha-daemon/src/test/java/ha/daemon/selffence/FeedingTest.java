@@ -16,8 +16,8 @@ final class FeedingTest {
 
   private Feeding.Verdict feed(long millis, boolean mayAct, boolean holding) {
     Holding held = holding ? Holding.SOMETHING : Holding.NOTHING;
-    Trial trial = new Trial(mayAct, held, true, Optional.empty(), Optional.empty());
-    return feeding.at(at(millis), trial.guilt(Reliance.AUTHORITY, holding), trial.spared());
+    WatchdogFacts facts = new WatchdogFacts(mayAct, held, true, Optional.empty(), Optional.empty());
+    return feeding.at(at(millis), facts.guilt(WatchdogPromise.AUTHORITY, holding), facts.spared());
   }
 
   private static MonoTime at(long millis) {

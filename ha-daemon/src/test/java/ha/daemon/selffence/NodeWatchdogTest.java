@@ -49,8 +49,8 @@ final class NodeWatchdogTest {
     return new MonoTime(Duration.ofSeconds(seconds).toNanos());
   }
 
-  private static Trial trial(boolean mayAct, Holding holding) {
-    return new Trial(mayAct, holding, false, Optional.empty(), Optional.empty());
+  private static WatchdogFacts facts(boolean mayAct, Holding holding) {
+    return new WatchdogFacts(mayAct, holding, false, Optional.empty(), Optional.empty());
   }
 
   private NodeWatchdog open() {
@@ -80,10 +80,10 @@ final class NodeWatchdogTest {
                 w -> true);
     expect(".V");
     signs.set("");
-    watchdog.relyOn(Reliance.AUTHORITY);
+    watchdog.relyOn(WatchdogPromise.AUTHORITY);
     await()
         .until(() -> {
-          watchdog.tick(at(0), trial(true, Holding.SOMETHING));
+          watchdog.tick(at(0), facts(true, Holding.SOMETHING));
           return watchdog.resetWithin().isPresent();
         });
     return watchdog;
@@ -93,11 +93,11 @@ final class NodeWatchdogTest {
   void isFedWhileTheNodeMayActAndEndsWhenItLeaves() throws Exception {
     NodeWatchdog watchdog = first();
     expect(".");
-    watchdog.tick(at(1), trial(true, Holding.SOMETHING));
+    watchdog.tick(at(1), facts(true, Holding.SOMETHING));
     expect("..");
-    watchdog.tick(at(2), trial(false, Holding.SOMETHING));
-    watchdog.tick(at(3), trial(false, Holding.SOMETHING));
-    watchdog.tick(at(4), trial(false, Holding.NOTHING));
+    watchdog.tick(at(2), facts(false, Holding.SOMETHING));
+    watchdog.tick(at(3), facts(false, Holding.SOMETHING));
+    watchdog.tick(at(4), facts(false, Holding.NOTHING));
     expect("...");
     watchdog.leave(true);
     expect("...V");
@@ -107,7 +107,7 @@ final class NodeWatchdogTest {
   @Test
   void goesOnWhenTheDaemonEndsWithoutTheOthersKnowing() throws Exception {
     NodeWatchdog watchdog = first();
-    watchdog.tick(at(1), trial(true, Holding.SOMETHING));
+    watchdog.tick(at(1), facts(true, Holding.SOMETHING));
     watchdog.leave(false);
     expect("..");
   }
@@ -115,10 +115,10 @@ final class NodeWatchdogTest {
   @Test
   void isFedAsLongAsTheLoopRunsWhereNobodyCountsOnIt() throws Exception {
     NodeWatchdog watchdog = first();
-    watchdog.relyOn(Reliance.NOTHING);
+    watchdog.relyOn(WatchdogPromise.NOTHING);
     assertThat(watchdog.resetWithin()).isEmpty();
-    watchdog.tick(at(2), trial(false, Holding.SOMETHING));
-    watchdog.tick(at(4), trial(false, Holding.SOMETHING));
+    watchdog.tick(at(2), facts(false, Holding.SOMETHING));
+    watchdog.tick(at(4), facts(false, Holding.SOMETHING));
     expect("...");
   }
 
@@ -128,15 +128,15 @@ final class NodeWatchdogTest {
     first();
     expect(".");
     NodeWatchdog next = open();
-    next.relyOn(Reliance.AUTHORITY);
-    next.tick(at(2), trial(false, Holding.UNKNOWN));
+    next.relyOn(WatchdogPromise.AUTHORITY);
+    next.tick(at(2), facts(false, Holding.UNKNOWN));
     assertThat(next.resetWithin()).isEmpty();
     expect(".");
 
-    next.tick(at(3), trial(true, Holding.UNKNOWN));
+    next.tick(at(3), facts(true, Holding.UNKNOWN));
     assertThat(next.resetWithin()).contains(COUNTDOWN);
     expect("..");
-    next.tick(at(5), trial(false, Holding.UNKNOWN));
+    next.tick(at(5), facts(false, Holding.UNKNOWN));
     expect("..");
   }
 }

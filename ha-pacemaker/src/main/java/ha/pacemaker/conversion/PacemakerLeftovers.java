@@ -5,6 +5,7 @@ import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.pacemaker.importing.Notes;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -52,7 +53,7 @@ final class PacemakerLeftovers {
 
   private static void held(NodeDefinition node, Notes notes) {
     for (Map.Entry<String, String> held :
-        Map.of("standby", "on", "maintenance", "true").entrySet()) {
+        List.of(Map.entry("standby", "on"), Map.entry("maintenance", "true"))) {
       boolean said =
           node.attributes().stream()
               .map(set -> set.values().getOrDefault(held.getKey(), ""))

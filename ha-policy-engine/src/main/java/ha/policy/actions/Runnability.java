@@ -51,8 +51,7 @@ final class Runnability {
     if (!begins) {
       return Optional.empty();
     }
-    action.needsFencing =
-        r.requires == Resource.Requires.FENCING || r.requires == Resource.Requires.UNFENCING;
+    action.needsFencing = r.needsFencing();
     return r.requires == Resource.Requires.NOTHING ? Optional.empty() : quorum(graph, r);
   }
 

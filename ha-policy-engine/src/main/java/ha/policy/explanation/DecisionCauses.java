@@ -29,14 +29,14 @@ final class DecisionCauses {
   private final NodeStates nodes;
   private final FailureAnswers failures;
   private final PartnerAnswers partners;
-  private final NodeObjections vetoes;
+  private final NodeObjections objections;
 
-  DecisionCauses(PlanFacts known, NodeObjections vetoes) {
+  DecisionCauses(PlanFacts known, NodeObjections objections) {
     this.known = known;
     this.nodes = new NodeStates(known);
     this.failures = new FailureAnswers(known);
     this.partners = new PartnerAnswers(known);
-    this.vetoes = vetoes;
+    this.objections = objections;
   }
 
   /** The recorded reasons in words, the deciding one first; those that say nothing left out. */
@@ -105,7 +105,7 @@ final class DecisionCauses {
       case "stop-all-resources" -> Optional.of(stopAll());
       case "failed", "failure", "on-fail" -> Optional.of(failed(reason, d));
       case "move" -> Optional.of(move(reason, d));
-      case "ticket" -> d.from().or(d::to).map(node -> vetoes.cause(reason, d.base(), node));
+      case "ticket" -> d.from().or(d::to).map(node -> objections.cause(reason, d.base(), node));
       default -> Optional.of(Cause.at(reason.position(), reason.text()));
     };
   }
@@ -113,7 +113,7 @@ final class DecisionCauses {
   /** What drives it from where it is, or else that another node is better. */
   private Cause move(Reason reason, Decision d) {
     for (NodeName node : d.activeOn()) {
-      List<Cause> against = vetoes.against(d, node);
+      List<Cause> against = objections.against(d, node);
       if (!against.isEmpty()) {
         Cause first = against.getFirst();
         return new Cause(node + ": " + first.text(), first.position(), first.remedies());
@@ -184,7 +184,7 @@ final class DecisionCauses {
       for (Decision of : known.decisions(other.value())) {
         List<Cause> deeper = new ArrayList<>(of(of, seen));
         if (deeper.isEmpty()) {
-          of.nodes().forEach(v -> deeper.addAll(vetoes.against(of, v.node())));
+          of.nodes().forEach(v -> deeper.addAll(objections.against(of, v.node())));
         }
         if (!deeper.isEmpty() && of.kind() != Decision.Kind.STAY) {
           String state = isDown(of) ? "which is stopped: " : "which is not ready: ";

@@ -34,14 +34,14 @@ final class NodeObjections {
   private final NodeStates nodes;
   private final FailureAnswers failures;
   private final PartnerAnswers partners;
-  private final CapacityCauses rooms;
+  private final CapacityCauses capacity;
 
   NodeObjections(PlanFacts known) {
     this.known = known;
     this.nodes = new NodeStates(known);
     this.failures = new FailureAnswers(known);
     this.partners = new PartnerAnswers(known);
-    this.rooms = new CapacityCauses(known);
+    this.capacity = new CapacityCauses(known);
   }
 
   /** The reason in words without the node's name, with what would change it. */
@@ -54,7 +54,7 @@ final class NodeObjections {
       case "location" -> location(reason, resource, node);
       case "colocation" -> colocation(reason, resource, node);
       case "group" -> group(reason, resource, node);
-      case "utilization" -> rooms.cause(reason, resource, node);
+      case "utilization" -> capacity.cause(reason, resource, node);
       case "failures" -> failures.tooMany(reason, resource, node);
       case "failed-stop" -> failedStop(resource, node);
       case "hard-error", "fatal-error", "on-fail" -> agentSays(reason, resource, node);

@@ -28,11 +28,11 @@ final class PlaceAnswers {
   private static final Comparator<Place> BEST_FIRST = Comparator.comparing(Place::verdict);
 
   private final PlanFacts known;
-  private final NodeObjections vetoes;
+  private final NodeObjections objections;
 
-  PlaceAnswers(PlanFacts known, NodeObjections vetoes) {
+  PlaceAnswers(PlanFacts known, NodeObjections objections) {
     this.known = known;
-    this.vetoes = vetoes;
+    this.objections = objections;
   }
 
   /** All nodes, where it is first; of instances that are alike, how the luckiest stands to each. */
@@ -49,7 +49,7 @@ final class PlaceAnswers {
 
   private Place place(Decision d, NodeVerdict verdict) {
     NodeName node = verdict.node();
-    List<Cause> against = vetoes.against(d, node);
+    List<Cause> against = objections.against(d, node);
     if (d.blocked() && !isJoining(d)) {
       return whileBlocked(d, node, against);
     }
@@ -156,7 +156,7 @@ final class PlaceAnswers {
       String score = reason.score().map(Score::toString).orElse("");
       return Cause.of("its agent rates it there: promotion score " + score);
     }
-    Cause cause = vetoes.cause(reason, d.base(), node);
+    Cause cause = objections.cause(reason, d.base(), node);
     return Cause.at(cause.position(), cause.text());
   }
 
@@ -165,7 +165,7 @@ final class PlaceAnswers {
     causes.add(Cause.of("all in all it is not wanted there (" + verdict.score() + ")"));
     verdict.contributions().stream()
         .filter(c -> c.score().map(s -> s.compareTo(Score.ZERO) < 0).orElse(false))
-        .map(c -> vetoes.cause(c, d.base(), verdict.node()))
+        .map(c -> objections.cause(c, d.base(), verdict.node()))
         .forEach(causes::add);
     return causes;
   }

@@ -21,15 +21,15 @@ final class ResourceAnswers {
   private static final int MOST_CAUSES = 3;
 
   private final PlanFacts known;
-  private final DecisionCauses grounds;
+  private final DecisionCauses decisionCauses;
   private final PlaceAnswers places;
   private final WaitAnswers waits;
 
   ResourceAnswers(PlanFacts known) {
-    NodeObjections vetoes = new NodeObjections(known);
+    NodeObjections objections = new NodeObjections(known);
     this.known = known;
-    this.grounds = new DecisionCauses(known, vetoes);
-    this.places = new PlaceAnswers(known, vetoes);
+    this.decisionCauses = new DecisionCauses(known, objections);
+    this.places = new PlaceAnswers(known, objections);
     this.waits = new WaitAnswers(known);
   }
 
@@ -62,7 +62,7 @@ final class ResourceAnswers {
 
   private List<Cause> causes(Decision d) {
     List<Cause> causes = new ArrayList<>();
-    causes.addAll(grounds.of(d));
+    causes.addAll(decisionCauses.of(d));
     if (!d.blocked()) {
       waits.of(d).ifPresent(causes::add);
     }

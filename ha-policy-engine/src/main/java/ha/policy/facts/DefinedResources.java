@@ -242,11 +242,8 @@ public final class DefinedResources {
     r.failureTimeout =
         Durations.readAny(o.getOrDefault(OptionNames.Resource.FAILURE_TIMEOUT, "0"))
             .orElse(Duration.ZERO);
-    if (toRemoteNode) {
-      Optional.ofNullable(r.parameters(facts.rules(), null).get("reconnect_interval"))
-          .flatMap(Durations::readAny)
-          .filter(interval -> !interval.isZero())
-          .ifPresent(interval -> r.failureTimeout = interval);
+    if (toRemoteNode && RemoteFailures.reconnects(facts, r)) {
+      r.failureTimeout = RemoteFailures.reconnectInterval(facts, r);
     }
     r.multipleActive =
         switch (o.getOrDefault(OptionNames.Resource.MULTIPLE_ACTIVE, "stop-start")

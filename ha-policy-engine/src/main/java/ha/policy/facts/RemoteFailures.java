@@ -30,7 +30,7 @@ public final class RemoteFailures {
   }
 
   /** How long to wait before a failed connection is tried again; zero: not at all. */
-  private static Duration reconnectInterval(DecisionFacts facts, Resource connection) {
+  static Duration reconnectInterval(DecisionFacts facts, Resource connection) {
     String text = connection.parameters(facts.rules(), null).get("reconnect_interval");
     return text == null ? Duration.ZERO : Durations.readAny(text).orElse(Duration.ZERO);
   }

@@ -280,6 +280,11 @@ public final class Resource {
     return requires == Requires.FENCING || requires == Requires.UNFENCING;
   }
 
+  /** Whether it has failed, or a part of it. */
+  public boolean anyFailed() {
+    return primitives().stream().anyMatch(p -> p.failed);
+  }
+
   /** The nodes on which being active matters; where fencing takes care of it, it may not. */
   public List<Node> countsAsActive() {
     if (active.size() < 2 || needsFencing()) {

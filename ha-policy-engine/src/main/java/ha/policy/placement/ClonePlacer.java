@@ -74,7 +74,7 @@ final class ClonePlacer {
     boolean sound =
         node != null
             && places.of(instance).provisional
-            && instance.primitives().stream().noneMatch(p -> p.failed)
+            && !instance.anyFailed()
             && node.available();
     if (!sound || node == null) {
       return null;

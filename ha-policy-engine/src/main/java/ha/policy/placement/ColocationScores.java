@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** What colocations do to the scores of a dependent whose primary has its place already. */
 final class ColocationScores {
@@ -87,7 +86,7 @@ final class ColocationScores {
     if (c.score() >= Scores.INFINITY) {
       boolean[] there = new boolean[places.facts.nodes.size()];
       for (Resource instance : clone.copies()) {
-        Node node = placeOf(places, instance);
+        Node node = places.placeOf(instance);
         if (node != null && instance.primitives().stream().allMatch(ColocationScores::serves)) {
           there[node.index] = true;
         }
@@ -141,7 +140,7 @@ final class ColocationScores {
   }
 
   private static int placeIndex(Placements places, Resource instance) {
-    Node place = placeOf(places, instance);
+    Node place = places.placeOf(instance);
     return place == null ? Integer.MAX_VALUE : place.index;
   }
 
@@ -151,7 +150,7 @@ final class ColocationScores {
         place != null
             && clone.copies().stream()
                 .anyMatch(i ->
-                    placeOf(places, i) == place
+                    places.placeOf(i) == place
                         && c.primaryRole().map(roleOf(i)::equals).orElse(true));
     if (together) {
       places.of(dependent).promotionPriority =
@@ -164,7 +163,7 @@ final class ColocationScores {
   private void followPromoted(Resource dependent, Resource clone, Colocation c) {
     boolean[] there = new boolean[places.facts.nodes.size()];
     for (Resource instance : clone.copies()) {
-      Node node = placeOf(places, instance);
+      Node node = places.placeOf(instance);
       if (node != null && c.primaryRole().map(roleOf(instance)::equals).orElse(true)) {
         there[node.index] = true;
         if (c.score() < Scores.INFINITY) {
@@ -320,20 +319,6 @@ final class ColocationScores {
     return a == b
         || (!attribute.equals(Colocation.NODE_NAME)
             && Objects.equals(a.attributes.get(attribute), b.attributes.get(attribute)));
-  }
-
-  /** Where a resource will be: of a group where its first placed member will be. */
-  static @Nullable Node placeOf(Placements places, Resource r) {
-    if (r.isPrimitive()) {
-      return places.assigned(r);
-    }
-    for (Resource child : r.children) {
-      Node place = placeOf(places, child);
-      if (place != null) {
-        return place;
-      }
-    }
-    return null;
   }
 
   static Reason reason(Colocation c, Resource other, Bond bond, int score) {

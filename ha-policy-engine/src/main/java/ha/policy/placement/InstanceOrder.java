@@ -61,7 +61,7 @@ final class InstanceOrder implements Comparator<Resource> {
     int[] given = places.of(clone).instancesOn;
     int order = Boolean.compare(places.allows(clone, nodeB), places.allows(clone, nodeA));
     order = order != 0 ? order : Integer.compare(given[nodeA.index], given[nodeB.index]);
-    order = order != 0 ? order : Boolean.compare(failed(a), failed(b));
+    order = order != 0 ? order : Boolean.compare(a.anyFailed(), b.anyFailed());
     return order != 0 ? order : Integer.compare(pull(b, nodeB), pull(a, nodeA));
   }
 
@@ -73,10 +73,6 @@ final class InstanceOrder implements Comparator<Resource> {
       }
     }
     return best;
-  }
-
-  private static boolean failed(Resource r) {
-    return r.primitives().stream().anyMatch(p -> p.failed);
   }
 
   /** How strongly colocations and the instance's own scores draw it to where it is. */

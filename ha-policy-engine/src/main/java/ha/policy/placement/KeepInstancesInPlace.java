@@ -21,11 +21,11 @@ final class KeepInstancesInPlace {
     }
     for (Resource instance : clone.children) {
       Node home = instance.active.size() == 1 ? instance.current() : null;
-      if (home == null || ColocationScores.placeOf(places, instance) == home || !sound(instance)) {
+      if (home == null || places.placeOf(instance) == home || !sound(instance)) {
         continue;
       }
       for (Resource other : clone.children) {
-        boolean takes = other != instance && ColocationScores.placeOf(places, other) == home;
+        boolean takes = other != instance && places.placeOf(other) == home;
         if (takes && !other.active.contains(home) && sound(other)) {
           swap(places, instance, other);
           break;

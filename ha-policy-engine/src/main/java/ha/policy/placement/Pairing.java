@@ -10,7 +10,7 @@ final class Pairing {
 
   /** The partner on the best node that the dependent may have and the other clone uses. */
   static @Nullable Resource byWishes(Placements places, Resource dependent, Resource clone) {
-    Node place = ColocationScores.placeOf(places, dependent);
+    Node place = places.placeOf(dependent);
     if (place != null) {
       return onNode(places, clone, place);
     }
@@ -26,7 +26,7 @@ final class Pairing {
   /** The instance that will be on the node. */
   static @Nullable Resource onNode(Placements places, Resource clone, Node node) {
     for (Resource instance : clone.copies()) {
-      if (ColocationScores.placeOf(places, instance) == node) {
+      if (places.placeOf(instance) == node) {
         return instance;
       }
     }

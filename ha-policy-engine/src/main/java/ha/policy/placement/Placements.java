@@ -48,6 +48,20 @@ public final class Placements {
     return of(r).assigned;
   }
 
+  /** Where a resource will be: of a group where its first placed member will be. */
+  @Nullable Node placeOf(Resource r) {
+    if (r.isPrimitive()) {
+      return assigned(r);
+    }
+    for (Resource child : r.children) {
+      Node place = placeOf(child);
+      if (place != null) {
+        return place;
+      }
+    }
+    return null;
+  }
+
   public Optional<Role> nextRole(Resource r) {
     return of(r).nextRole;
   }

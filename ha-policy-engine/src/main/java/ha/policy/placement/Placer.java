@@ -85,7 +85,7 @@ public final class Placer {
       place(parent, preferred);
     }
     if (!places.of(r).provisional) {
-      return ColocationScores.placeOf(places, r);
+      return places.placeOf(r);
     }
     if (places.of(r).assigning) {
       return null;
@@ -107,7 +107,7 @@ public final class Placer {
       place(member, preferred);
     }
     places.of(group).provisional = false;
-    return ColocationScores.placeOf(places, group);
+    return places.placeOf(group);
   }
 
   private @Nullable Node placeClone(Resource clone) {

@@ -58,16 +58,12 @@ final class Precedence implements Comparator<Resource> {
       order = Boolean.compare(usable(homeB), usable(homeA));
     }
     if (order == 0 && usable(homeA)) {
-      order = Boolean.compare(failed(a), failed(b));
+      order = Boolean.compare(a.anyFailed(), b.anyFailed());
     }
     return order == 0 ? Integer.compare(a.instance, b.instance) : order;
   }
 
   private static boolean usable(@Nullable Node node) {
     return node != null && node.available();
-  }
-
-  private static boolean failed(Resource instance) {
-    return instance.primitives().stream().anyMatch(p -> p.failed);
   }
 }

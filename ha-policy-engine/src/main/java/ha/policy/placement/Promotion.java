@@ -89,13 +89,13 @@ final class Promotion {
                       "promoted-max", clone + " has its " + clone.limits.promoted() + " promoted"))
               : refusal(clone, instance, wanted, promotedOn);
       if (refusal.isEmpty()) {
-        Node node = ColocationScores.placeOf(places, instance);
+        Node node = places.placeOf(instance);
         if (node != null) {
           promotedOn[node.index]++;
         }
         promoted++;
         setRole(places, instance, Role.PROMOTED, promotionReason(instance));
-      } else if (ColocationScores.placeOf(places, instance) != null) {
+      } else if (places.placeOf(instance) != null) {
         setRole(places, instance, Role.UNPROMOTED, refusal.get());
       }
     }
@@ -121,7 +121,7 @@ final class Promotion {
   /** Sums what speaks for promoting an instance where it was placed. */
   private void judge(Resource instance) {
     Place place = places.of(instance);
-    Node node = ColocationScores.placeOf(places, instance);
+    Node node = places.placeOf(instance);
     if (node == null) {
       place.promotionPriority = -Scores.INFINITY;
       return;
@@ -185,7 +185,7 @@ final class Promotion {
   private Scores wanted(Resource clone) {
     Scores table = places.scores(clone).workingCopy();
     for (Resource instance : clone.children) {
-      Node node = ColocationScores.placeOf(places, instance);
+      Node node = places.placeOf(instance);
       if (node != null && places.of(instance).promotionPriority >= 0) {
         table.set(
             node.index, Scores.sum(table.get(node.index), places.of(instance).promotionPriority));
@@ -224,7 +224,7 @@ final class Promotion {
   private static Map<Resource, Integer> rank(Placements places, Resource clone, Scores wanted) {
     Map<Resource, Integer> rank = new LinkedHashMap<>();
     for (Resource instance : clone.children) {
-      Node node = ColocationScores.placeOf(places, instance);
+      Node node = places.placeOf(instance);
       boolean fixed =
           (places.plannedRole(instance) == Role.PROMOTED || instance.currentRole() == Role.PROMOTED)
               && instance.primitives().stream().noneMatch(p -> p.managed);
@@ -242,7 +242,7 @@ final class Promotion {
   /** Why the instance cannot be promoted; empty if it can. */
   private Optional<Reason> refusal(
       Resource clone, Resource instance, Scores wanted, int[] promotedOn) {
-    Node node = ColocationScores.placeOf(places, instance);
+    Node node = places.placeOf(instance);
     boolean incomplete = instance.primitives().stream().anyMatch(p -> places.assigned(p) == null);
     if (node == null || incomplete) {
       return Optional.of(Reason.of("no-node", instance + " runs nowhere"));

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** What the start-up cache is made from is a whole life of a daemon, and nothing stays of it. */
-class RehearsalTest {
+class CacheTrainingTest {
   @Test
   void succeedsAndLeavesNothing() throws Exception {
     List<Path> before = stages();
-    assertThat(Rehearsal.run()).isZero();
+    assertThat(CacheTraining.run()).isZero();
     assertThat(stages()).isEqualTo(before);
     assertThat(((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).getAppender("recent"))
         .as("what keeps the newest lines of the log")

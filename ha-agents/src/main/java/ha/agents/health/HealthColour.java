@@ -4,18 +4,18 @@ import ha.agents.WrongParameter;
 import java.util.Locale;
 
 /** How a node is, in the words that the option {@code node-health-strategy} goes by. */
-enum Shade {
+enum HealthColour {
   GREEN,
   YELLOW,
   RED;
 
   /** Of a figure that is bad when it is high. */
-  static Shade above(double figure, Limits limits) {
+  static HealthColour above(double figure, Limits limits) {
     return figure >= limits.red() ? RED : figure >= limits.yellow() ? YELLOW : GREEN;
   }
 
   /** Of a figure that is bad when it is low. */
-  static Shade below(double figure, Limits limits) {
+  static HealthColour below(double figure, Limits limits) {
     return figure < limits.red() ? RED : figure < limits.yellow() ? YELLOW : GREEN;
   }
 

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** What the others rely on when they hold this node for off without having read it. */
-public enum Reliance {
+public enum WatchdogPromise {
   /** Nothing: it is switched off and read back. */
   NOTHING,
   /** That it is reset when it may not act and may hold something. */
@@ -19,7 +19,7 @@ public enum Reliance {
   DISK;
 
   /** By the devices that fence {@code node}. */
-  public static Reliance of(Definitions definitions, NodeName node) {
+  public static WatchdogPromise of(Definitions definitions, NodeName node) {
     Set<String> agents =
         FenceTopology.levels(definitions, node).stream()
             .flatMap(List::stream)

@@ -6,14 +6,14 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** What is practised is a whole life, up to the end. */
-class PracticeTest {
+class WarmUpTest {
   @Test
   void twoNodesFormWorkAndOneTakesOver() {
-    assertThat(Practice.run(Duration.ofMinutes(5))).isEqualTo(Practice.End.WHOLE);
+    assertThat(WarmUp.run(Duration.ofMinutes(5))).isEqualTo(WarmUp.End.WHOLE);
   }
 
   @Test
   void slowProcessorBreaksItOff() {
-    assertThat(Practice.run(Duration.ZERO)).isEqualTo(Practice.End.OUT_OF_TIME);
+    assertThat(WarmUp.run(Duration.ZERO)).isEqualTo(WarmUp.End.OUT_OF_TIME);
   }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param fenceOrdered the cluster decided to fence this life of it, and why
  * @param message somebody wrote to a fence disk that it is to be reset, and why
  */
-public record Trial(
+public record WatchdogFacts(
     boolean mayAct,
     Holding holding,
     boolean disksReadable,
@@ -22,23 +22,23 @@ public record Trial(
    *
    * @param mayHold something exclusive may run here
    */
-  Optional<String> guilt(Reliance reliance, boolean mayHold) {
+  Optional<String> guilt(WatchdogPromise promise, boolean mayHold) {
     if (message.isPresent()) {
       return message.map(why -> "this node is fenced: " + why);
     }
-    if (reliance == Reliance.NOTHING || !mayHold) {
+    if (promise == WatchdogPromise.NOTHING || !mayHold) {
       return Optional.empty();
     }
     if (fenceOrdered.isPresent()) {
       return fenceOrdered.map(why -> "this node is to be fenced: " + why);
     }
     boolean lost =
-        switch (reliance) {
+        switch (promise) {
           case NOTHING -> false;
           case AUTHORITY -> !mayAct;
           case DISK -> !mayAct && !disksReadable;
         };
-    String disk = reliance == Reliance.DISK ? ", cannot read the fence disk" : "";
+    String disk = promise == WatchdogPromise.DISK ? ", cannot read the fence disk" : "";
     return lost
         ? Optional.of(
             "this node may not act"

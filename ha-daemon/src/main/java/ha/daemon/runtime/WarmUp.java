@@ -48,10 +48,10 @@ import org.slf4j.LoggerFactory;
  * and a node that is slow while others count on it is lost to them; so it has done it all once
  * before anybody hears of it.
  */
-final class Practice {
+final class WarmUp {
   private static final NodeName GOES = new NodeName("first");
   private static final NodeName STAYS = new NodeName("second");
-  private static final Logger LOG = LoggerFactory.getLogger(Practice.class);
+  private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
   private static final Duration LONGEST_BEFORE_LINKS = Duration.ofSeconds(8);
   private static final int OK = 200;
   private static final Duration LONGEST = Duration.ofSeconds(20);
@@ -87,7 +87,7 @@ final class Practice {
   /** One of them. */
   private record Actor(NodeCore core, LedgerStore store) {}
 
-  private Practice(long endNanos) throws IOException {
+  private WarmUp(long endNanos) throws IOException {
     this.endNanos = endNanos;
     for (NodeName name : definitions.nodes().keySet()) {
       LedgerStore store = LedgerStore.open(new MemoryDisk(), wall);
@@ -136,7 +136,7 @@ final class Practice {
    */
   static End run(Duration longest) {
     try {
-      Practice practice = new Practice(System.nanoTime() + longest.toNanos());
+      WarmUp practice = new WarmUp(System.nanoTime() + longest.toNanos());
       return practice.play() ? End.WHOLE : practice.isOutOfTime() ? End.OUT_OF_TIME : End.STUCK;
     } catch (IOException e) {
       throw new IllegalStateException("memory takes everything", e);

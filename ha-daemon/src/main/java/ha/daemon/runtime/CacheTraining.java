@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * A cluster of one, in a directory of its own, that starts what does nothing and ends. The JVM
  * notes which classes a daemon needs, and the next ones start in less than half the time.
  */
-public final class Rehearsal {
+public final class CacheTraining {
   /** An address that no cluster of this machine listens on. */
   private static final String DEFINITIONS =
       """
@@ -52,7 +52,7 @@ public final class Rehearsal {
   private static final Duration BEFORE_ASKING_AGAIN = Duration.ofMillis(50);
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  private Rehearsal() {}
+  private CacheTraining() {}
 
   /**
    * Does it; returns the exit code of the process.

@@ -1,0 +1,55 @@
+package ha.daemon.selffence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.daemon.controller.Holding;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class WatchdogFactsTest {
+  private static Optional<String> guilt(WatchdogPromise promise, boolean mayAct, boolean disks) {
+    return facts(mayAct, disks).guilt(promise, true);
+  }
+
+  private static WatchdogFacts facts(boolean mayAct, boolean disks) {
+    return new WatchdogFacts(mayAct, Holding.SOMETHING, disks, Optional.empty(), Optional.empty());
+  }
+
+  @Test
+  void authorityIsAllThatCountsWhereNoDiskCanTell() {
+    assertThat(guilt(WatchdogPromise.AUTHORITY, true, false)).isEmpty();
+    assertThat(guilt(WatchdogPromise.AUTHORITY, false, true)).isPresent();
+    assertThat(guilt(WatchdogPromise.NOTHING, false, false)).isEmpty();
+  }
+
+  @Test
+  void aDiskThatIsLostIsDeadlyOnlyWithoutAuthority() {
+    assertThat(guilt(WatchdogPromise.DISK, false, true)).isEmpty();
+    assertThat(guilt(WatchdogPromise.DISK, true, false)).isEmpty();
+    assertThat(guilt(WatchdogPromise.DISK, false, false).orElseThrow()).contains("cannot read");
+    assertThat(facts(false, false).guilt(WatchdogPromise.DISK, false)).isEmpty();
+  }
+
+  @Test
+  void aMessageIsObeyedInAnyCase() {
+    WatchdogFacts told =
+        new WatchdogFacts(
+            true, Holding.NOTHING, true, Optional.empty(), Optional.of("bob wrote so"));
+
+    assertThat(told.guilt(WatchdogPromise.NOTHING, false).orElseThrow()).contains("bob wrote so");
+  }
+
+  /** The others wait for the watchdog of a member as well, one whose stop failed for example. */
+  @Test
+  void aMemberThatIsToBeFencedIsResetThoughItMayAct() {
+    WatchdogFacts ordered =
+        new WatchdogFacts(
+            true, Holding.SOMETHING, true, Optional.of("stop of web failed"), Optional.empty());
+
+    assertThat(ordered.guilt(WatchdogPromise.AUTHORITY, true).orElseThrow())
+        .contains("stop of web");
+    assertThat(ordered.guilt(WatchdogPromise.DISK, true)).isPresent();
+    assertThat(ordered.guilt(WatchdogPromise.NOTHING, true)).isEmpty();
+    assertThat(ordered.guilt(WatchdogPromise.AUTHORITY, false)).isEmpty();
+  }
+}
