@@ -51,7 +51,7 @@ final class DefinitionsReader {
     return reading
         .values
         .mapping(root, "the file", "cluster:, nodes:, resources: and so on")
-        .map(file -> sections(reading.fields(withoutEmpty(file), "the file", FILE)));
+        .map(file -> sections(reading.fields(withoutEmpty(file), Fields.WHOLE_FILE, FILE)));
   }
 
   /** A section that may be missing may be there with nothing in it. */

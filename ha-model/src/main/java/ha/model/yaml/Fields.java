@@ -15,6 +15,9 @@ final class Fields {
   /** Longer lists of valid keys help nobody. */
   private static final int MOST_LISTED = 14;
 
+  /** The owner of a file's outermost keys. All are listed, for it need not hold definitions. */
+  static final String WHOLE_FILE = "the file";
+
   private final Reading reading;
   private final Yaml.Mapping mapping;
   private final String owner;
@@ -162,7 +165,7 @@ final class Fields {
       reading.findings.error(
           entry.position(),
           "unknown key '" + entry.key() + "' in " + owner,
-          keys.names().size() <= MOST_LISTED
+          keys.names().size() <= MOST_LISTED || owner.equals(WHOLE_FILE)
               ? "one of " + String.join(", ", keys.names())
               : "a key that docs/DEFINITIONS.md lists for it",
           fix(entry));

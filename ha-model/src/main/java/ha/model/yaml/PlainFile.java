@@ -24,7 +24,7 @@ public final class PlainFile {
                         CronValidator.SHAPE_ONLY,
                         Optional.empty(),
                         Names.of(root, findings))
-                    .fields(root, "the file", keys));
+                    .fields(root, Fields.WHOLE_FILE, keys));
     keys.names().forEach(this::value);
   }
 
