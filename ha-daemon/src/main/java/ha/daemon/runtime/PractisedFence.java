@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * The device of the {@link Practice}, which switches nothing, under the real rules of a fence: most
+ * The device of the {@link WarmUp}, which switches nothing, under the real rules of a fence: most
  * fences are the first of their daemon, and a service waits for each.
  */
 final class PractisedFence implements FenceDevice {
