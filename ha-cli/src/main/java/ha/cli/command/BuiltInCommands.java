@@ -103,11 +103,7 @@ public final class BuiltInCommands implements CommandCatalog {
       case "fence" -> fence(context);
       case "quorum" ->
           new CommandLine(new QuorumCommand(context)).addSubcommand(new LeadAloneCommand(context));
-      case "key" ->
-          CommandGroup.KEY.with(
-              new KeyShowCommand(context),
-              new KeyAcceptCommand(context),
-              new KeyRenewCommand(context));
+      case "key" -> key(context);
       case "backup" -> new BackupCommand(context);
       case "restore" -> new RestoreCommand(context);
       case "agents" ->
@@ -125,6 +121,11 @@ public final class BuiltInCommands implements CommandCatalog {
       case "version" -> new VersionCommand(context);
       default -> throw new IllegalArgumentException("no command " + name);
     };
+  }
+
+  private static Object key(Context context) {
+    return CommandGroup.KEY.with(
+        new KeyShowCommand(context), new KeyAcceptCommand(context), new KeyRenewCommand(context));
   }
 
   private static CommandLine fence(Context context) {
