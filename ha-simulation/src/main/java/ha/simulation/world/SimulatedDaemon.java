@@ -290,10 +290,8 @@ public final class SimulatedDaemon {
         ApiReply reply = ApiReply.ok(e.what().answer().apply(List.of()));
         later(Duration.ZERO, () -> step(new CoreEvent.FactsGathered(e.number(), reply)));
       }
-      case CoreEffect.GatherFacts _,
-          CoreEffect.DefinitionsChanged _,
-          CoreEffect.WatchdogsKnown _ -> {}
-      case CoreEffect.NodeOff _, CoreEffect.CheckFencing _, CoreEffect.ToTell _ -> {}
+      case CoreEffect.GatherFacts _, CoreEffect.DefinitionsChanged _, CoreEffect.ToTell _ -> {}
+      case CoreEffect.NodeOff _, CoreEffect.CheckFencing _, CoreEffect.WatchdogsKnown _ -> {}
       case CoreEffect.Noted e -> machine.blackBox().write(e, life, machine.wall());
       case CoreEffect.WakeAt e -> wakeAt(e.moment());
       case CoreEffect.EndEverything e -> {
