@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Times the same faults on had and on Corosync with Pacemaker, alternating, in one run.
 
-compare.py [--crash 5] [--cut 3] [--move 3] [--token 1000] [--fence ns|ipmi] [--detection 1s ...]
-           [--only had|peer] [--keep] [--out FILE]
+compare.py [--crash 5] [--cut 3] [--move 3] [--ask 7] [--token 1000] [--fence ns|ipmi]
+           [--detection 1s ...] [--only had|peer] [--keep] [--out FILE]
 
 Two labs of two nodes stand side by side: the same namespaces, the same power daemon, the same OCF
 scripts (IPaddr2, then a Dummy), the same fence agent, the same observer (ICMP echo to the service address
@@ -120,6 +120,13 @@ def await_answer(ping, after, patience):
         time.sleep(0.05)
 
 
+def took(lab, *command):
+    """Of a command on the first node, entering the node included."""
+    began = mono()
+    lab.run(lab.nodes[0], *command)
+    return since(mono(), began)
+
+
 def await_caches():
     """Start-up caches are made in the background when a program is first run."""
     making = "/var/cache/ha/*" + os.environ["HA_HOME"].replace("/", "-") + ".aot.making"
@@ -155,9 +162,9 @@ class Had:
         self.address = f"10.77.{self.lab.cfg['subnet']}.100"
 
     def status(self, node):
-        return self.ask(node, "status")
+        return self.get(node, "status")
 
-    def ask(self, node, what):
+    def get(self, node, what):
         answer = self.lab.run(
             node, "curl", "-s", "-m", "5", "--unix-socket", "/run/had/api.sock",
             "http://had/v1/" + what, check=False,
@@ -178,7 +185,7 @@ class Had:
 
     def start_began(self, log):
         """When the executor of the node that stays began the address's start, by its history."""
-        history = self.ask(self.stays, "situation")["snapshot"]["nodes"][self.stays]["history"]
+        history = self.get(self.stays, "situation")["snapshot"]["nodes"][self.stays]["history"]
         began = next(r["lastRun"] for r in history if (r["resource"], r["operation"]) == ("vip", "start"))
         wall = datetime.strptime(began[:26].rstrip("Z"), "%Y-%m-%dT%H:%M:%S.%f")
         return wall.replace(tzinfo=timezone.utc).timestamp() - log.offset
@@ -243,6 +250,10 @@ class Had:
             "started_before_off": unsafe(off, began, gap[2] if kind == "cut" else None),
             "victim_let_go": since(other.first(r"no authority", t0), t0) if kind == "cut" else None,
         }
+
+    def ask(self):
+        hactl = os.environ["HA_HOME"] + "/bin/hactl"
+        return {"status": took(self.lab, hactl, "status"), "explain": took(self.lab, hactl, "explain", "vip")}
 
     def move(self):
         lab = self.lab
@@ -335,6 +346,12 @@ class Peer:
         measure.settle({"vip": victim, "d1": victim})
         return figures
 
+    def ask(self):
+        return {
+            "status": took(self.lab, "crm_mon", "-1"),
+            "explain": took(self.lab, "crm_resource", "--why", "-r", "vip"),
+        }
+
     def move(self):
         lab = self.lab
         source = measure.where(measure.mon())["vip"]
@@ -374,6 +391,7 @@ STAGES = {
     "crash": FAILOVER,
     "cut": FAILOVER,
     "move": ["command", "stopped", "vip_started", "all_started", "service_gap"],
+    "ask": ["status", "explain"],
 }
 WORDS = {"off_to_start": "first start begins after off confirmed"}
 
@@ -420,7 +438,7 @@ def run(stacks, arguments):
     for kind, number in plan:
         for stack in stacks:
             try:
-                figures = stack.move() if kind == "move" else stack.fault(kind)
+                figures = stack.fault(kind) if STAGES[kind] is FAILOVER else getattr(stack, kind)()
             except Exception as e:  # one failed run must not cost the others
                 figures = {"error": repr(e)}
             figures = {**figures, "stack": stack.name, "kind": kind, "run": number}
@@ -432,7 +450,7 @@ def run(stacks, arguments):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    for kind, count in (("crash", 5), ("cut", 3), ("move", 3)):
+    for kind, count in (("crash", 5), ("cut", 3), ("move", 3), ("ask", 7)):
         parser.add_argument("--" + kind, type=int, default=count)
     parser.add_argument("--token", type=int, default=1000)
     parser.add_argument("--fence", choices=("ns", "ipmi"), default="ns")
