@@ -64,6 +64,8 @@
     <junit.version>5.14.0</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <selenium.version>4.55.0</selenium.version>
+    <axe.version>4.11.1</axe.version>
     <archunit.version>1.5.0</archunit.version>
     <jmh.version>1.37</jmh.version>
 

@@ -46,7 +46,8 @@ record Site(
           + DETECTION.toSeconds()
           + "s, fence-timeout: ";
 
-  private static final List<String> NAMES = List.of("alice", "bob", "carol", "dave");
+  private static final List<String> NAMES =
+      List.of("alice", "bob", "carol", "dave", "erin", "frank", "grace", "heidi");
 
   /** How nodes are fenced. */
   enum Fencing {

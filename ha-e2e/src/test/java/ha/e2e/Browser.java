@@ -1,0 +1,255 @@
+package ha.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
+
+/** This machine's Chromium, which knows no address but loopback. */
+final class Browser implements AutoCloseable {
+  private static final int MOST_TABS = 100;
+
+  private final ChromeDriver driver;
+
+  /** With both programs named, Selenium neither loads anything nor reports to anybody. */
+  Browser() {
+    ChromeOptions options =
+        new ChromeOptions()
+            .setBinary(onPath("chromium", "chromium"))
+            .addArguments(
+                "--headless",
+                "--disable-gpu",
+                "--disable-dev-shm-usage",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--no-first-run",
+                "--disable-quic",
+                "--no-proxy-server",
+                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
+    if ("root".equals(System.getProperty("user.name"))) {
+      options.addArguments("--no-sandbox");
+    }
+    options.setAcceptInsecureCerts(true);
+    options.setCapability("goog:loggingPrefs", Map.of(LogType.BROWSER, "ALL"));
+    File program = onPath("chromedriver", "chromium-driver");
+    driver =
+        new ChromeDriver(
+            new ChromeDriverService.Builder().usingDriverExecutable(program).build(), options);
+    driver.manage().timeouts().scriptTimeout(TestCluster.PATIENCE);
+    size(1280, 800);
+  }
+
+  private static File onPath(String name, String debianPackage) {
+    Path found =
+        Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
+            .map(directory -> Path.of(directory, name))
+            .filter(Files::isExecutable)
+            .findFirst()
+            .orElse(Path.of("/usr/bin", name));
+    Needs.program(found, debianPackage);
+    return found.toFile();
+  }
+
+  // ---- what a person does --------------------------------------------------------------------
+
+  /** As in a new tab. */
+  void open(String link) {
+    driver.get("about:blank");
+    driver.get(link);
+  }
+
+  /** Goes to a page of the console, and waits until all its panels have their answers. */
+  void go(String page) {
+    run(
+        """
+        if (location.hash === arguments[0]) return;
+        location.hash = arguments[0];
+        await new Promise((done) => addEventListener("hashchange", () => setTimeout(done), { once: true }));
+        """,
+        "#/" + page);
+    await(
+        "the page is complete",
+        "document.querySelector('h1') && !document.querySelector('[aria-busy]')");
+  }
+
+  void press(CharSequence... keys) {
+    new Actions(driver).sendKeys(keys).perform();
+  }
+
+  /** Presses Tab until the focus is on what says so. */
+  void tabTo(String text) {
+    List<String> passed = new ArrayList<>();
+    while (passed.size() < MOST_TABS) {
+      press(Keys.TAB);
+      passed.add(
+          String.valueOf(
+              run("const at = document.activeElement; return (at.labels?.[0] ?? at).innerText")));
+      if (passed.getLast().startsWith(text)) {
+        return;
+      }
+    }
+    throw new AssertionError("Tab does not lead to '" + text + "', only to " + passed);
+  }
+
+  void click(String button) {
+    By named = By.xpath("//button[starts-with(normalize-space(), '" + button + "')]");
+    TestCluster.await("a button " + button, () -> !driver.findElements(named).isEmpty());
+    driver.findElement(named).click();
+  }
+
+  void size(int width, int height) {
+    driver.executeCdpCommand(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+  }
+
+  /** What the operating system prefers: {@code dark} or {@code light}. */
+  void colours(String scheme) {
+    driver.executeCdpCommand(
+        "Emulation.setEmulatedMedia",
+        Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+  }
+
+  void forgetCookies() {
+    driver.manage().deleteAllCookies();
+  }
+
+  // ---- what is seen --------------------------------------------------------------------------
+
+  String address() {
+    return String.valueOf(driver.getCurrentUrl());
+  }
+
+  /** Of all that the selector finds, white space as single blanks. */
+  List<String> texts(String selector) {
+    return strings(
+        "return [...document.querySelectorAll(arguments[0])].map((e) =>"
+            + " e.innerText.replace(/\\s+/g, ' ').trim())",
+        selector);
+  }
+
+  void awaitText(String selector, String text) {
+    try {
+      TestCluster.await(
+          "'" + text + "' in " + selector,
+          () -> texts(selector).stream().anyMatch(seen -> seen.contains(text)));
+    } catch (AssertionError e) {
+      throw new AssertionError(e.getMessage() + "; the page says " + texts("body"), e);
+    }
+  }
+
+  /** Until an expression of JavaScript holds. */
+  void await(String what, String expression) {
+    TestCluster.await(what, () -> holds(expression));
+  }
+
+  boolean holds(String expression) {
+    return run("return Boolean(" + expression + ")").equals(true);
+  }
+
+  /** Runs the body of an asynchronous function in the page. */
+  Object run(String script, Object... arguments) {
+    return Objects.requireNonNullElse(
+        driver.executeScript(
+            "return (async function () {" + script + "}).apply(null, arguments)", arguments),
+        "");
+  }
+
+  List<String> strings(String script, Object... arguments) {
+    return ((List<?>) run(script, arguments)).stream().map(String::valueOf).toList();
+  }
+
+  /** What axe finds on the page as it is, in light and in dark. */
+  List<String> barriers() {
+    if (!holds("window.axe")) {
+      driver.executeScript(axe());
+    }
+    List<String> found = new ArrayList<>();
+    for (String scheme : List.of("dark", "light")) {
+      colours(scheme);
+      found.addAll(
+          strings(
+              """
+              const { violations } = await axe.run({ preload: false, resultTypes: ["violations"] });
+              return violations.flatMap((v) => v.nodes.map((n) => `${arguments[0]}: ${v.id}: ${n.html}: ${n.failureSummary}`));
+              """,
+              scheme));
+    }
+    return found;
+  }
+
+  private static String axe() {
+    try (InputStream in = Browser.class.getResourceAsStream("/axe.min.js")) {
+      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * What the browser has complained of since it was last asked: exceptions, and whatever the
+   * content security policy has stopped. A daemon that is dead or refuses is no fault of a page.
+   */
+  List<String> complaints() {
+    return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
+        .map(LogEntry::getMessage)
+        .filter(line -> !line.matches("https://127\\.0\\.0\\.1:\\d+/v1/\\S+ - Failed to load .*"))
+        .toList();
+  }
+
+  /** The page has asked nobody but who served it. */
+  void checkRequests() {
+    String origin = String.valueOf(run("return location.origin"));
+    assertThat(strings("return performance.getEntriesByType('resource').map((e) => e.name)"))
+        .allMatch(address -> address.startsWith(origin + "/"));
+  }
+
+  /** Processor time that the page's thread has used: scripts, styles, layout. */
+  double threadSeconds() {
+    run("await new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)))");
+    driver.executeCdpCommand("Performance.enable", Map.of());
+    Object all = driver.executeCdpCommand("Performance.getMetrics", Map.of()).get("metrics");
+    return ((List<?>) Objects.requireNonNull(all))
+        .stream()
+            .map(metric -> (Map<?, ?>) metric)
+            .filter(metric -> "ThreadTime".equals(metric.get("name")))
+            .mapToDouble(metric -> Double.parseDouble(String.valueOf(metric.get("value"))))
+            .sum();
+  }
+
+  /** For people: below {@code target/e2e}. */
+  void photograph(String name) {
+    try {
+      Files.write(
+          Files.createDirectories(Path.of("target", "e2e")).resolve(name + ".png"),
+          driver.getScreenshotAs(OutputType.BYTES));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    driver.quit();
+  }
+}

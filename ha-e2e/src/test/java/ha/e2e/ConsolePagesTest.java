@@ -1,0 +1,276 @@
+package ha.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import ha.api.ConsoleLink;
+import ha.api.ConsoleRequest;
+import ha.api.Endpoints;
+import ha.cli.Hactl;
+import ha.model.json.Json;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.openqa.selenium.Keys;
+import picocli.CommandLine;
+
+/** The console's pages in a real browser, served by real daemons. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ConsolePagesTest {
+  @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3);
+
+  private static final String MORE =
+      """
+        site: {group: {address: {agent: dummy}, server: {agent: dummy}}}
+      constraints:
+        - order: [cache, site]
+        - together: [site, cache]
+      access: {viewer: user:nobody}
+      """;
+
+  private Optional<Browser> started = Optional.empty();
+
+  @BeforeAll
+  void startBrowser() {
+    started = Optional.of(new Browser());
+  }
+
+  @AfterEach
+  void browserHasNoComplaint() {
+    started.orElseThrow().checkRequests();
+    assertThat(started.orElseThrow().complaints()).isEmpty();
+  }
+
+  @AfterAll
+  void closeBrowser() {
+    started.ifPresent(Browser::close);
+  }
+
+  static String link(TestCluster cluster, String node) {
+    return TestCluster.done(
+            cluster.call(node, Endpoints.CONSOLE, new ConsoleRequest(Optional.empty())))
+        .link();
+  }
+
+  private Browser loggedIn(TestCluster cluster, String node) {
+    if (!TestCluster.runs(cluster.awaitWhole(), "server")) {
+      cluster.apply(node, MORE);
+      cluster.await(node, "all runs", s -> TestCluster.runs(s, "server") && s.settled());
+    }
+    Browser browser = started.orElseThrow();
+    browser.open(link(cluster, node));
+    browser.awaitText(".truth", "Live");
+    return browser;
+  }
+
+  @Test
+  void linkLetsInOnceAndLeavesNoTrace(TestCluster cluster) {
+    Browser browser = started.orElseThrow();
+    String link = link(cluster, "alice");
+
+    browser.open(link);
+    browser.awaitText(".truth", "from alice");
+    assertThat(browser.address()).endsWith("/#/");
+
+    browser.press("?");
+    browser.click("Log out");
+    browser.awaitText("h1", "Not logged in");
+
+    browser.open(link);
+    browser.awaitText("main", "was used already");
+    assertThat(browser.barriers()).isEmpty();
+  }
+
+  @Test
+  void everyPageIsCompleteAndFreeOfBarriers(TestCluster cluster) {
+    Browser browser = loggedIn(cluster, "alice");
+    String[][] pages = {
+      {"", "started on " + cluster.webNode()},
+      {"timeline", "definitions applied: test"},
+      {"dependencies", "site runs where cache runs"},
+      {"fencing", "Every other member can fence it"},
+      {"orders", "goes by its definitions alone"},
+      {"definitions/3", "agent: stateful"},
+      {"node/bob", "Not yet: take it out first"},
+      {"resource/web", "web runs on " + cluster.webNode()},
+    };
+    for (String[] page : pages) {
+      browser.go(page[0]);
+      browser.awaitText("main", page[1]);
+      assertThat(browser.texts(".refusal")).as(page[0]).isEmpty();
+      assertThat(browser.barriers()).as(page[0]).isEmpty();
+      browser.size(360, 740);
+      boolean fits = browser.holds("document.documentElement.scrollWidth <= innerWidth");
+      browser.size(1280, 800);
+      assertThat(fits).as("%s fits a phone", page[0]).isTrue();
+    }
+  }
+
+  @Test
+  void nodeIsTakenOutByKeyboardAfterItsEffectWasShown(TestCluster cluster) {
+    Browser browser = loggedIn(cluster, "alice");
+    String node = cluster.webNode();
+    browser.go("node/" + node);
+
+    browser.tabTo("Take out");
+    browser.press(Keys.ENTER, Keys.ENTER);
+    browser.awaitText("dialog", "move web from " + node);
+    browser.tabTo("Reason");
+    browser.press("it's the fan");
+    browser.awaitText("dialog code", "hactl standby " + node + " --reason 'it'\\''s the fan'");
+    assertThat(browser.barriers()).isEmpty();
+    assertThat(cluster.awaitWhole().overrides()).as("nothing is ordered yet").isEmpty();
+
+    browser.tabTo("Put " + node + " in standby");
+    browser.press(Keys.ENTER);
+    browser.awaitText("dialog", "The cluster has settled");
+    assertThat(cluster.webNode()).isNotEqualTo(node);
+    browser.press(Keys.ESCAPE);
+    browser.awaitText("main", "Yes, " + node + " may be switched off now");
+
+    browser.press("5");
+    browser.awaitText("tbody tr", "it's the fan");
+    assertThat(browser.barriers()).isEmpty();
+    assertThat(cluster.hactl("bob", "unstandby", node).exitCode()).isZero();
+    browser.awaitText("main", "goes by its definitions alone");
+  }
+
+  @Test
+  void fencingTakesTheNameAndAReason(TestCluster cluster) {
+    Browser browser = loggedIn(cluster, "alice");
+    browser.go("node/bob");
+    String ready = "!document.querySelector('dialog .primary').disabled";
+
+    browser.click("Fence");
+    browser.awaitText("dialog", "bob is switched off");
+    browser.tabTo("Reason");
+    browser.press("test", Keys.TAB, "bo", Keys.ENTER);
+    assertThat(browser.holds(ready)).isFalse();
+    browser.press("b");
+    assertThat(browser.holds(ready)).isTrue();
+    browser.press(Keys.ESCAPE);
+
+    assertThat(cluster.historyText("alice")).noneMatch(line -> line.contains("fence/bob"));
+  }
+
+  @Test
+  void whatWasImaginedHappensAndThePageSaysHowOldItIs(TestCluster cluster) {
+    String victim = cluster.webNode();
+    String survivor = cluster.other(victim).name();
+    Browser browser = loggedIn(cluster, victim);
+    browser.click("If it dies: " + victim);
+    browser.awaitText("tbody th", "would move to");
+    String heir = webRow(browser).replaceFirst(".* would move to (\\w+).*", "$1");
+    assertThat(browser.barriers()).isEmpty();
+    browser.photograph("console-what-if");
+
+    cluster.node(victim).staysOff(true);
+    cluster.node(victim).powerOff();
+    browser.awaitText(".truth", "No news from " + victim);
+    assertThat(browser.holds("document.querySelector('main.stale')")).isTrue();
+    assertThat(browser.texts("h1").getFirst()).startsWith("Last known");
+    assertThat(browser.barriers()).isEmpty();
+
+    browser.open(link(cluster, survivor));
+    browser.awaitText("thead th", "off (fenced)");
+    cluster.awaitWebElsewhere(victim);
+    assertThat(cluster.webNode()).isEqualTo(heir);
+    TestCluster.await("the map follows", () -> webRow(browser).endsWith("started on " + heir));
+    browser.go("timeline");
+    browser.awaitText(".events .is-bad", victim + " lost");
+
+    browser.go("");
+    cluster.node(victim).staysOff(false);
+    cluster.node(victim).powerOff();
+    cluster.node(victim).powerOn();
+    browser.awaitText(".verdict", "3 of 3 nodes");
+  }
+
+  private static String webRow(Browser browser) {
+    return browser.texts("tbody th").stream().filter(t -> t.startsWith("web")).findAny().orElse("");
+  }
+
+  @Test
+  void panelFailsAlone(TestCluster cluster) {
+    Browser browser = loggedIn(cluster, "alice");
+    browser.run(
+        """
+        const real = fetch;
+        window.fetch = (path, how) =>
+          path.includes("/explain") ? Promise.resolve(Response.json({})) : real(path, how);
+        """);
+
+    browser.go("resource/site");
+
+    browser.awaitText(".refusal", "cannot be shown");
+    browser.awaitText("main", "site starts after cache starts");
+    browser.go("orders");
+    assertThat(browser.complaints()).isNotEmpty().allMatch(line -> line.contains("TypeError"));
+  }
+
+  @Test
+  void everyLineThatIsShownIsOneOfHactl(TestCluster cluster) {
+    List<String> lines =
+        loggedIn(cluster, "alice")
+            .strings(
+                """
+                const { advised, shellLine, maintenance, ...others } = await import("/base/commands.js");
+                const all = Object.values(others).map((make) => make("one", "two"));
+                return [...all, maintenance(true, { node: "one" }), maintenance(false)].map((c) =>
+                  [...c.line, ...(c.expires ? ["--until", "1h"] : []), "--reason", "why"].join(" "));
+                """);
+
+    assertThat(lines).hasSizeGreaterThan(10);
+    for (String line : lines) {
+      assertThatCode(() -> new CommandLine(Hactl.commands()).parseArgs(line.split(" ")))
+          .as(line)
+          .doesNotThrowAnyException();
+    }
+  }
+
+  @Test
+  void viewerSeesAllAndIsOfferedNothing(TestCluster cluster) {
+    Needs.root();
+    Browser browser = loggedIn(cluster, "alice");
+    browser.go("node/bob");
+    assertThat(browser.texts("main [aria-haspopup]")).isNotEmpty();
+    browser.forgetCookies();
+
+    browser.open(linkOfNobody(cluster));
+
+    browser.awaitText(".who", "nobody · viewer");
+    assertThat(browser.texts("nav a")).contains("Timeline").doesNotContain("Definitions");
+    for (String page :
+        List.of("", "dependencies", "fencing", "orders", "node/bob", "resource/web")) {
+      browser.go(page);
+      assertThat(browser.texts("main [aria-haspopup], .refusal")).as(page).isEmpty();
+    }
+  }
+
+  /** That user is let into the directories of the test and of the build, and no further. */
+  private static String linkOfNobody(TestCluster cluster) {
+    Tool.Result said =
+        Tool.run(
+            "setpriv",
+            "--reuid=nobody",
+            "--regid=nogroup",
+            "--clear-groups",
+            "--inh-caps=+dac_read_search",
+            "--ambient-caps=+dac_read_search",
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-cp",
+            System.getProperty("java.class.path"),
+            "ha.cli.Hactl",
+            "console",
+            "--output=json",
+            "--socket=" + cluster.site().socket("alice"));
+    assertThat(said.exitCode()).as(said.said()).isZero();
+    return Json.read(said.said(), ConsoleLink.class).link();
+  }
+}
