@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures the console with 8 daemons and 300 resources. By its name it is no part of the build;
- * docs/PERFORMANCE.md has its command.
+ * docs/CONSOLE.md has its command.
  */
 class ConsoleAtScale {
   private static final int RESOURCES = 300;
@@ -32,7 +32,7 @@ class ConsoleAtScale {
       cluster.apply("alice", machines());
       cluster.awaitAny("all run", s -> TestCluster.runs(s, "vm" + RESOURCES) && s.settled());
       browser.open(ConsolePagesTest.link(cluster, "alice"));
-      browser.awaitText("h1", "All is well");
+      browser.awaitText(".verdict", "resources running");
       assertThat(browser.texts("tbody th")).hasSizeGreaterThan(RESOURCES);
       browser.photograph("console-at-scale");
       for (String page : List.of("timeline", "dependencies", "node/bob", "")) {
