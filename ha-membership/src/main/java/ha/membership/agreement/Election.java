@@ -343,7 +343,7 @@ final class Election {
           life.getValue().standing() != Standing.MEMBER
               || node.equals(state.self)
               || desired.containsKey(node)
-              || (candidates.contains(node) && state.peers.canJudge())
+              || (candidates.contains(node) && state.peers.canJudge() && isLasting())
               || shunned.containsKey(node)
               || !state.configured(node)
               || state.peers.of(node).incarnation.newerThan(incarnation)
@@ -354,6 +354,14 @@ final class Election {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Whether two have missed each other for long enough to leave one out. A daemon that wakes hears
+   * the others one after the other, and says so in between.
+   */
+  private boolean isLasting() {
+    return state.past(desiredSince, state.settings.detection().dividedBy(2));
   }
 
   private Duration settle() {

@@ -2,6 +2,7 @@ package ha.membership.agreement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.model.definition.ClusterSettings;
 import ha.model.detection.Silence;
 import java.time.Duration;
 import java.util.List;
@@ -70,6 +71,19 @@ final class SilencesTest {
     world.host("carol").pause(Duration.ofSeconds(2));
     world.run(Duration.ofSeconds(2));
     assertTold("carol", Silence.Kind.PAUSED, 2000);
+  }
+
+  /** Who wakes hears the others one after the other, and says so in between. */
+  @Test
+  void aPauseBetweenLeaseAndDetectionCostsNobodyElseItsPlace() {
+    ClusterSettings patient = world.settings.with(Duration.ofSeconds(3), Duration.ofMillis(800));
+    world.all().forEach(host -> host.event(new AgreementEvent.SettingsChanged(patient)));
+    for (int round = 0; round < 8; round++) {
+      world.host(round % 2 == 0 ? "bob" : "carol").pause(Duration.ofMillis(1000 + 13L * round));
+      world.run(Duration.ofSeconds(4));
+    }
+    assertThat(world.committed.values()).noneMatch(entry -> entry.contains("NodeLost"));
+    assertThat(world.together(world.all())).isTrue();
   }
 
   @Test
