@@ -45,18 +45,24 @@ final class OrderOptions {
   }
 
   boolean yes() {
-    return yes.getValue();
+    return value(yes, Boolean.class);
   }
 
   String reason() {
-    return reason.getValue();
+    return value(reason, String.class);
   }
 
   boolean waits() {
-    return !noWait.<Boolean>getValue();
+    return !value(noWait, Boolean.class);
   }
 
   Duration timeout() {
-    return timeout.getValue();
+    return value(timeout, Duration.class);
+  }
+
+  /** Also for a command that does not offer them: picocli sets nothing that it does not parse. */
+  private static <T> T value(OptionSpec option, Class<T> type) {
+    Object given = option.getValue();
+    return type.cast(given == null ? option.initialValue() : given);
   }
 }
