@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether this node should propose a term now, and with whom. */
@@ -266,10 +267,25 @@ final class Election {
   }
 
   /**
-   * Of the candidates a set in which all hear each other: the one that misses most of the others
-   * goes first; of equals the later in rank.
+   * Of the candidates a set in which all hear each other. A member that is left out is fenced, a
+   * newcomer only waits: so newcomers give way, unless there is no quorum without them.
    */
   private SortedMap<NodeName, Incarnation> clique(SortedSet<NodeName> candidates) {
+    MembershipRecord membership = state.journal.tailMembership();
+    SortedMap<NodeName, Incarnation> sparing =
+        clique(
+            candidates,
+            node -> !membership.isOneOf(node, state.peers.of(node).incarnation, Standing.MEMBER));
+    boolean all = sparing.keySet().containsAll(candidates);
+    return all || state.hasQuorum(sparing.keySet()) ? sparing : clique(candidates, _ -> false);
+  }
+
+  /**
+   * Of those that miss others, who gives way goes first; then who misses most; of equals the later
+   * in rank.
+   */
+  private SortedMap<NodeName, Incarnation> clique(
+      SortedSet<NodeName> candidates, Predicate<NodeName> givesWay) {
     List<NodeName> rest = new ArrayList<>(candidates);
     rest.sort(byRank());
     boolean whole = state.peers.missNone(candidates);
@@ -282,8 +298,9 @@ final class Election {
             rest.stream()
                 .filter(two -> !two.equals(one) && !state.peers.hearEachOther(one, two))
                 .count();
-        if (missing > 0 && missing >= most) {
-          most = missing;
+        long weight = missing + (givesWay.test(one) ? rest.size() : 0);
+        if (missing > 0 && weight >= most) {
+          most = weight;
           worst = i;
         }
       }
