@@ -1,6 +1,7 @@
 package ha.cli.definitions;
 
 import ha.model.definition.Definitions;
+import ha.model.node.MachineName;
 import ha.model.node.NodeConfigReader;
 import ha.model.yaml.AgentCatalog;
 import ha.model.yaml.Finding;
@@ -22,11 +23,13 @@ import java.util.ServiceLoader;
  * @param definitions where they can be used
  */
 public record OfflineCheck(List<Finding> findings, Optional<Definitions> definitions) {
+  private static final Path OWN = Path.of("/etc/had/had.yaml");
+
   /** Checks {@code file}. */
   public static OfflineCheck of(DefinitionsFile file) {
     if (FileFormat.of(file.text()).equals(Optional.of(FileFormat.NODE_CONFIG))) {
       return new OfflineCheck(
-          NodeConfigReader.findings(file.label(), file.text()), Optional.empty());
+          NodeConfigReader.findings(file.label(), file.text(), machine(file)), Optional.empty());
     }
     Optional<AgentCatalog> agents = ServiceLoader.load(AgentCatalog.class).findFirst();
     YamlReader plain = new YamlReader(new QuartzCron());
@@ -35,6 +38,12 @@ public record OfflineCheck(List<Finding> findings, Optional<Definitions> definit
     List<Finding> all = new ArrayList<>(read.findings());
     read.definitions().ifPresent(d -> all.addAll(FenceFindings.of(d, directory(file))));
     return new OfflineCheck(all, read.definitions());
+  }
+
+  /** A node's file that lies elsewhere may well be meant for another machine. */
+  private static Optional<MachineName> machine(DefinitionsFile file) {
+    boolean own = Path.of(file.label()).toAbsolutePath().normalize().equals(OWN);
+    return own ? MachineName.read() : Optional.empty();
   }
 
   /** Where names of files in the definitions start from. */

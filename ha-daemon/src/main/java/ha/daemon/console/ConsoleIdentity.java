@@ -5,6 +5,7 @@ import ha.model.NodeName;
 import ha.model.file.PrivateFiles;
 import ha.model.file.SecretFile;
 import ha.model.file.TextFile;
+import ha.model.node.MachineName;
 import ha.model.node.NodeConfig;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -108,12 +109,7 @@ record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
     return figures.contains(":") ? "[" + figures + "]" : figures;
   }
 
-  /** As the kernel has it: no name server is waited for. */
   private String machine() {
-    try {
-      return TextFile.readAny(Path.of("/proc/sys/kernel/hostname")).strip();
-    } catch (IOException e) {
-      return node.value();
-    }
+    return MachineName.read().map(MachineName::value).orElse(node.value());
   }
 }

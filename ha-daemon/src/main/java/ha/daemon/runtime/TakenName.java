@@ -2,10 +2,8 @@ package ha.daemon.runtime;
 
 import ha.api.WhyEnded;
 import ha.model.NodeName;
-import ha.model.file.TextFile;
+import ha.model.node.MachineName;
 import ha.model.node.NodeConfig;
-import java.io.IOException;
-import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,20 +22,12 @@ final class TakenName {
 
   /** What is wrong, and the likely cause: a file that was copied from that machine. */
   private static String sentence(NodeName node) {
-    String machine = machine();
     String taken =
         "had.yaml says node: " + node + ", and the cluster has a living " + node + " already";
-    return machine.isEmpty() || machine.equals(node.value())
-        ? taken + "; every node needs a name of its own"
-        : "%s; this machine is called %2$s: if the file was copied, write node: %2$s"
-            .formatted(taken, machine);
-  }
-
-  private static String machine() {
-    try {
-      return TextFile.readAny(Path.of("/proc/sys/kernel/hostname")).strip();
-    } catch (IOException e) {
-      return "";
-    }
+    return MachineName.read()
+        .filter(machine -> !machine.isOf(node.value()))
+        .map(machine ->
+            taken + "; this machine is called " + machine.value() + ": " + machine.ifCopied())
+        .orElse(taken + "; every node needs a name of its own");
   }
 }

@@ -71,9 +71,21 @@ public final class NodeConfigReader {
     }
   }
 
-  /** What is wrong with the text of such a file; empty: nothing. */
-  public static List<Finding> findings(String label, String text) {
-    return checked(label, text, Repeated.AN_ERROR).findings();
+  /**
+   * What is wrong with the text of such a file; empty: nothing.
+   *
+   * @param machine whose file it is, where that is known
+   */
+  public static List<Finding> findings(String label, String text, Optional<MachineName> machine) {
+    PlainFile file = checked(label, text, Repeated.AN_ERROR);
+    Optional<String> node = file.value("node").filter(NodeConfigReader::isName);
+    if (node.isPresent() && machine.isPresent() && !machine.get().isOf(node.get())) {
+      file.doubt(
+          "node",
+          "node is " + node.get() + ", but this machine is called " + machine.get().value(),
+          machine.get().ifCopied());
+    }
+    return file.findings();
   }
 
   private static PlainFile checked(String label, String text, Repeated repeated) {

@@ -38,6 +38,13 @@ public final class PlainFile {
     fields.ifPresent(all -> all.wrong(key, expected, fix));
   }
 
+  /** Tells of a value that is allowed, and likely not meant. */
+  public void doubt(String key, String message, String fix) {
+    fields
+        .flatMap(all -> all.entry(key))
+        .ifPresent(entry -> findings.warning(entry.value().position(), message, "", fix));
+  }
+
   /** All that is wrong, by place. */
   public List<Finding> findings() {
     return findings.sorted();

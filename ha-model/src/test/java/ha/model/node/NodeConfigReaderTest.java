@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,12 +114,23 @@ final class NodeConfigReaderTest {
   @Test
   void aKeyThatIsThereTwiceIsAnErrorToCheckAndAWarningToTheDaemon() throws Exception {
     String text = "node: alice\nkey-file: /a\n\nkey-file: /b\n";
-    assertThat(NodeConfigReader.findings("had.yaml", text))
+    assertThat(NodeConfigReader.findings("had.yaml", text, Optional.empty()))
         .singleElement()
         .asString()
         .startsWith("had.yaml:4:1: error: key 'key-file' is there twice, first on line 2");
     assertThat(read(text).keyFile()).isEqualTo(Path.of("/b"));
     assertThat(warnings).hasSize(1);
+  }
+
+  @Test
+  void theNameOfAnotherMachineIsAWarning() {
+    Optional<MachineName> bob = Optional.of(new MachineName("bob.example.org"));
+    assertThat(NodeConfigReader.findings("had.yaml", "node: bob\n", bob)).isEmpty();
+    assertThat(NodeConfigReader.findings("had.yaml", "node: alice\n", bob))
+        .singleElement()
+        .hasToString(
+            "had.yaml:1:7: warning: node is alice, but this machine is called bob.example.org;"
+                + " fix: if the file was copied, write node: bob.example.org");
   }
 
   @Test

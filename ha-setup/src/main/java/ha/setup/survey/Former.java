@@ -3,6 +3,7 @@ package ha.setup.survey;
 import ha.membership.ledger.LedgerStore;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.node.MachineName;
 import ha.model.node.NodeConfig;
 import ha.model.node.NodeConfigReader;
 import ha.model.node.NodeConfigReader.InvalidNodeConfig;
@@ -82,7 +83,7 @@ record Former(
 
   /** What names another machine, or stands alone, came from elsewhere. */
   private static Optional<Concern> copied(FormerSetup setup, Path file, String machine) {
-    Optional<String> other = setup.node().filter(node -> !isName(node, machine));
+    Optional<String> other = setup.node().filter(node -> !new MachineName(machine).isOf(node));
     if (other.isPresent()) {
       return Optional.of(
           setup.ledger()
@@ -102,10 +103,5 @@ record Former(
                 "there is a cluster's key and nothing else, so it was copied here or left behind",
                 "rm " + KEY + ", unless you have put it there for this set-up"))
         : Optional.empty();
-  }
-
-  /** A machine may call itself by its full name. */
-  private static boolean isName(String node, String machine) {
-    return node.equals(machine) || node.equals(machine.split("\\.", 2)[0]);
   }
 }
