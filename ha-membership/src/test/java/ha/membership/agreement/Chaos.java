@@ -154,7 +154,7 @@ final class Chaos {
         crash(host);
         crash(other);
       }
-      default -> hosts.forEach(this::backUp);
+      default -> hosts.forEach(Host::backUp);
     }
     write();
   }
@@ -183,14 +183,7 @@ final class Chaos {
   }
 
   private void later(Host host) {
-    world.at(Duration.ofMillis(random.nextInt(6000)), () -> backUp(host));
-  }
-
-  private void backUp(Host host) {
-    if (!host.running()) {
-      host.disk.setFull(false);
-      host.start();
-    }
+    world.at(Duration.ofMillis(random.nextInt(6000)), host::backUp);
   }
 
   /** Whoever thinks that it may act has something written down. */
@@ -224,7 +217,7 @@ final class Chaos {
   }
 
   private void keepUp() {
-    hosts.forEach(this::backUp);
+    hosts.forEach(Host::backUp);
     world.at(Duration.ofSeconds(3), this::keepUp);
   }
 }

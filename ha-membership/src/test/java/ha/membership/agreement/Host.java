@@ -137,6 +137,14 @@ final class Host {
     tick(process);
   }
 
+  /** Starts it if it does not run, with room on its disk: without, no daemon would begin. */
+  void backUp() {
+    if (!running()) {
+      disk.setFull(false);
+      start();
+    }
+  }
+
   private void tick(long of) {
     if (of != process || agreement == null) {
       return;
@@ -234,7 +242,7 @@ final class Host {
       case AgreementEffect.FencePeer request -> fence(request);
       case AgreementEffect.RestorePeer restore -> {
         if (fencingWorks) {
-          world.host(restore.node().value()).start();
+          world.host(restore.node().value()).backUp();
         }
         event(new AgreementEvent.PowerRestored(restore.node(), !fencingWorks));
       }
