@@ -19,6 +19,7 @@ final class Beats {
   private final AgreementState state;
   private final TreeMap<Long, Sent> sent = new TreeMap<>();
   private final TreeSet<NodeName> owed = new TreeSet<>();
+  private final TreeMap<NodeName, Long> counts = new TreeMap<>();
   private long seq;
   private MonoTime dueAt;
   private MonoTime calledAt;
@@ -93,12 +94,13 @@ final class Beats {
       boolean asks = watched || !state.peers.rests(node);
       boolean turn = watched ? due || state.beatSoon : misses.contains(node) ? calls : due && asks;
       if (turn || owed.contains(node)) {
+        long count = counts.merge(node, 1L, Long::sum);
         PeerMessage.Beat beat =
             beat(
                 authority,
                 echoes(Collections.singleton(node)),
                 Collections.emptySortedSet(),
-                Optional.of(new PeerMessage.Personal(hub, asks, misses)));
+                Optional.of(new PeerMessage.Personal(count, hub, asks, misses)));
         state.out.add(new AgreementEffect.Beat(Optional.of(node), state.incarnation, beat));
       }
     }

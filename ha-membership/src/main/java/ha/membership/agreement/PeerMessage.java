@@ -72,11 +72,12 @@ public sealed interface PeerMessage {
   /**
    * What a beat for one node says more.
    *
+   * @param count how many went to this node; the beats' own numbers count those to others, too
    * @param hub whether the sender watches all
    * @param asks whether it waits for an answer
    * @param misses the nodes that it does not hear both ways
    */
-  record Personal(boolean hub, boolean asks, SortedSet<NodeName> misses) {
+  record Personal(long count, boolean hub, boolean asks, SortedSet<NodeName> misses) {
     public Personal {
       misses = Collections.unmodifiableSortedSet(new TreeSet<>(misses));
     }

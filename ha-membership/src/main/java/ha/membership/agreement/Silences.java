@@ -56,7 +56,7 @@ final class Silences {
     MonoTime anchor;
 
     MonoTime heardAt;
-    long seq = Long.MAX_VALUE;
+    long count = Long.MAX_VALUE;
 
     Partner(Incarnation life, MonoTime now) {
       this.life = life;
@@ -94,17 +94,18 @@ final class Silences {
     }
     // Late is not lost, and a beat out of turn may go missing without leaving a gap.
     Duration gap = state.settings.heartbeat().multipliedBy(7).dividedBy(4);
+    long count = beat.personal().map(PeerMessage.Personal::count).orElse(beat.seq());
     MonoTime anchor = peer.anchor;
     if (isBetweenTerms() || !state.hubs.watch(peer.name)) {
       partner.anchor = state.now;
-    } else if (beat.seq() - 1 > partner.seq && state.past(partner.heardAt, gap)) {
+    } else if (count - 1 > partner.count && state.past(partner.heardAt, gap)) {
       lostBeat(peer.name, partner);
     }
     if (anchor != null && partner.anchor.before(anchor)) {
       ended(peer.name, partner, Silence.Kind.UNHEARD);
       partner.anchor = anchor;
     }
-    partner.seq = beat.seq();
+    partner.count = count;
     partner.heardAt = state.now;
   }
 

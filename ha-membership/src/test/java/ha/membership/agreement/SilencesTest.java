@@ -101,6 +101,27 @@ final class SilencesTest {
     assertThat(told()).anyMatch(one -> one.kind() == Silence.Kind.LOSSY);
   }
 
+  /** What a node says to those that rest does not go to its leader, and is not missed there. */
+  @Test
+  void amongManyLateBeatsAreNotTakenForLostOnes() {
+    World many = new World(5, Set.of(), "a", "b", "c", "d", "e", "f", "g");
+    many.startAll();
+    many.run(Duration.ofSeconds(2));
+    for (int i = 0; i < 30; i++) {
+      many.host("g").pause(Duration.ofMillis(200));
+      many.run(Duration.ofMillis(330));
+    }
+    assertThat(many.host("a").all(AgreementEffect.SilencesEnded.class))
+        .flatMap(AgreementEffect.SilencesEnded::silences)
+        .noneMatch(one -> one.kind() == Silence.Kind.LOSSY);
+
+    many.loss = 0.1;
+    many.run(Duration.ofSeconds(8));
+    assertThat(many.host("a").all(AgreementEffect.SilencesEnded.class))
+        .flatMap(AgreementEffect.SilencesEnded::silences)
+        .anyMatch(one -> one.kind() == Silence.Kind.LOSSY);
+  }
+
   @Test
   void nothingIsSentThatAnOlderDaemonCouldNotRead() {
     World older = new World(5, Set.of(), "alice", "bob", "carol");
