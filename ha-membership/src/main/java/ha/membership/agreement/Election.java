@@ -409,7 +409,9 @@ final class Election {
     unseen.removeAll(present);
     if (nobodyHasLedger && !ordered && !unseen.isEmpty()) {
       return Optional.of(
-          "waiting for " + unseen + ": the very first term needs every configured node that votes");
+          "waiting for "
+              + NodeWords.all(unseen)
+              + ": the very first term needs every configured node that votes");
     }
     return Optional.empty();
   }
@@ -422,7 +424,7 @@ final class Election {
         + electorate.votesOf(present)
         + " of "
         + electorate.votesOfAll()
-        + " votes are here, more than half are needed; waiting for any of "
-        + absent;
+        + " votes are here, more than half are needed; waiting for "
+        + NodeWords.any(absent);
   }
 }

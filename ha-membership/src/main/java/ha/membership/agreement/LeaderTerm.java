@@ -481,12 +481,13 @@ final class LeaderTerm {
       case INVITING, ASKING -> {
         TreeSet<NodeName> missing = new TreeSet<>(asked);
         missing.removeAll(promises.keySet());
-        yield "waiting for the promises of " + missing;
+        yield "waiting for the promise of " + NodeWords.all(missing);
       }
       case FETCHING ->
           "fetching newer entries" + (catchUp == null ? "" : " from " + catchUp.source());
       case WAITING -> "waiting until the leases of those left out have run out";
-      case BEGINNING -> "waiting until " + replication.behind(beginning) + " have the ledger";
+      case BEGINNING ->
+          "waiting for the ledger to reach " + NodeWords.all(replication.behind(beginning));
       case CLEARING -> "writing that this node is not the last one any more";
       case OPEN -> "open";
     };
