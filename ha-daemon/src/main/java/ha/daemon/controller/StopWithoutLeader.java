@@ -112,7 +112,8 @@ final class StopWithoutLeader {
 
   /**
    * Whether something ends here without quorum. With {@code fence}, too: the others switch this
-   * node off, and until they do, less runs here that they wait for.
+   * node off, and until they do, less runs here that they wait for. One of two keeps all: the other
+   * takes nothing over before this one is off.
    */
   static boolean givesUp(Definitions definitions) {
     return definitions.nodes().size() > 2
