@@ -415,6 +415,11 @@ public final class Endpoints {
 
   private Endpoints() {}
 
+  /** Whether a request line is one that whoever has any role may send, as often as they like. */
+  public static boolean isForViewers(String method, String path) {
+    return find(method, path).filter(endpoint -> endpoint.role() == VIEWER).isPresent();
+  }
+
   /** The endpoint of a request line. */
   public static Optional<Endpoint<?, ?>> find(String method, String path) {
     return ALL.stream()

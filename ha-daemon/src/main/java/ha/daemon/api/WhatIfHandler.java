@@ -60,8 +60,9 @@ final class WhatIfHandler {
       return Considered.refused(
           ApiError.Kind.USAGE, "'lost' names no node", "write {\"lost\": [\"NODE\"]}");
     }
+    Electorate electorate = Electorate.of(definitions);
     for (NodeName node : request.lost()) {
-      if (!Electorate.of(definitions).nodes().containsKey(node)) {
+      if (!electorate.nodes().containsKey(node)) {
         return Considered.refused(
             ApiError.Kind.NOT_FOUND, "no node '" + node + "'", "hactl status");
       }

@@ -1,6 +1,7 @@
 package ha.daemon.door;
 
 import ha.api.ApiError;
+import ha.api.Endpoints;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.yaml.YamlReader;
@@ -61,10 +62,11 @@ public final class ApiDoor {
   /** Answers a request of that caller. */
   public void take(
       Request request, CompletableFuture<Visitor> caller, Response response, Callback callback) {
-    long length = length(request);
-    if (length > LONGEST_BODY_BYTES) {
+    int most = most(request);
+    long length = length(request, most);
+    if (length > most) {
       // A client that is still writing would not read why it was refused.
-      ApiReply refusal = failed(unreadable(LONGEST_BODY_BYTES));
+      ApiReply refusal = failed(unreadable(most));
       Content.Source.consumeAll(request, Callback.from(() -> send(refusal, response, callback)));
       return;
     }
@@ -113,13 +115,20 @@ public final class ApiDoor {
     }
   }
 
+  /** A viewer's call goes over the cluster's links to the leader, and needs no more than a line. */
+  private static int most(Request request) {
+    return Endpoints.isForViewers(request.getMethod(), Request.getPathInContext(request))
+        ? RequestMemory.NOTHING_BYTES
+        : LONGEST_BODY_BYTES;
+  }
+
   /** The most that it brings; HTTP/2 need not say that it brings anything. */
-  private static long length(Request request) {
+  private static long length(Request request, int most) {
     boolean mayBring =
         request.getHeaders().contains(HttpHeader.TRANSFER_ENCODING)
             || (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2
                 && HttpMethod.POST.is(request.getMethod()));
-    return request.getLength() >= 0 ? request.getLength() : mayBring ? LONGEST_BODY_BYTES : 0;
+    return request.getLength() >= 0 ? request.getLength() : mayBring ? most : 0;
   }
 
   /** What a request brings; fails if that is more. */

@@ -1,6 +1,7 @@
 package ha.daemon.door;
 
 import ha.api.ApiJson;
+import ha.api.ApplyRequest;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.Order;
@@ -10,7 +11,6 @@ import ha.model.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -24,9 +24,6 @@ record Deed(String what, String reason, boolean changes) {
   private static final List<Endpoint<?, ?>> ONLY_ASKING =
       List.of(Endpoints.PREVIEW, Endpoints.WHAT_IF, Endpoints.NODE_LACKS, Endpoints.FENCE_PEER);
 
-  /** An {@link ha.api.ApplyRequest} without the definitions. */
-  private record Applied(String file, boolean dryRun, String reason) {}
-
   static Deed of(ApiCall call) {
     Optional<Endpoint<?, ?>> endpoint = Endpoints.find(call.method(), call.path());
     String name = (call.path().replaceFirst("^/v1/", "") + " " + call.query()).strip();
@@ -39,9 +36,8 @@ record Deed(String what, String reason, boolean changes) {
         Order order = ApiJson.read(bytes(call), OrderRequest.class).order();
         return new Deed(words(order), order.reason(), true);
       } else if (endpoint.filter(Endpoints.APPLY::equals).isPresent()) {
-        Applied applied = Json.read(bytes(call), Applied.class);
-        String reason = Objects.requireNonNullElse(applied.reason(), "");
-        return new Deed(name + " file=" + applied.file(), reason, !applied.dryRun());
+        ApplyRequest applied = ApiJson.read(bytes(call), ApplyRequest.class);
+        return new Deed(name + " file=" + applied.file(), applied.reason(), !applied.dryRun());
       }
     } catch (IllegalArgumentException e) {
       return new Deed(name + ", unreadable", "", changes);

@@ -9,7 +9,7 @@ import java.util.Deque;
  */
 final class RequestMemory {
   /** What every call may bring. */
-  static final long NOTHING_BYTES = 16 << 10;
+  static final int NOTHING_BYTES = 16 << 10;
 
   private final Deque<Guest> outside = new ArrayDeque<>();
   private long freeBytes;

@@ -91,10 +91,16 @@ final class FactsEdge implements AutoCloseable {
     log.end();
   }
 
-  /** On a thread of its own: a disk may hang, and others may be silent. */
+  /**
+   * On a thread of its own: a disk may hang, and others may be silent. What viewers ask is in
+   * memory, and however many they are, the loop waits for no thread of the kernel to begin.
+   */
   void find(CoreEffect.OfFacts wanted) {
-    Thread.ofPlatform()
-        .daemon()
+    boolean light =
+        wanted instanceof CoreEffect.GatherFacts(long _, ApiCall call)
+            && Endpoints.isForViewers(call.method(), call.path());
+    Thread.Builder thread = light ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
+    thread
         .name("facts")
         .start(() -> loop.post(new CoreEvent.FactsGathered(wanted.number(), reply(wanted))));
   }

@@ -108,10 +108,13 @@ final class WebConsoleTest extends ConsoleScene {
   }
 
   @Test
-  void longRequestArrivesWhole() {
+  void longRequestArrivesWholeUnlessAViewerMaySendIt() {
     String body = "x".repeat(1 << 20);
+    Browser browser = loggedIn();
+    assertThat(browser.send("POST", "/v1/what-if", body).body()).contains("longer than 16384");
+    definitions = definitions("operator");
     ApiCall call =
-        Json.read(loggedIn().send("POST", "/v1/what-if?a=b", body).body(), ApiCall.class);
+        Json.read(browser.send("POST", "/v1/config/apply?a=b", body).body(), ApiCall.class);
 
     assertThat(call.body()).hasSameSizeAs(body);
     assertThat(List.of(call.query(), call.author())).containsExactly("a=b", "anna@alice");

@@ -122,6 +122,14 @@ final class AuditTest {
   }
 
   @Test
+  void whatCannotBeReadIsWrittenDownAsSuch() {
+    ApiCall call = ANNA.call("POST", Endpoints.APPLY.path(), "", "null");
+    audit.watched(call, _ -> CompletableFuture.completedFuture(DENIED)).join();
+
+    assertThat(entries()).map(AuditEntry::what).containsExactly("config/apply, unreadable");
+  }
+
+  @Test
   void holdsNoSecret() {
     record Secret(String password) {}
     ApplyRequest apply =
