@@ -15,11 +15,15 @@ import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** What stands in a YAML text under a key that is called like a secret, however it is written. */
+/**
+ * What stands in a YAML text under a key that is called like a secret, however it is written; and
+ * the URLs of alerts, for those of chat systems let in whoever knows them.
+ */
 final class YamlSecrets {
   private final String text;
   private final Deque<Level> levels = new ArrayDeque<>();
   private final List<String> found = new ArrayList<>();
+  private boolean inAlerts;
 
   /** A mapping or a sequence that the reader is in. */
   private static final class Level {
@@ -61,7 +65,7 @@ final class YamlSecrets {
       }
       case CollectionEndEvent ignored -> levels.pop();
       case ScalarEvent scalar -> {
-        if (valueIsSecret()) {
+        if (valueIsSecret() || (inAlerts && scalar.getValue().contains("://"))) {
           add(scalar);
         }
         passed(scalar.getValue());
@@ -80,6 +84,9 @@ final class YamlSecrets {
     Level level = levels.peek();
     if (level == null) {
       return;
+    }
+    if (levels.size() == 1 && level.atKey) {
+      inAlerts = value.equals("alerts");
     }
     boolean names = level.mapping ? level.atKey : value.startsWith("-");
     level.nextIsSecret = names && SecretNames.isSecret(value);

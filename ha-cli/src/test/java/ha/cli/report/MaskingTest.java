@@ -34,6 +34,17 @@ class MaskingTest {
         .isEqualTo("monitor of db failed: login with <masked> refused");
   }
 
+  @Test
+  void urlsAreHiddenWhereTheyAreOfAlerts() {
+    String yaml =
+        """
+        alerts: {chat: {webhook: 'https://chat.example.org/4711'}}
+        resources: {web: {with: {url: 'http://localhost/health'}}}
+        """;
+    masking.learn(yaml);
+    assertThat(masking.masked(yaml)).doesNotContain("4711").contains("/health");
+  }
+
   /** As agents call them, and as people write them. */
   @ParameterizedTest
   @ValueSource(
