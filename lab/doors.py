@@ -33,16 +33,22 @@ def ask(path, method, target, body=None):
         connection.close()
 
 
+def link(path):
+    """Into the console of the daemon behind a socket; never one that leads away from loopback."""
+    status, answer, _ = ask(path, "POST", "/v1/console", {})
+    if status != 200:
+        raise RuntimeError(answer["message"])
+    host = urllib.parse.urlsplit(answer["link"]).hostname
+    if host != "127.0.0.1":
+        raise RuntimeError(f"the console is at {host}; expected console-address 127.0.0.1")
+    return answer["link"]
+
+
 class Console:
     """A session of this process's user at the console of the daemon behind a socket."""
 
     def __init__(self, path):
-        status, answer, _ = ask(path, "POST", "/v1/console", {})
-        if status != 200:
-            raise RuntimeError(answer["message"])
-        self.link = urllib.parse.urlsplit(answer["link"])
-        if self.link.hostname != "127.0.0.1":
-            raise RuntimeError(f"the console is at {self.link.hostname}; expected console-address 127.0.0.1")
+        self.link = urllib.parse.urlsplit(link(path))
         self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         self.tls.check_hostname = False
         self.tls.verify_mode = ssl.CERT_NONE  # a daemon of this lab, with a certificate of its own
