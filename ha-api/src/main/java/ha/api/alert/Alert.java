@@ -39,6 +39,11 @@ public record Alert(
     details = FixedMap.copyOf(details);
   }
 
+  /** Whether it is of something that lasts, and not of something that happened. */
+  public boolean ofProblem() {
+    return kind == AlertKind.ERROR || kind == AlertKind.WARNING;
+  }
+
   /** Says that this is over. */
   public Alert ended(Serial other, Instant when) {
     return new Alert(other, kind, about, true, when, since, node, resource, text, "", "", details);

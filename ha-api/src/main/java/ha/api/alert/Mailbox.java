@@ -1,6 +1,8 @@
 package ha.api.alert;
 
 import ha.model.FixedMap;
+import ha.model.NodeName;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -29,6 +31,9 @@ public record Mailbox(
 
   /** Of pending alerts; and of sources and problems that are remembered. */
   public static final int MOST = 500;
+
+  /** How far the clock of a witness may be ahead. */
+  private static final Duration SKEW = Duration.ofDays(1);
 
   private static final Comparator<Alert> OLDEST_FIRST =
       Comparator.comparing(Alert::at)
@@ -112,17 +117,28 @@ public record Mailbox(
         Math.max(dropped, other.dropped));
   }
 
-  /** Only what is said of the alerts of these sources. */
-  public Mailbox from(Predicate<String> source) {
+  /**
+   * What of it a witness is believed, which may be stolen: the problems that it found itself. They
+   * have no details, which would become variables of an agent, and times that can be reckoned with.
+   */
+  public Mailbox ofWitness(NodeName witness, Instant now) {
+    Predicate<String> own = source -> source.startsWith(witness + " ");
+    Predicate<Instant> possible = at -> at.isAfter(Instant.EPOCH) && at.isBefore(now.plus(SKEW));
+    Predicate<Alert> found =
+        alert ->
+            own.test(alert.id().source())
+                && alert.ofProblem()
+                && !alert.over()
+                && alert.details().isEmpty()
+                && possible.test(alert.at())
+                && possible.test(alert.since());
     SortedMap<String, Mark> marks = new TreeMap<>(done);
-    marks.keySet().removeIf(source.negate());
+    marks
+        .entrySet()
+        .removeIf(mark -> !own.test(mark.getKey()) || !possible.test(mark.getValue().at));
     SortedMap<String, Said> words = new TreeMap<>(told);
-    words.values().removeIf(said -> !source.test(said.alert.id().source()));
-    return new Mailbox(
-        pending.stream().filter(alert -> source.test(alert.id().source())).toList(),
-        marks,
-        words,
-        dropped);
+    words.values().removeIf(said -> !found.test(said.alert));
+    return new Mailbox(pending.stream().filter(found).toList(), marks, words, 0);
   }
 
   private static List<Alert> undone(Stream<Alert> alerts, SortedMap<String, Mark> marks) {

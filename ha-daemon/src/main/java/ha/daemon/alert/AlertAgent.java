@@ -1,6 +1,5 @@
 package ha.daemon.alert;
 
-import ha.agents.Tools;
 import ha.api.Product;
 import ha.api.alert.Alert;
 import ha.api.alert.AlertMessage;
@@ -8,11 +7,7 @@ import ha.model.SecretNames;
 import ha.model.definition.AlertDefinition;
 import ha.model.definition.AlertKind;
 import ha.model.key.Spelling;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
@@ -20,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,18 +23,6 @@ import java.util.concurrent.atomic.AtomicLong;
 final class AlertAgent implements Transport {
   private static final String PREFIX = "CRM_alert_";
   private static final AtomicLong SEQUENCE = new AtomicLong();
-  private static final Set<PosixFilePermission> FOR_ALL =
-      PosixFilePermissions.fromString("rwxr-xr-x");
-
-  /** Agents ask Pacemaker one thing. */
-  private static final String STAND_IN =
-      """
-      #!/bin/sh
-      case "$*" in
-        *cluster-name*) printf '%s\\n' "$HA_CLUSTER_NAME" ;;
-        *) echo "crm_attribute: an alert agent can ask for nothing but cluster-name" >&2; exit 105 ;;
-      esac
-      """;
 
   private final AlertDefinition.ByAgent agent;
   private final Path directory;
@@ -54,33 +36,19 @@ final class AlertAgent implements Transport {
 
   @Override
   public String where() {
-    // A recipient may be a URL with a key in it.
-    return agent.program()
-        + agent.recipient().filter(to -> !to.contains("://")).map(to -> " for " + to).orElse("");
+    Optional<String> shown = agent.recipient().filter(to -> !UserPrograms.mayHoldKey(to));
+    return agent.program() + shown.map(to -> " for " + to).orElse("");
   }
 
   @Override
   public void deliver(AlertMessage message, Duration timeout)
       throws Undelivered, InterruptedException {
-    try {
-      // The daemon's own directories are closed to other users, or nothing may be run there.
-      Path helpers = Files.createTempDirectory("had-alert-");
-      Path standIn = helpers.resolve("crm_attribute");
-      try {
-        Files.setPosixFilePermissions(Files.writeString(standIn, STAND_IN), FOR_ALL);
-        Files.setPosixFilePermissions(helpers, FOR_ALL);
-        for (Alert alert : message.alerts()) {
-          SortedMap<String, String> variables = variables(alert, timeout);
-          variables.put("HA_CLUSTER_NAME", message.cluster());
-          variables.put("PATH", helpers + ":" + variables.getOrDefault("PATH", Tools.PATH));
-          programs.run(agent.program(), List.of(agent.program()), variables, timeout);
-        }
-      } finally {
-        Files.deleteIfExists(standIn);
-        Files.delete(helpers);
+    try (ClusterNameTool tool = ClusterNameTool.in(Path.of(System.getProperty("java.io.tmpdir")))) {
+      for (Alert alert : message.alerts()) {
+        SortedMap<String, String> variables = variables(alert, timeout);
+        tool.offer(message.cluster(), variables);
+        programs.run(agent.program(), List.of(agent.program()), variables, timeout);
       }
-    } catch (IOException e) {
-      throw Undelivered.unreached("no temporary file can be made: " + e.getMessage());
     }
   }
 

@@ -1,11 +1,13 @@
 package ha.daemon.alert;
 
 import ha.api.ApiError;
+import ha.api.ApiJson;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.Queries;
 import ha.api.QueryString;
 import ha.api.alert.AlertRelay;
+import ha.api.alert.Mailbox;
 import ha.api.alert.Mailboxes;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
@@ -14,6 +16,7 @@ import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,10 +26,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What this node asks of the others about alerts. */
 final class AlertPeers {
+  private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final int OK = 200;
   private static final Duration SHARING = Duration.ofSeconds(2);
 
@@ -72,17 +77,26 @@ final class AlertPeers {
     asked.forEach((node, answer) -> {
       ApiReply reply = answer.join();
       if (reply.status() == OK) {
-        Mailboxes theirs = Json.read(reply.body(), Mailboxes.class);
-        Predicate<String> believed =
-            source -> !witnesses.contains(node) || source.startsWith(node + " ");
+        Mailboxes theirs = read(node, reply);
         for (String name : mine.byName().keySet()) {
-          store.changeShared(
-              boxes -> boxes.with(name, box -> box.merged(theirs.of(name).from(believed))));
+          Mailbox said = theirs.of(name);
+          Mailbox believed = witnesses.contains(node) ? said.ofWitness(node, sight.at()) : said;
+          store.changeShared(boxes -> boxes.with(name, box -> box.merged(believed)));
         }
       }
       Duration pause = reply.status() == OK ? Speaker.SIGN_OF_LIFE : SHARING.multipliedBy(2);
       exchanges.put(node, new Exchange(sight.term(), mine, sight.now().plus(pause)));
     });
+  }
+
+  /** What one node answers must not keep this one from sending. */
+  private static Mailboxes read(NodeName node, ApiReply reply) {
+    try {
+      return ApiJson.read(reply.body().getBytes(StandardCharsets.UTF_8), Mailboxes.class);
+    } catch (IllegalArgumentException e) {
+      LOG.warn("what {} knows of alerts cannot be read; some may be told twice", node);
+      return Mailboxes.NONE;
+    }
   }
 
   /** Has one of the others try, another one in each turn; whether it was delivered. Any thread. */

@@ -63,7 +63,7 @@ record AlertText(String cluster, NodeName sender, ZoneId zone) {
     if (alert.over() && alert.since().isBefore(alert.at())) {
       text.append("  from " + moment(alert.since()) + " until " + moment(alert.at()) + "\n");
     } else {
-      text.append((isProblem(alert) ? "  since " : "  at ") + moment(alert.since()) + "\n");
+      text.append((alert.ofProblem() ? "  since " : "  at ") + moment(alert.since()) + "\n");
     }
     if (!alert.next().isEmpty()) {
       text.append("  by itself: " + cut(alert.next(), LONGEST_SENTENCE) + "\n");
@@ -77,11 +77,7 @@ record AlertText(String cluster, NodeName sender, ZoneId zone) {
   /** The sentence, with what sort of news it is where it does not say so itself. */
   static String headline(Alert alert) {
     String sort = alert.over() ? "OVER" : alert.kind().name();
-    return (isProblem(alert) ? sort + ": " : "") + cut(alert.text(), LONGEST_SENTENCE);
-  }
-
-  private static boolean isProblem(Alert alert) {
-    return alert.kind() == AlertKind.ERROR || alert.kind() == AlertKind.WARNING;
+    return (alert.ofProblem() ? sort + ": " : "") + cut(alert.text(), LONGEST_SENTENCE);
   }
 
   private String now(Sight sight) {

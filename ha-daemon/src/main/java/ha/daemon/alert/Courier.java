@@ -12,18 +12,22 @@ import ha.model.definition.AlertDefinition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,13 +94,20 @@ final class Courier {
     return definition.channel() instanceof AlertDefinition.ByAgent;
   }
 
-  /** What this node is to deliver, oldest first. */
+  /**
+   * What this node is to deliver, oldest first. Those of one source keep its order even where a
+   * clock was set back: a delivery stands for all before it.
+   */
   List<Alert> waiting(boolean forAll) {
     Mailbox shared = forAll ? office.store().shared().of(name) : Mailbox.EMPTY;
-    return Stream.concat(
-            shared.pending().stream(), office.store().own().of(name).pending().stream())
-        .sorted(Comparator.comparing(Alert::at))
-        .toList();
+    List<Alert> all = new ArrayList<>(shared.pending());
+    all.addAll(office.store().own().of(name).pending());
+    all.sort(Comparator.comparingLong(alert -> alert.id().number()));
+    Map<String, Queue<Alert>> sources = new HashMap<>();
+    all.forEach(a -> sources.computeIfAbsent(a.id().source(), _ -> new ArrayDeque<>()).add(a));
+    all.sort(Comparator.comparing(Alert::at));
+    all.replaceAll(alert -> Objects.requireNonNull(sources.get(alert.id().source())).remove());
+    return all;
   }
 
   /** Begins an attempt, if something waits and it is time. */
@@ -237,6 +248,10 @@ final class Courier {
       transport.deliver(message, timeout);
     } catch (Undelivered e) {
       return Optional.of(e);
+    } catch (RuntimeException e) {
+      // The status has to show that this recipient gets nothing.
+      LOG.error("Bug: alert {} is not delivered", name, e);
+      return Optional.of(Undelivered.refused("the daemon failed on this; see its log"));
     }
     synchronized (this) {
       delivered = Optional.of(office.wall().instant());

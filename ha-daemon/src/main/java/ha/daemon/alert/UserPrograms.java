@@ -71,10 +71,16 @@ record UserPrograms(String user, Commands commands) {
     }
   }
 
+  /** Whether it is a URL: those of chat systems let in whoever knows them. */
+  static boolean mayHoldKey(String value) {
+    return value.contains("://");
+  }
+
   private static String masked(String output, SortedMap<String, String> variables) {
     String text = output;
     for (Map.Entry<String, String> variable : variables.entrySet()) {
-      if (SecretNames.isSecret(variable.getKey()) && !variable.getValue().isEmpty()) {
+      boolean secret = SecretNames.isSecret(variable.getKey()) || mayHoldKey(variable.getValue());
+      if (secret && !variable.getValue().isEmpty()) {
         text = text.replace(variable.getValue(), "***");
       }
     }

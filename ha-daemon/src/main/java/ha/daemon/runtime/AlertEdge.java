@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +44,7 @@ final class AlertEdge implements AutoCloseable {
   private final Loop loop;
   private final BlockingQueue<CoreEffect.ToTell> happened = new LinkedBlockingQueue<>(FLOOD);
   private final BlockingQueue<ApiView> views = new LinkedBlockingQueue<>(1);
+  private final AtomicLong missed = new AtomicLong();
   private final Semaphore news = new Semaphore(0);
   private final CompletableFuture<Alerting> alerting = new CompletableFuture<>();
   private volatile Definitions definitions;
@@ -66,6 +68,8 @@ final class AlertEdge implements AutoCloseable {
   void tell(CoreEffect.ToTell told) {
     if (happened.offer(told)) {
       news.release();
+    } else {
+      missed.incrementAndGet();
     }
   }
 
@@ -143,6 +147,10 @@ final class AlertEdge implements AutoCloseable {
       here.use(definitions);
       for (CoreEffect.ToTell told = happened.poll(); told != null; told = happened.poll()) {
         here.take(told);
+      }
+      long count = missed.getAndSet(0);
+      if (count > 0) {
+        LOG.warn("too much happened at once: of {} events no alert is made on this node", count);
       }
       view.ifPresent(here::look);
     } catch (RuntimeException e) {

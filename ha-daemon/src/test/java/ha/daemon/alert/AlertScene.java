@@ -52,6 +52,9 @@ final class AlertScene implements AutoCloseable {
   /** Whether it takes a message from a node. */
   volatile BiPredicate<NodeName, AlertMessage> takes = (_, _) -> true;
 
+  /** What a node answers instead of what it knows. */
+  final Map<NodeName, ApiReply> lies = new ConcurrentHashMap<>();
+
   Optional<NodeName> leader = Optional.of(ALICE);
   List<StatusProblem> problems = List.of();
   boolean settled = true;
@@ -137,9 +140,13 @@ final class AlertScene implements AutoCloseable {
   }
 
   void fails(String resource) {
+    failsAt(resource, wall());
+  }
+
+  void failsAt(String resource, Instant at) {
     commit(
         new LedgerEntry.OperationFailed(
-            wall(),
+            at,
             new ResourceId(resource),
             BOB,
             "monitor",
@@ -189,7 +196,7 @@ final class AlertScene implements AutoCloseable {
     NodeName node = QueryString.read(call.query(), Queries.OfNode.class).node();
     try {
       return CompletableFuture.completedFuture(
-          Objects.requireNonNull(nodes.get(node)).answer(call));
+          lies.getOrDefault(node, Objects.requireNonNull(nodes.get(node)).answer(call)));
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

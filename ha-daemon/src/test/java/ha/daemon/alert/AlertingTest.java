@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.StatusProblem;
 import ha.api.alert.Alert;
 import ha.api.alert.Mailbox;
+import ha.api.alert.Mailboxes;
+import ha.daemon.call.ApiReply;
 import ha.model.Incarnation;
 import ha.model.OperationKey;
 import ha.model.ResourceId;
@@ -21,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -177,6 +180,68 @@ class AlertingTest {
 
       assertThat(scene.told())
           .containsExactly(FAILED, "ERROR: no quorum", FAILED, "OVER: no quorum");
+    }
+  }
+
+  @Test
+  void aWitnessThatLiesSilencesNobodyAndSetsNoVariables() throws InterruptedException {
+    try (AlertScene scene = new AlertScene(directory, "{mail: root}", "witness")) {
+      scene.lies.put(CAROL, new ApiReply(200, "{}"));
+      scene.fails("web");
+      scene.pass(10);
+      assertThat(scene.told()).containsExactly(FAILED);
+
+      List<Alert> made =
+          List.of(
+              ofCarol(1, scene.wall(), Map.of()),
+              ofCarol(2, scene.wall(), Map.of("recipient", "elsewhere")),
+              ofCarol(3, Instant.MAX, Map.of()));
+      Mailboxes boxes = Mailboxes.NONE.with("pager", box -> box.with(made));
+      scene.lies.put(CAROL, ApiReply.ok(boxes));
+      scene.pass(60);
+      assertThat(scene.told()).containsExactly(FAILED, "ERROR: number 1");
+    }
+  }
+
+  private static Alert ofCarol(int number, Instant at, Map<String, String> details) {
+    return new Alert(
+        new Alert.Serial("carol 1", number),
+        AlertKind.ERROR,
+        "",
+        false,
+        at,
+        at,
+        Optional.empty(),
+        Optional.empty(),
+        "number " + number,
+        "",
+        "",
+        new TreeMap<>(details));
+  }
+
+  @Test
+  void aClockThatIsSetBackLosesNothing() throws InterruptedException {
+    try (AlertScene scene = mail()) {
+      for (int i = 0; i < 30; i++) {
+        scene.failsAt("web", scene.wall().minusSeconds(i));
+      }
+      scene.pass(20);
+
+      assertThat(scene.told()).hasSize(30);
+    }
+  }
+
+  @Test
+  void aBugInADeliveryIsAFailureLikeAnother() throws InterruptedException {
+    try (AlertScene scene = mail()) {
+      scene.takes =
+          (_, _) -> {
+            throw new IllegalStateException("on purpose");
+          };
+      scene.fails("web");
+      scene.pass(3);
+
+      assertThat(scene.failing.get(ALICE)).endsWith("see its log");
     }
   }
 

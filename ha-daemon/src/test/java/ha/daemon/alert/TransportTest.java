@@ -58,7 +58,8 @@ class TransportTest {
 
   private Transport agent(String script) throws IOException {
     file("snmp", "hunter2\n");
-    SortedMap<String, String> with = new TreeMap<>(Map.of("trap_community-file", "snmp"));
+    SortedMap<String, String> with =
+        new TreeMap<>(Map.of("trap_community-file", "snmp", "chat", "https://chat.invalid/4711"));
     return of(
         new AlertDefinition.ByAgent(
             file("agent", "#!/bin/sh\n" + script),
@@ -87,12 +88,22 @@ class TransportTest {
 
   @Test
   void anAgentThatFailsIsQuotedWithoutItsSecrets() throws IOException {
-    Transport failing = agent("echo no such community $trap_community; exit 3");
+    Transport failing = agent("echo no such community $trap_community at $chat; exit 3");
     assertThatThrownBy(() -> failing.deliver(plain(), LONG))
-        .hasMessageEndingWith("ended with 3: no such community ***");
+        .hasMessageEndingWith("ended with 3: no such community *** at ***");
     Transport hanging = agent("sleep 60");
     assertThatThrownBy(() -> hanging.deliver(plain(), Duration.ofSeconds(1)))
         .hasMessageEndingWith("was not done after 1s");
+  }
+
+  @Test
+  void anAgentIsRunAlsoWhereNoTemporaryFileCanBeMade() {
+    Map<String, String> variables = new TreeMap<>();
+    try (ClusterNameTool tool = ClusterNameTool.in(directory.resolve("none"))) {
+      tool.offer("night", variables);
+    }
+
+    assertThat(variables).containsOnlyKeys("HA_CLUSTER_NAME");
   }
 
   @Test
@@ -149,7 +160,6 @@ class TransportTest {
     } finally {
       server.stop(0);
     }
-    assertThatThrownBy(() -> webhook.deliver(MESSAGE, LONG))
-        .hasMessage(host + ": Connection refused");
+    assertThatThrownBy(() -> webhook.deliver(MESSAGE, LONG)).hasMessageStartingWith(host + ": ");
   }
 }

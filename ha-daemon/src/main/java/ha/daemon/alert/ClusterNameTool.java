@@ -1,0 +1,72 @@
+package ha.daemon.alert;
+
+import ha.agents.Tools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A {@code crm_attribute} for one delivery, which answers the one thing that agents ask Pacemaker.
+ * It is a temporary file: the daemon's own directories are closed to other users, or nothing may be
+ * run there.
+ *
+ * @param directory absent where it cannot be written: of a full disk people are told all the same
+ */
+record ClusterNameTool(Optional<Path> directory) implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger("had");
+  private static final String NAME = "crm_attribute";
+  private static final Set<PosixFilePermission> FOR_ALL =
+      PosixFilePermissions.fromString("rwxr-xr-x");
+  private static final String SCRIPT =
+      """
+      #!/bin/sh
+      case "$*" in
+        *cluster-name*) printf '%s\\n' "$HA_CLUSTER_NAME" ;;
+        *) echo "crm_attribute: an alert agent can ask for nothing but cluster-name" >&2; exit 105 ;;
+      esac
+      """;
+
+  /** Makes it below that directory, if that can be done. */
+  static ClusterNameTool in(Path temporary) {
+    Optional<Path> made = Optional.empty();
+    try {
+      Path directory = Files.createTempDirectory(temporary, "had-alert-");
+      made = Optional.of(directory);
+      Files.setPosixFilePermissions(Files.writeString(directory.resolve(NAME), SCRIPT), FOR_ALL);
+      Files.setPosixFilePermissions(directory, FOR_ALL);
+      return new ClusterNameTool(made);
+    } catch (IOException e) {
+      LOG.warn("an alert agent is run without {}: {}", NAME, e.toString());
+      made.ifPresent(ClusterNameTool::remove);
+      return new ClusterNameTool(Optional.empty());
+    }
+  }
+
+  /** Has an agent with these variables find it. */
+  void offer(String cluster, Map<String, String> variables) {
+    variables.put("HA_CLUSTER_NAME", cluster);
+    directory.ifPresent(
+        here -> variables.put("PATH", here + ":" + variables.getOrDefault("PATH", Tools.PATH)));
+  }
+
+  @Override
+  public void close() {
+    directory.ifPresent(ClusterNameTool::remove);
+  }
+
+  private static void remove(Path directory) {
+    try {
+      Files.deleteIfExists(directory.resolve(NAME));
+      Files.deleteIfExists(directory);
+    } catch (IOException e) {
+      LOG.warn("{} is left behind: {}", directory, e.toString());
+    }
+  }
+}
