@@ -35,10 +35,11 @@ public final class Spawn {
   private static final Charset ENCODING =
       Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
 
-  /** Room for either structure of spawn.h; the larger has 336 bytes. */
+  /** Room for the structures of spawn.h and sigaction(2); the largest has 336 bytes. */
   private static final int STRUCTURE_BYTES = 1024;
 
   private static final short SETSIGMASK = 0x08;
+  private static final int SIGCHLD = 17;
   private static final int O_RDONLY = 0;
   private static final int O_WRONLY_CREAT = 0x41;
   private static final int O_TRUNC = 0x200;
@@ -68,6 +69,7 @@ public final class Spawn {
         SystemCall.of("posix_spawnp", ADDRESS, ADDRESS, ADDRESS, ADDRESS, ADDRESS, ADDRESS);
     static final SystemCall PIPE = SystemCall.of("pipe2", ADDRESS, JAVA_INT);
     static final SystemCall CLOSE = SystemCall.of("close", JAVA_INT);
+    static final SystemCall SIGNAL = SystemCall.of("sigaction", JAVA_INT, ADDRESS, ADDRESS);
 
     private static SystemCall action(String name, MemoryLayout... more) {
       List<MemoryLayout> parameters = new ArrayList<>(List.of(more));
@@ -99,6 +101,9 @@ public final class Spawn {
   }
 
   private Process run(ProcessBuilder program) throws IOException {
+    // Whoever started us may have ignored it, and the kernel then keeps no exit codes. Zeros are
+    // the default.
+    check(C.SIGNAL.call(SIGCHLD, structure(), MemorySegment.NULL));
     check(C.INIT.call(actions));
     try {
       connect(program);

@@ -1,5 +1,7 @@
 package ha.model.system;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,13 +11,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.lang.foreign.MemorySegment;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("it changes what this process does with a signal")
 class SpawnTest {
   @TempDir private Path directory;
 
@@ -29,9 +34,13 @@ class SpawnTest {
     }
   }
 
+  private static void assumeSpawning() {
+    assumeTrue(SystemCall.exists("posix_spawn_file_actions_addclosefrom_np"), "needs glibc 2.34");
+  }
+
   @Test
   void streamsDirectoryAndVariablesAreTheGivenOnes() throws Exception {
-    assumeTrue(SystemCall.exists("posix_spawn_file_actions_addclosefrom_np"), "needs glibc 2.34");
+    assumeSpawning();
     ProcessBuilder program = shell("cat; pwd; echo $WORD >&2; exit 3");
     program.directory(directory.toFile()).environment().put("WORD", "said");
     Process process = Spawn.start(program);
@@ -65,6 +74,19 @@ class SpawnTest {
     Spawn.start(program.redirectOutput(Redirect.appendTo(log.toFile()))).waitFor();
 
     assertThat(log).hasContent("before\nout\nerror\n");
+  }
+
+  @Test
+  void exitCodesAreKnownThoughTheEndOfChildrenWasIgnored() throws Exception {
+    assumeSpawning();
+    SystemCall signal = SystemCall.of("signal", JAVA_INT, ADDRESS);
+    int sigchld = 17;
+    signal.call(sigchld, MemorySegment.ofAddress(1)); // SIG_IGN
+    try {
+      assertThat(Spawn.start(shell("exit 7")).waitFor()).isEqualTo(7);
+    } finally {
+      signal.call(sigchld, MemorySegment.NULL);
+    }
   }
 
   @Test
