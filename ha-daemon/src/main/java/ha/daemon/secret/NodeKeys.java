@@ -86,7 +86,7 @@ public final class NodeKeys {
 
   /** What a peer knows; of a witness it counts for nothing. */
   public void told(NodeName by, KnownKeys theirs) {
-    if (!witnesses.contains(by) && (known.nodes().containsKey(by) || known.nodes().isEmpty())) {
+    if (!witnesses.contains(by)) {
       told.put(by, theirs);
     }
   }
@@ -95,7 +95,10 @@ public final class NodeKeys {
   public synchronized void look() {
     KnownKeys next = known;
     for (Map.Entry<NodeName, KnownKeys> news : Map.copyOf(told).entrySet()) {
-      next = next.and(news.getValue());
+      // Proven is enough: it is said once, perhaps before the peer's own key is written down.
+      if (links.proven().containsKey(news.getKey())) {
+        next = next.and(news.getValue());
+      }
       told.remove(news.getKey(), news.getValue());
     }
     if (format >= Build.NODE_KEYS || !next.nodes().isEmpty()) {

@@ -103,6 +103,18 @@ class KnownKeysTest {
     assertThat(atBob.required).containsEntry(CAROL, FRESH);
   }
 
+  @Test
+  void whatANodeSaysAsSoonAsItIsHeardIsNotLost() {
+    atBob.there.remove(ALICE);
+    NodeKeys bob = bob();
+
+    atBob.there.put(ALICE, key(ALICE));
+    bob.told(ALICE, KnownKeys.NONE.with(ALICE, FRESH).with(ALICE, key(ALICE)));
+    bob.look();
+
+    assertThat(bob.known().of(ALICE)).containsExactly(FRESH, key(ALICE));
+  }
+
   private static LogEntry entry(long index, String yaml) {
     Instant at = Instant.ofEpochSecond(1, 123_456_789);
     return new LogEntry(index, TERM, new LedgerEntry.DefinitionsApplied(at, yaml, "root", ""));
