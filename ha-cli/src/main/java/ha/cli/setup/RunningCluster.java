@@ -7,6 +7,7 @@ import ha.api.KeyAcceptance;
 import ha.api.NodeKeyList;
 import ha.api.Queries;
 import ha.api.Reply;
+import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
@@ -113,10 +114,14 @@ record RunningCluster(Context context, Session session) implements ClusterText {
 
   @Override
   public SortedMap<NodeName, String> keys() {
-    // A daemon that is too old to be asked has none.
-    if (!(session.attempt(Endpoints.NODE_KEYS, new Queries.All(), Duration.ZERO)
-            instanceof Reply.Done<NodeKeyList>(NodeKeyList keys))
-        || keys.known().isEmpty()) {
+    Reply<NodeKeyList> reply =
+        session.attempt(Endpoints.NODE_KEYS, new Queries.All(), Duration.ZERO);
+    // A daemon that is too old to be asked has none. Any other would not hear the new node.
+    if (reply instanceof Reply.Failed<NodeKeyList>(ApiError error)
+        && error.kind() != ApiError.Kind.NOT_FOUND) {
+      throw new CommandFailure(error);
+    }
+    if (!(reply instanceof Reply.Done<NodeKeyList>(NodeKeyList keys)) || keys.known().isEmpty()) {
       return new TreeMap<>();
     }
     SortedMap<NodeName, String> all = new TreeMap<>(keys.known());
