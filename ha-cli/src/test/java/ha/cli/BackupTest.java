@@ -110,6 +110,20 @@ class BackupTest extends CommandTest {
   }
 
   @Test
+  void theKeysOfTheFormerNodesAreForgotten() throws IOException {
+    assertThat(backup().code()).isEqualTo(ExitCode.OK);
+    Path known = Files.createDirectories(root.resolve("state")).resolve("known-keys");
+    Files.writeString(known, "{}");
+
+    Run asked = run().terminal().typing("n\n").hactl("restore", file.toString());
+    assertThat(asked.out()).contains("deletes   " + known);
+    assertThat(known).exists();
+
+    assertThat(run().hactl("restore", file.toString(), "--yes").code()).isEqualTo(ExitCode.OK);
+    assertThat(known).doesNotExist();
+  }
+
+  @Test
   void anotherFileIsNoBackupAndNoneIsOverwritten() throws IOException {
     Files.writeString(file, "something else");
     assertThat(backup().err()).contains("is there already");

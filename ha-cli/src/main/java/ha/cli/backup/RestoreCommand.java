@@ -52,14 +52,18 @@ public final class RestoreCommand implements Callable<Integer> {
   public Integer call() {
     try {
       Backup backup = Backup.read(file);
-      refuseWhereARecordIs(Path.of(backup.about().ledger()));
+      Path ledger = Path.of(backup.about().ledger());
+      refuseWhereARecordIs(ledger);
+      // By these it would not hear the nodes that were installed anew.
+      Path knownKeys = ledger.resolveSibling("known-keys");
       SortedMap<Path, byte[]> files = files(backup);
-      tell(backup, files);
+      tell(backup, files, knownKeys);
       new Consent(context, yes)
           .ask(List.of(), "Is the whole cluster gone, and is this to be done?");
       for (Map.Entry<Path, byte[]> each : files.entrySet()) {
         PrivateFiles.replaceForGood(each.getKey(), each.getValue());
       }
+      Files.deleteIfExists(knownKeys);
     } catch (IOException | IllegalArgumentException e) {
       throw new CommandFailure(Kind.INTERNAL, String.valueOf(e.getMessage()), "are you root?");
     }
@@ -100,7 +104,7 @@ public final class RestoreCommand implements Callable<Integer> {
     return files;
   }
 
-  private void tell(Backup backup, SortedMap<Path, byte[]> files) {
+  private void tell(Backup backup, SortedMap<Path, byte[]> files, Path knownKeys) {
     Backup.About about = backup.about();
     Page page = context.page();
     page.add(
@@ -109,6 +113,9 @@ public final class RestoreCommand implements Callable<Integer> {
             .plus(" of cluster " + about.cluster() + ", as it was at " + about.at())
             .plus(", definitions of revision " + about.revision()));
     files.forEach((to, content) -> page.add(Line.of("  " + change(to, content) + to)));
+    if (Files.exists(knownKeys)) {
+      page.add(Line.of("  deletes   " + knownKeys));
+    }
     context.print(page);
   }
 
