@@ -20,7 +20,7 @@ final class ArgumentsTest {
 
   @Test
   void saysWhatIsWrong() {
-    assertThatThrownBy(() -> Arguments.read("--nodes", "9")).hasMessageContaining("from 2 to 5");
+    assertThatThrownBy(() -> Arguments.read("--nodes", "33")).hasMessageContaining("from 2 to 32");
     assertThatThrownBy(() -> Arguments.read("--seeds")).hasMessageContaining("needs a value");
     assertThatThrownBy(() -> Arguments.read("--variant", "X")).hasMessageContaining("known are");
   }
