@@ -19,6 +19,7 @@ import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
+import ha.model.ledger.OperatorOverride.FenceWanted;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import java.time.Instant;
@@ -169,8 +170,7 @@ final class FenceTestCommand implements Callable<Integer> {
   }
 
   private int switchOffAndOn(OrderRunner runner) {
-    String reason =
-        options.reason().isBlank() ? "test of the fencing of " + node : options.reason();
+    String reason = options.reason().isBlank() ? FenceWanted.TEST + node : options.reason();
     Instant began = newestFence(runner).map(FenceRecord::ordered).orElse(Instant.MIN);
     return runner.runDisruptive(
         new Order.FenceOrder(node, FenceMode.REBOOT, reason),

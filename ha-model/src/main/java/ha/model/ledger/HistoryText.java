@@ -29,11 +29,12 @@ final class HistoryText {
                 resource(entry).or(() -> ordered(before, entry).flatMap(HistoryText::resource)),
                 node(entry).or(() -> ordered(before, entry).flatMap(HistoryText::node)),
                 author(entry),
-                Optional.of(gravity(entry))));
+                Optional.of(gravity(before, entry))));
   }
 
-  private static HistoryEvent.Gravity gravity(LedgerEntry entry) {
+  private static HistoryEvent.Gravity gravity(ClusterRecord before, LedgerEntry entry) {
     return switch (entry) {
+      case LedgerEntry.NodeLost e when isTest(before, e) -> HistoryEvent.Gravity.CHANGE;
       case LedgerEntry.NodeLost _,
           LedgerEntry.FenceFailed _,
           LedgerEntry.OperationFailed _,
@@ -43,6 +44,16 @@ final class HistoryText {
           HistoryEvent.Gravity.ROUTINE;
       case LedgerEntry _ -> HistoryEvent.Gravity.CHANGE;
     };
+  }
+
+  /** Only the reason tells a test from a fencing that DRBD or a lock manager has asked for. */
+  private static boolean isTest(ClusterRecord before, LedgerEntry.NodeLost lost) {
+    return before.overrides().stream()
+        .anyMatch(fact ->
+            fact.override() instanceof OperatorOverride.FenceWanted wanted
+                && fact.reason().startsWith(OperatorOverride.FenceWanted.TEST)
+                && wanted.node().equals(lost.node())
+                && wanted.life().equals(Optional.of(lost.incarnation())));
   }
 
   /** The operator's order of which the entry tells. */

@@ -139,6 +139,9 @@ public sealed interface OperatorOverride {
   record FenceWanted(
       NodeName node, Optional<Incarnation> life, FenceMode mode, Optional<Instant> expires)
       implements OperatorOverride {
+    /** Begins the reason of one that only tries whether the node can be fenced. */
+    public static final String TEST = "test of the fencing of ";
+
     @Override
     public String key() {
       return "fence/" + node;

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Term;
+import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +47,34 @@ class ClusterRecordTest {
 
   private static ClusterRecord then(ClusterRecord record, LedgerEntry entry) {
     return record.apply(new Position(new Term(1), record.position().index() + 1), entry);
+  }
+
+  @Test
+  void theLossOfALifeInATestOfTheFencingIsNoTrouble() {
+    NodeName bob = new NodeName("bob");
+    Incarnation meant = new Incarnation(1);
+    OperatorOverride wish =
+        new OperatorOverride.FenceWanted(
+            bob, Optional.of(meant), FenceMode.REBOOT, Optional.empty());
+    ClusterRecord asked =
+        then(
+            ClusterRecord.EMPTY,
+            new LedgerEntry.OverrideSet(Instant.EPOCH, wish, "root", "test of the fencing of bob"));
+    ClusterRecord needed =
+        then(
+            ClusterRecord.EMPTY,
+            new LedgerEntry.OverrideSet(Instant.EPOCH, wish, "root", "lost its peer"));
+
+    assertThat(ofLoss(asked, bob, meant)).contains(HistoryEvent.Gravity.CHANGE);
+    assertThat(ofLoss(needed, bob, meant)).contains(HistoryEvent.Gravity.TROUBLE);
+    assertThat(ofLoss(asked, bob, new Incarnation(2))).contains(HistoryEvent.Gravity.TROUBLE);
+    assertThat(ofLoss(asked, new NodeName("carol"), meant)).contains(HistoryEvent.Gravity.TROUBLE);
+  }
+
+  private static Optional<HistoryEvent.Gravity> ofLoss(
+      ClusterRecord before, NodeName node, Incarnation life) {
+    LedgerEntry lost = new LedgerEntry.NodeLost(Instant.EPOCH, node, life, "no beats");
+    return then(before, lost).history().getLast().gravity();
   }
 
   private static LedgerEntry began(Term term) {
