@@ -113,7 +113,7 @@ final class Answers {
 
   // ---- questions -----------------------------------------------------------------------------
 
-  private static Considered question(
+  private Considered question(
       Endpoint<?, ?> endpoint, String query, ApiView s, List<ProgressEvent> lately) {
     if (endpoint.equals(Endpoints.HERE)) {
       return Considered.answered(new Here(s.self()));
@@ -151,10 +151,9 @@ final class Answers {
     throw new IllegalStateException("nobody answers " + endpoint.path());
   }
 
-  private static Considered explain(
-      Queries.OfResource query, ApiView s, List<ProgressEvent> lately) {
+  private Considered explain(Queries.OfResource query, ApiView s, List<ProgressEvent> lately) {
     return ExplainHandler.of(s)
-        .map(handler -> handler.answer(query, lately))
+        .map(handler -> handler.answer(query, lately, decider))
         .orElseGet(() -> noLeader(s));
   }
 

@@ -9,6 +9,7 @@ import ha.api.Queries;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.Absence;
 import ha.daemon.controller.Controller.LeaderView;
+import ha.daemon.controller.Decider;
 import ha.daemon.controller.Forecast;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -22,6 +23,7 @@ import ha.model.plan.Answer.Place;
 import ha.model.plan.Answer.Remedy;
 import ha.model.plan.Answer.Verdict;
 import ha.model.plan.Decision;
+import ha.model.plan.Plan;
 import ha.policy.explanation.Why;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,7 +48,7 @@ final class ExplainHandler {
     this.leading = leading;
   }
 
-  Considered answer(Queries.OfResource query, List<ProgressEvent> lately) {
+  Considered answer(Queries.OfResource query, List<ProgressEvent> lately, Decider decider) {
     Forecast.Inputs inputs =
         Forecast.inputs(definitions, situation.record(), leading, situation.at());
     Why why =
@@ -54,7 +56,7 @@ final class ExplainHandler {
             inputs.definitions(),
             inputs.snapshot(),
             situation.at(),
-            leading.plan(),
+            plan(inputs, decider),
             orders(),
             definitions.witnesses());
     String name = query.resource().value();
@@ -74,6 +76,13 @@ final class ExplainHandler {
     return Considered.answered(
         new Explanation(
             name, situation.at(), revision, answers, decisions, lately(name, decisions, lately)));
+  }
+
+  /** The leader keeps a plan that it has carried out; that one tells of how things were before. */
+  private Plan plan(Forecast.Inputs inputs, Decider decider) {
+    return leading.settled() && !leading.plan().actions().isEmpty()
+        ? decider.decide(inputs.definitions(), inputs.snapshot(), situation.at())
+        : leading.plan();
   }
 
   /** What goes on where a daemon is away is no part of the plan, which would call it stopped. */
