@@ -161,7 +161,7 @@ class TwoNodesTest {
         cluster.await(
             stale.name(),
             "it says for whom it waits",
-            s -> s.quorum().waiting().filter(w -> !w.wayOut().isEmpty()).isPresent());
+            s -> s.quorum().waiting().filter(w -> w.wayOut().contains("hactl")).isPresent());
     Waiting waiting = waits.quorum().waiting().orElseThrow();
     assertThat(waiting.nodes()).containsExactly(new NodeName(last.name()));
     assertThat(waiting.wayOut()).contains("hactl quorum lead-alone --off " + last.name());

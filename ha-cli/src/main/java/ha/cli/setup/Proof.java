@@ -46,14 +46,10 @@ record Proof(Context context, SetupQuestions questions) {
     if (!definitions.fenceDevices().values().stream().allMatch(d -> d.agent().equals("ipmi"))) {
       return List.of();
     }
-    String confirm =
-        definitions.nodes().size() == 2
-            ? "hactl quorum lead-alone --off " + node
-            : "hactl fence confirm " + node;
     return List.of(
         "If a server and its BMC lose power together, nothing is taken over until somebody"
-            + " confirms that it is off, as with: "
-            + confirm,
+            + " confirms that it is off, as with: hactl fence confirm "
+            + node,
         "A switched outlet or a shared disk as a second level avoids that: docs/FENCING.md");
   }
 

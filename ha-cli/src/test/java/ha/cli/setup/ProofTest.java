@@ -32,7 +32,7 @@ class ProofTest {
         .hasSize(2)
         .first()
         .asString()
-        .endsWith("hactl quorum lead-alone --off bob");
+        .endsWith("hactl fence confirm bob");
     assertThat(Proof.limit(with("  slots: {agent: disk, device: /dev/sdb3}\n"), "bob")).isEmpty();
   }
 }

@@ -62,6 +62,8 @@ public final class NodeCore {
   private final OwnFences ownFences;
   private final FenceTestWish fenceTests = new FenceTestWish();
   private final Tally tally;
+  private final MonoTime began;
+  private final Optional<LedgerOnDisk> onDisk;
   private final Deque<AgreementEvent> forAgreement = new ArrayDeque<>();
   private final List<CoreEffect> out = new ArrayList<>();
   private SortedMap<NodeName, List<LinkStatus>> links = new TreeMap<>();
@@ -98,17 +100,14 @@ public final class NodeCore {
     this.wall = wall;
     this.suspendedSince = wall;
     this.tally = new Tally(wall);
+    this.began = now;
+    ClusterRecord snapshot = LedgerOnDisk.snapshot(durable);
+    this.onDisk = LedgerOnDisk.beyond(snapshot, durable, reader);
     this.controller =
-        new Controller(
-            self, incarnation, recordOf(durable), reader, new Now(now, wall, false, false));
+        new Controller(self, incarnation, snapshot, reader, new Now(now, wall, false, false));
     this.agreement =
         new Agreement(config, incarnation, durable, () -> JsonText.of(controller.report()), now);
     this.ledgerCare = new LedgerCare(seed, controller.record());
-  }
-
-  private static ClusterRecord recordOf(Durable durable) {
-    String state = durable.snapshot().state();
-    return state.isEmpty() ? ClusterRecord.EMPTY : Json.read(state, ClusterRecord.class);
   }
 
   /** Whether this node may act at {@code at}; executors ask at the last moment. */
@@ -453,16 +452,18 @@ public final class NodeCore {
 
   /** Everything that answers are made from, at this moment. */
   public ApiView situation() {
+    Optional<LedgerOnDisk> held =
+        onDisk.filter(_ -> !controller.isLeading() && controller.record().revision().isEmpty());
     return new ApiView(
         wall,
         self,
-        controller.record(),
-        controller.definitions(),
+        held.map(LedgerOnDisk::record).orElseGet(controller::record),
+        held.map(LedgerOnDisk::definitions).or(controller::definitions),
         controller.term(),
         controller.leader(),
         controller.leaderView(moment()),
         controller.report(),
-        QuorumWords.of(agreement.view(), suspendedSince, new Contacts(links)),
+        QuorumWords.of(agreement.view(), suspendedSince, now.since(began), new Contacts(links)),
         links,
         QuorumWords.programs(agreement.view()),
         agreement.format(),

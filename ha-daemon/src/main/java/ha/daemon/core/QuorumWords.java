@@ -9,6 +9,7 @@ import ha.membership.agreement.AgreementView.PeerView;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +20,15 @@ import java.util.TreeSet;
 
 /** The agreement's view in the words of the API. */
 final class QuorumWords {
+  /** So long it may take until a daemon that has begun hears one that was there all the time. */
+  private static final Duration FIRST_MOMENTS = Duration.ofSeconds(10);
+
   private QuorumWords() {}
 
-  static QuorumStatus of(AgreementView view, Instant since, Contacts contacts) {
+  /**
+   * @param age of this daemon
+   */
+  static QuorumStatus of(AgreementView view, Instant since, Duration age, Contacts contacts) {
     TreeSet<NodeName> together = new TreeSet<>(view.members().keySet());
     List<NodeName> missing = new ArrayList<>();
     for (PeerView peer : view.peers()) {
@@ -39,7 +46,7 @@ final class QuorumWords {
     int needed = two && view.mayAct() ? votes : total / 2 + 1;
     if (!view.mayAct()) {
       String why = waitsFor(view, missing, contacts);
-      Waiting waiting = new Waiting(missing, since, why, wayOut(view, two, missing, contacts));
+      Waiting waiting = new Waiting(missing, since, why, wayOut(view, two, missing, age, contacts));
       return new QuorumStatus(false, votes, needed, total, why, Optional.of(waiting));
     }
     return new QuorumStatus(true, votes, needed, total, reason(view, two), Optional.empty());
@@ -63,7 +70,7 @@ final class QuorumWords {
   }
 
   private static String wayOut(
-      AgreementView view, boolean two, List<NodeName> missing, Contacts contacts) {
+      AgreementView view, boolean two, List<NodeName> missing, Duration age, Contacts contacts) {
     if (missing.isEmpty()) {
       return "";
     }
@@ -80,15 +87,29 @@ final class QuorumWords {
     String open =
         contacts.port(first).map(port -> " (is UDP port " + port + " open on both?)").orElse("");
     return two
-        ? "start "
-            + first
-            + open
-            + "; or, if it is certainly off: hactl quorum lead-alone --off "
-            + first
-            + " --reason \"...\""
+        ? withoutTheOther(view, first, open, age)
         : "start "
             + String.join(" or ", missing.stream().map(node -> named(view, node)).toList())
             + open.replace("both", "all");
+  }
+
+  /**
+   * Who has lost the other knows all that it knew, and needs only the word that it is off. To lead
+   * alone is a risk, which is not advised while the other may be a moment away.
+   */
+  private static String withoutTheOther(
+      AgreementView view, NodeName other, String open, Duration age) {
+    if (view.peers().stream().anyMatch(peer -> peer.node().equals(other) && peer.heard())) {
+      return "wait: " + other + " is on, for it is heard; if it stays so, look at its log";
+    }
+    boolean lost = view.waitsFor().contains("hactl fence confirm");
+    if (!lost && age.compareTo(FIRST_MOMENTS) < 0) {
+      return "wait: this node has just begun and listens for "
+          + other
+          + "; if it stays so, the status says what helps";
+    }
+    return "start %s%s; or, if it is certainly off: hactl %s %s --reason \"...\""
+        .formatted(other, open, lost ? "fence confirm" : "quorum lead-alone --off", other);
   }
 
   private static String named(AgreementView view, NodeName node) {

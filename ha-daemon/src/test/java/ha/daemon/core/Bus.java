@@ -67,6 +67,7 @@ final class Bus {
   private final Map<String, Optional<Definitions>> known = new HashMap<>();
   private final TreeMap<NodeName, NodeCore> cores = new TreeMap<>();
   private final Deque<Runnable> waiting = new ArrayDeque<>();
+  private final String yaml;
   private final Definitions definitions;
   private MonoTime mono = new MonoTime(1_000_000_000L);
   private Instant wall = Instant.parse("2026-01-01T00:00:00Z");
@@ -74,27 +75,31 @@ final class Bus {
 
   Bus(String yaml, List<NodeName> names) {
     definitions = known(yaml).orElseThrow();
-    for (NodeName name : names) {
-      cores.put(
-          name,
-          new NodeCore(
-              AgreementConfig.of(
-                  name,
-                  Build.of("test"),
-                  definitions.cluster(),
-                  Electorate.of(definitions),
-                  text -> known(text).map(Electorate::of)),
-              new Incarnation(1),
-              Durable.fresh(new Incarnation(1)),
-              (d, snapshot, at) -> decider.decide(d, snapshot, at),
-              this::known,
-              new ApiHandler(
-                  (d, snapshot, at) -> imagining.decide(d, snapshot, at),
-                  new ApplyHandler((label, text) -> new YamlReader().read(label, text))),
-              new NodeCore.Seed(yaml, "root@" + name),
-              mono,
-              wall));
-    }
+    this.yaml = yaml;
+    names.forEach(name -> boot(name, new Incarnation(1), Durable.fresh(new Incarnation(1))));
+  }
+
+  /** A daemon begins, in the place of the one that was there. */
+  void boot(NodeName name, Incarnation life, Durable durable) {
+    cores.put(
+        name,
+        new NodeCore(
+            AgreementConfig.of(
+                name,
+                Build.of("test"),
+                definitions.cluster(),
+                Electorate.of(definitions),
+                text -> known(text).map(Electorate::of)),
+            life,
+            durable,
+            (d, snapshot, at) -> decider.decide(d, snapshot, at),
+            this::known,
+            new ApiHandler(
+                (d, snapshot, at) -> imagining.decide(d, snapshot, at),
+                new ApplyHandler((label, text) -> new YamlReader().read(label, text))),
+            new NodeCore.Seed(yaml, "root@" + name),
+            mono,
+            wall));
   }
 
   /** As in a daemon, definitions have been read before the core needs them. */

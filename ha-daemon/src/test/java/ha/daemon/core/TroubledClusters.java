@@ -82,7 +82,7 @@ final class TroubledClusters {
   /** What the status says while this node may not act. */
   static Map<String, String> nobodyLeads() {
     TroubledClusters all = new TroubledClusters();
-    Bus oneOfTwo = cluster(TWO, ALICE);
+    Bus oneOfTwo = aloneForAWhile();
     all.status(oneOfTwo);
     oneOfTwo.step(ALICE, links(link(LinkState.DOWN, OneWay.ONLY_FROM_IT)));
     all.status(oneOfTwo);
@@ -191,7 +191,7 @@ final class TroubledClusters {
             bus,
             new Order.MigrateOrder(new ResourceId("off"), Optional.empty(), Optional.empty(), "")));
 
-    Bus alone = cluster(TWO, ALICE);
+    Bus alone = aloneForAWhile();
     all.refused(order(alone, new Order.RestartOrder(web, "")));
     alone.step(ALICE, links(link(LinkState.DOWN, OneWay.ONLY_FROM_IT)));
     all.refused(order(alone, new Order.LeadAloneOrder(List.of(BOB), "")));
@@ -205,13 +205,21 @@ final class TroubledClusters {
   private static Bus cluster(String yaml, NodeName... up) {
     Bus bus = new Bus(yaml, List.of(up));
     bus.decider = Scheduler::decide;
+    bus.imagining = Scheduler::decide;
     bus.pass(Duration.ofSeconds(2));
+    return bus;
+  }
+
+  private static Bus aloneForAWhile() {
+    Bus bus = cluster(TWO, ALICE);
+    bus.pass(Duration.ofSeconds(10));
     return bus;
   }
 
   private static Bus keptAway() {
     Bus bus = new Bus(TWO + KEPT_AWAY, List.of(ALICE, BOB));
     bus.decider = Scheduler::decide;
+    bus.imagining = Scheduler::decide;
     for (NodeName node : List.of(ALICE, BOB)) {
       bus.failing.put("start sick@" + node, "port 80 is taken");
       bus.failing.put("stop stuck@" + node, "umount: target is busy");

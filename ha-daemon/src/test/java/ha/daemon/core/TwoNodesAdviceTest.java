@@ -1,0 +1,130 @@
+package ha.daemon.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.ClusterStatus;
+import ha.api.Endpoint;
+import ha.api.Endpoints;
+import ha.api.Explanation;
+import ha.api.Order;
+import ha.api.OrderRequest;
+import ha.membership.ledger.Durable;
+import ha.membership.ledger.LogEntry;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.Term;
+import ha.model.json.Json;
+import ha.model.ledger.LedgerEntry;
+import ha.model.plan.Answer;
+import ha.policy.Scheduler;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What one of two nodes tells a person when it boots, loses the other, or was taken out. */
+final class TwoNodesAdviceTest {
+  private static final NodeName ALICE = new NodeName("alice");
+  private static final NodeName BOB = new NodeName("bob");
+  private static final String YAML =
+      """
+      cluster: {name: test}
+      nodes:
+        alice: {links: [10.0.0.1], fence: [pdu]}
+        bob: {links: [10.0.0.2], fence: [pdu]}
+      fence-devices:
+        pdu: {agent: fence_apc}
+      resources:
+        web: {agent: dummy, prefers: {alice: 100}}
+      """;
+
+  private static Bus running(NodeName... up) {
+    Bus bus = new Bus(YAML, List.of(up));
+    bus.decider = Scheduler::decide;
+    bus.imagining = Scheduler::decide;
+    bus.pass(Duration.ofSeconds(2));
+    return bus;
+  }
+
+  private static String ask(Bus bus, Endpoint<?, ?> endpoint, String query) {
+    return bus.answers(bus.call(ALICE, endpoint, query, "")).getFirst().body();
+  }
+
+  private static ClusterStatus status(Bus bus) {
+    return Json.read(ask(bus, Endpoints.STATUS, ""), ClusterStatus.class);
+  }
+
+  private static String wayOut(Bus bus) {
+    return status(bus).quorum().waiting().orElseThrow().wayOut();
+  }
+
+  private static void order(Bus bus, Order order) {
+    bus.call(ALICE, Endpoints.ORDER, "", Json.text(new OrderRequest(order)));
+    bus.pass(Duration.ofSeconds(2));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1})
+  void definitionsOnTheDiskAreShownFromTheFirstMoment(long commit) {
+    Bus bus = running(ALICE);
+    Incarnation life = new Incarnation(2);
+    Durable empty = Durable.fresh(life);
+    LedgerEntry applied = new LedgerEntry.DefinitionsApplied(Instant.EPOCH, YAML, "root", "");
+    List<LogEntry> log = List.of(new LogEntry(1, new Term(1), applied));
+    bus.boot(ALICE, life, new Durable(empty.meta(), empty.snapshot(), log, commit));
+
+    ClusterStatus beforeAnyTick = status(bus);
+    bus.pass(Duration.ofSeconds(1));
+
+    assertThat(List.of(beforeAnyTick, status(bus)))
+        .allSatisfy(status -> {
+          assertThat(status.cluster()).isEqualTo("test");
+          assertThat(status.revision()).isEqualTo(1);
+          assertThat(status.resources()).hasSize(1);
+          assertThat(status.nodes()).hasSize(2).noneMatch(node -> node.fenceDevices().isEmpty());
+          assertThat(status.problems()).noneMatch(p -> p.remedy().contains("lead-alone"));
+        });
+  }
+
+  @Test
+  void toLeadAloneIsAdvisedOnlyAfterTheFirstMoments() {
+    Bus bus = running(ALICE);
+    assertThat(wayOut(bus)).startsWith("wait: this node has just begun");
+    bus.pass(Duration.ofSeconds(10));
+    assertThat(wayOut(bus)).contains("hactl quorum lead-alone --off bob");
+  }
+
+  @Test
+  void whoLostTheOtherIsAdvisedToConfirmItOffAndThatHelps() {
+    Bus bus = running(ALICE, BOB);
+    bus.silent.add(BOB);
+    bus.pass(Duration.ofSeconds(2));
+    assertThat(wayOut(bus)).contains("hactl fence confirm bob --reason");
+
+    order(bus, new Order.FenceConfirmOrder(BOB, "burnt"));
+    assertThat(status(bus).leader()).contains(ALICE);
+  }
+
+  @Test
+  void whatHasMovedIsNotExplainedAsAboutToMove() {
+    Bus bus = running(ALICE, BOB);
+    assertThat(explained(bus, "alice").places())
+        .extracting(Answer.Place::verdict)
+        .containsExactly(Answer.Verdict.HERE);
+
+    order(bus, new Order.StandbyOrder(ALICE, true, Optional.empty(), ""));
+
+    assertThat(explained(bus, "alice").places()).isEmpty();
+    assertThat(explained(bus, "bob").places())
+        .containsExactly(new Answer.Place("web", Answer.Verdict.HERE, List.of()));
+    assertThat(explained(bus, "web").headline()).doesNotContain("about to");
+  }
+
+  private static Answer explained(Bus bus, String name) {
+    String body = ask(bus, Endpoints.EXPLAIN, "resource=" + name);
+    return Json.read(body, Explanation.class).answers().getFirst();
+  }
+}
