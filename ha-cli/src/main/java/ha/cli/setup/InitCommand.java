@@ -61,7 +61,10 @@ public final class InitCommand implements Callable<Integer> {
     MachineFacts here = SetupOptions.look(machine, dialogue);
     ClusterText cluster = running.isPresent() ? running.get() : clusterText(machine, here);
     if (cluster.inForce()) {
-      dialogue.say(RunningCluster.letsIn(new Session(context).definitions().nodes().keySet()));
+      Session session = new Session(context);
+      dialogue.say(
+          RunningCluster.letsIn(
+              session.definitions().nodes().keySet(), RunningCluster.away(session.status())));
     } else {
       new FirstServer(questions, machine, here).prepare();
     }

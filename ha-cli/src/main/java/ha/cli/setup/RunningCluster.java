@@ -1,10 +1,12 @@
 package ha.cli.setup;
 
 import ha.api.ApiError;
+import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.Here;
 import ha.api.KeyAcceptance;
 import ha.api.NodeKeyList;
+import ha.api.NodeStatus;
 import ha.api.Queries;
 import ha.api.Reply;
 import ha.cli.CommandFailure;
@@ -52,8 +54,16 @@ record RunningCluster(Context context, Session session) implements ClusterText {
     return Optional.of(new RunningCluster(context, session));
   }
 
-  /** What {@code hactl init} does on a node of these. */
-  static String letsIn(Collection<NodeName> nodes) {
+  /** What {@code hactl init} does on a node of these, of which some may be {@code away}. */
+  static String letsIn(Collection<NodeName> nodes, Collection<NodeName> away) {
+    if (away.isEmpty()) {
+      return letsIn(nodes);
+    }
+    String names = away.stream().map(NodeName::value).collect(Collectors.joining(" or "));
+    return letsIn(nodes) + ", or one that takes the name and the place of " + names;
+  }
+
+  private static String letsIn(Collection<NodeName> nodes) {
     String names = nodes.stream().map(NodeName::value).collect(Collectors.joining(" and "));
     return switch (nodes.size()) {
       case 1 -> names + " is a cluster already; this lets a second server in";
@@ -62,6 +72,23 @@ record RunningCluster(Context context, Session session) implements ClusterText {
           names.replaceAll(" and (?=.* and )", ", ")
               + " are a cluster already; this lets one more server in";
     };
+  }
+
+  /** The nodes that have taken part, and do not now. */
+  static List<NodeName> away(ClusterStatus status) {
+    return status.nodes().stream()
+        .filter(node ->
+            switch (node.standing()) {
+              case LOST, LEFT, FENCED -> true;
+              case MEMBER, JOINING, LEAVING, UNSEEN -> false;
+            })
+        .map(NodeStatus::name)
+        .toList();
+  }
+
+  @Override
+  public boolean misses(String node) {
+    return away(session.status()).stream().map(NodeName::value).anyMatch(node::equals);
   }
 
   @Override

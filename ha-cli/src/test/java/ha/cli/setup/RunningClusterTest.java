@@ -4,11 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.NodeName;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RunningClusterTest {
   private static String letsIn(String... nodes) {
-    return RunningCluster.letsIn(Arrays.stream(nodes).map(NodeName::new).toList());
+    return RunningCluster.letsIn(Arrays.stream(nodes).map(NodeName::new).toList(), List.of());
+  }
+
+  @Test
+  void aNodeThatIsAwayMayBeReplaced() {
+    NodeName bob = new NodeName("bob");
+    assertThat(RunningCluster.letsIn(List.of(new NodeName("alice"), bob), List.of(bob)))
+        .endsWith("a third server in, or one that takes the name and the place of bob");
   }
 
   @Test

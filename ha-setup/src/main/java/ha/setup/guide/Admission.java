@@ -87,6 +87,9 @@ public final class Admission {
     Definitions definitions = definitions();
     String account = device(definitions, here.name()).account();
     talk.say(new Known(definitions.cluster().name(), here, account));
+    if (cluster.misses(there.name())) {
+      questions.dialogue().say(replacement());
+    }
     boolean welcome =
         questions.prepared()
             ? questions.ask("admit", "", answer -> "").equals(there.name())
@@ -95,6 +98,13 @@ public final class Admission {
       talk.say(new Refused(here.name() + " did not let this server in", ""));
     }
     return welcome;
+  }
+
+  private String replacement() {
+    String place = "This server takes the place of the former " + there.name();
+    return cluster.keys().isEmpty()
+        ? place
+        : place + ": letting it in accepts its new key instead of the former one's";
   }
 
   /** What nobody needs to answer a question for. */
@@ -119,9 +129,9 @@ public final class Admission {
         });
     audience.check("The clocks agree", this::clocks);
     List<String> links = links();
-    if (!cluster.inForce()) {
-      audience.check("Each link carries full packets both ways", () -> tryLinks(links));
-    }
+    audience.check(
+        "Each link carries full packets both ways",
+        () -> cluster.inForce() ? List.of(linksUntried()) : tryLinks(links));
     BmcAccess theirs = bmcs();
     String text = added(links, theirs);
     Definitions definitions = read(text);
@@ -189,6 +199,14 @@ public final class Admission {
           "correct /etc/had/" + FirstServer.DEFINITIONS);
     }
     return own.links();
+  }
+
+  private Concern linksUntried() {
+    return new Concern(
+        Concern.Gravity.UNSEEN,
+        "whether each link carries full packets is not tried: had uses their port on "
+            + here.name(),
+        "once " + there.name() + " has joined, look at its links: hactl status");
   }
 
   private List<Concern> tryLinks(List<String> theirs) throws SetupFailure {

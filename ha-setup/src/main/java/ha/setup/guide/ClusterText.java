@@ -21,6 +21,11 @@ public interface ClusterText {
   /** Whether a daemon holds them already, and so has the links' port. */
   boolean inForce();
 
+  /** Whether a server of that name has been a node, and is away. */
+  default boolean misses(String node) {
+    return false;
+  }
+
   /** The keys with which its nodes prove their names; none before they rely on them. */
   default SortedMap<NodeName, String> keys() {
     return new TreeMap<>();

@@ -41,6 +41,7 @@ class ConversationTest {
       new FakePerson().answers("this server's BMC", "10.0.9.2").answers("Password", "right");
 
   private List<Concern> against = List.of();
+  private boolean bobIsAway;
   private final SortedMap<NodeName, String> keys = new ConcurrentSkipListMap<>();
   private final ClusterText text =
       new ClusterText() {
@@ -71,7 +72,12 @@ class ConversationTest {
 
         @Override
         public boolean inForce() {
-          return false;
+          return bobIsAway;
+        }
+
+        @Override
+        public boolean misses(String node) {
+          return bobIsAway && node.equals("bob");
         }
       };
 
@@ -130,6 +136,33 @@ class ConversationTest {
     }
     assertThat(keys).containsEntry(new NodeName("bob"), bob.key().text());
     assertThat(bob.known.of(new NodeName("alice"))).containsExactly(alice.key());
+  }
+
+  private void bobJoins() throws Exception {
+    try (Door door = door()) {
+      CompletableFuture<Void> joining = comes(door.code());
+      assertThat(admits(door.next().orElseThrow())).isTrue();
+      joining.join();
+    }
+  }
+
+  @Test
+  void aReplacementIsCalledSoBeforeTheQuestionAndWhatIsNotTriedIsSaid() throws Exception {
+    prepare();
+    bobJoins();
+    assertThat(atAlice.heard).noneMatch(s -> s.contains("former") || s.contains("not tried"));
+    atAlice.heard.clear();
+    bobIsAway = true;
+    keys.put(new NodeName("alice"), alice.key().text());
+
+    bobJoins();
+
+    assertThat(atAlice.heard.getFirst()).contains("place of the former bob", "its new key");
+    assertThat(atAlice.heard.get(1)).contains("to join?");
+    String untried =
+        "UNSEEN: whether each link carries full packets is not tried: had uses their port on alice";
+    assertThat(atAlice.heard).contains(untried).noneMatch(s -> s.startsWith("well: Each link"));
+    assertThat(atBob.heard).contains(untried);
   }
 
   @Test
