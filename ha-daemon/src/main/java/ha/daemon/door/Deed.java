@@ -35,6 +35,10 @@ record Deed(String what, String reason, boolean changes) {
       if (endpoint.filter(Endpoints.ORDER::equals).isPresent()) {
         Order order = ApiJson.read(bytes(call), OrderRequest.class).order();
         return new Deed(words(order), order.reason(), true);
+      } else if (endpoint.filter(Endpoints.PREVIEW::equals).isPresent()) {
+        // hactl asks this before it orders, so here is where its user is refused.
+        Order order = ApiJson.read(bytes(call), OrderRequest.class).order();
+        return new Deed("preview of " + words(order), order.reason(), false);
       } else if (endpoint.filter(Endpoints.APPLY::equals).isPresent()) {
         ApplyRequest applied = ApiJson.read(bytes(call), ApplyRequest.class);
         return new Deed(name + " file=" + applied.file(), applied.reason(), !applied.dryRun());

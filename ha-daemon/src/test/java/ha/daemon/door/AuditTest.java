@@ -109,6 +109,15 @@ final class AuditTest {
   }
 
   @Test
+  void refusedPreviewNamesItsOrder() {
+    call(ANNA, Endpoints.PREVIEW, standby("new memory"), DENIED);
+
+    assertThat(entries())
+        .map(e -> e.what() + ": " + e.reason())
+        .containsExactly("preview of StandbyOrder node=alice on=true: new memory");
+  }
+
+  @Test
   void orderWithoutAnAnswerMayHaveBeenDone() {
     CompletableFuture<ApiReply> never = new CompletableFuture<>();
     ApiCall call = ANNA.call("POST", Endpoints.ORDER.path(), "", Json.text(standby("")));
