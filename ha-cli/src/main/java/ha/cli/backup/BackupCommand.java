@@ -93,7 +93,7 @@ public final class BackupCommand implements Callable<Integer> {
               files)
           .write(file);
     } catch (InvalidNodeConfig e) {
-      throw new CommandFailure(Kind.USAGE, String.valueOf(e.getMessage()), "name it: --config");
+      throw new CommandFailure(Kind.USAGE, String.valueOf(e.getMessage()), "");
     } catch (FileAlreadyExistsException e) {
       throw new CommandFailure(Kind.USAGE, file + " is there already", "name another file");
     } catch (IOException e) {

@@ -82,9 +82,11 @@ final class Applying {
       return endHere(file, done);
     }
     String text = "revision " + done.revision().orElseThrow() + " is in force";
+    String accepted =
+        options.waits() ? "revision " + done.revision().orElseThrow() + " is accepted" : text;
     return done.cursor()
         .map(cursor ->
-            runner.follow(cursor, text, status -> verdict(excused, dry.plan(), status, text)))
+            runner.follow(cursor, accepted, status -> verdict(excused, dry.plan(), status, text)))
         .orElseThrow(() ->
             new CommandFailure(
                 Kind.INTERNAL, "the daemon gave no cursor with " + text, "hactl status"));

@@ -14,6 +14,7 @@ import ha.model.yaml.Repeated;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -62,13 +63,17 @@ public final class NodeConfigReader {
     } catch (NotText e) {
       throw new InvalidNodeConfig(List.of(Finding.of(file.toString(), e)));
     } catch (IOException e) {
-      throw new InvalidNodeConfig(
-          "cannot read "
-              + file
-              + " ("
-              + e.getClass().getSimpleName()
-              + "); give its path with --config");
+      throw new InvalidNodeConfig(unreadable(file, e));
     }
+  }
+
+  /** Why not, and what to do. */
+  static String unreadable(Path file, IOException e) {
+    return "cannot read "
+        + file
+        + (e instanceof AccessDeniedException
+            ? " (permission denied); run this as root"
+            : " (" + e.getClass().getSimpleName() + "); give its path with --config");
   }
 
   /**

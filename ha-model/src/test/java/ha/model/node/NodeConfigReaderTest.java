@@ -9,6 +9,7 @@ import ha.model.NodeName;
 import ha.model.node.NodeConfigReader.InvalidNodeConfig;
 import ha.model.yaml.Finding;
 import java.net.InetSocketAddress;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -139,6 +140,12 @@ final class NodeConfigReaderTest {
         .hasMessageContaining(":1:1")
         .hasMessageContaining(":2:1")
         .hasMessageContaining("the file lacks 'node'");
+  }
+
+  @Test
+  void forbiddenFileAsksForRoot() {
+    assertThat(NodeConfigReader.unreadable(Path.of("had.yaml"), new AccessDeniedException("")))
+        .isEqualTo("cannot read had.yaml (permission denied); run this as root");
   }
 
   @Test
