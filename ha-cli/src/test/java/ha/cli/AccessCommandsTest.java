@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 /** {@code hactl console} and {@code hactl audit}. */
 final class AccessCommandsTest extends CommandTest {
   private static final String LINK = "https://alice:7806/#" + "t".repeat(120);
+  private static final String BY_ADDRESS = LINK.replace("alice", "10.0.0.1");
 
   @Test
   void linkIsNeverBroken() {
@@ -26,10 +27,16 @@ final class AccessCommandsTest extends CommandTest {
             Endpoints.CONSOLE,
             _ ->
                 new ConsoleLink(
-                    LINK, Samples.NOW, "AB:CD", Samples.ALICE, "anna", AccessRole.VIEWER));
+                    LINK,
+                    List.of(BY_ADDRESS),
+                    Samples.NOW,
+                    "AB:CD",
+                    Samples.ALICE,
+                    "anna",
+                    AccessRole.VIEWER));
 
     assertThat(run().hactl("console").out())
-        .contains("for anna as viewer", "  " + LINK + "\n", "AB:CD");
+        .contains("for anna as viewer", "  " + LINK + "\n", "  " + BY_ADDRESS + "\n", "AB:CD");
     assertThat(Json.read(run().hactl("console", "-o", "json").out(), ConsoleLink.class).link())
         .isEqualTo(LINK);
   }

@@ -70,6 +70,11 @@ final class ConsoleCommand implements Callable<Integer> {
                 Spelling.of(link.role()),
                 Times.clock(link.expires(), context.zone())));
     page.gap().exactly(Line.of("  " + link.link())).gap();
+    if (!link.byAddress().isEmpty()) {
+      page.add("If the browser does not find that name, the same by address:").gap();
+      link.byAddress().forEach(other -> page.exactly(Line.of("  " + other)));
+      page.gap();
+    }
     page.add("If the browser does not know the certificate, compare its SHA-256 fingerprint:");
     page.exactly(Line.of(Tone.FAINT, "  " + link.fingerprint()));
     context.print(page);

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -80,15 +81,21 @@ record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
   }
 
   /**
-   * The best guess of how a browser gets here.
+   * How a browser may get here, the best guess first.
    *
+   * @param links this node's addresses, offered where nothing but the machine's name is known
    * @throws IllegalArgumentException if {@code reachedAt} is no address
    */
-  String host(ServerCertificate shown, Optional<String> reachedAt) {
+  List<String> hosts(ServerCertificate shown, Optional<String> reachedAt, List<String> links) {
     InetAddress bound = config.address().getAddress();
     Optional<InetAddress> address =
         bound.isAnyLocalAddress() ? reachedAt.map(InetAddress::ofLiteral) : Optional.of(bound);
-    return name(shown).or(() -> address.map(ConsoleIdentity::inLink)).orElseGet(this::machine);
+    return name(shown)
+        .or(() -> address.map(InetAddress::getHostAddress).map(ConsoleIdentity::inLink))
+        .map(List::of)
+        .orElseGet(() ->
+            Stream.concat(Stream.of(machine()), links.stream().map(ConsoleIdentity::inLink))
+                .toList());
   }
 
   private static Optional<String> name(ServerCertificate shown) {
@@ -104,8 +111,7 @@ record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
     }
   }
 
-  private static String inLink(InetAddress address) {
-    String figures = address.getHostAddress();
+  private static String inLink(String figures) {
     return figures.contains(":") ? "[" + figures + "]" : figures;
   }
 

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -95,11 +96,14 @@ public final class WebConsole implements AutoCloseable {
       ConsoleRequest request =
           ApiJson.read(call.body().getBytes(StandardCharsets.UTF_8), ConsoleRequest.class);
       Open now = opened();
-      String host = identity.host(now.certificate(), request.reachedAt());
+      List<String> hosts = identity.hosts(now.certificate(), request.reachedAt(), ownLinks());
       Sessions.Granted link = sessions.link(call.user(), call.groups().isEmpty());
+      String rest = ":" + now.server().port() + "/#" + link.secret();
+      List<String> links = hosts.stream().map(host -> "https://" + host + rest).toList();
       return ApiReply.ok(
           new ConsoleLink(
-              "https://" + host + ":" + now.server().port() + "/#" + link.secret(),
+              links.getFirst(),
+              links.subList(1, links.size()),
               link.pass().until(),
               ConsoleIdentity.fingerprint(now.certificate()),
               gate.node(),
@@ -144,6 +148,11 @@ public final class WebConsole implements AutoCloseable {
   }
 
   /** The port, with the certificate that is on disk now. */
+  private List<String> ownLinks() {
+    var own = gate.definitions().get().nodes().get(gate.node());
+    return own == null ? List.of() : own.links();
+  }
+
   private Open opened() throws IOException {
     ServerCertificate certificate = identity.certificate();
     if (open.isEmpty()) {
