@@ -104,7 +104,7 @@ final class FenceReport {
     Duration took = now.since(began);
     String names = by.stream().map(d -> d.id().value()).collect(Collectors.joining(" and "));
     String summary =
-        "%s %s after %d ms".formatted(request.target(), text.replace(BY, names), took.toMillis());
+        "%s %s after %d ms".formatted(request.node(), text.replace(BY, names), took.toMillis());
     return new FenceOutcome(
         request.node(),
         life,

@@ -218,7 +218,9 @@ class FencerTest {
         fence(Story.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(4), List.of(one))).end();
     assertThat(end.ending()).isEqualTo(Ending.FAILED);
     // The last attempt may have been cut short.
-    assertThat(end.summary()).contains("bob/7", "one=" + end.attempts().getLast().result().cause());
+    assertThat(end.summary())
+        .startsWith("bob ")
+        .contains("one=" + end.attempts().getLast().result().cause());
     assertThat(end.attempts())
         .as("no account is to be locked by repeated logins")
         .hasSizeLessThan(15)

@@ -69,7 +69,7 @@ final class LastEndHandlerTest extends HandlerScene {
 
   @Test
   void aPowerCutIsNoFence() {
-    bobIsConfirmedOff("pdu", "bob/1 was off already, read by pdu after 20 ms");
+    bobIsConfirmedOff("pdu", "bob was off already, read by pdu after 20 ms");
 
     LastEnd last = backWith(end(false));
 
