@@ -147,12 +147,12 @@ public final class WebConsole implements AutoCloseable {
     }
   }
 
-  /** The port, with the certificate that is on disk now. */
   private List<String> ownLinks() {
     var own = gate.definitions().get().nodes().get(gate.node());
     return own == null ? List.of() : own.links();
   }
 
+  /** The port, with the certificate that is on disk now. */
   private Open opened() throws IOException {
     ServerCertificate certificate = identity.certificate();
     if (open.isEmpty()) {
