@@ -142,7 +142,7 @@ final class Happenings {
         AlertKind.FENCING,
         node,
         history(),
-        "what ran there is started where it may run",
+        "what ran there is started where it may run; hactl status shows where",
         "",
         fencing(node, true));
   }

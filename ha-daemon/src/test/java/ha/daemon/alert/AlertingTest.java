@@ -76,7 +76,7 @@ class AlertingTest {
 
               night: bob is off: read back (bob-bmc)
                 at TIME
-                by itself: what ran there is started where it may run
+                by itself: what ran there is started where it may run; hactl status shows where
 
               Told by alice at TIME. Nothing is wrong now.\
               """);
