@@ -83,8 +83,8 @@ class NetworksTest {
               s.revision() == 1
                   && s.settled()
                   && s.quorum().votes() == 2
-                  && hasProblem(s, "link 0 to bob (10.77.0.2): " + size)
-                  && hasProblem(s, "link 1 to bob (10.77.1.2): " + size));
+                  // The links are those of whoever leads.
+                  && s.problems().stream().filter(p -> p.text().contains(size)).count() == 2);
       long before = networks.sent("alice");
       await().pollDelay(Duration.ofSeconds(5)).until(() -> true);
       assertThat(networks.sent("alice") - before).isLessThan(5 * 300);
