@@ -18,7 +18,7 @@ import java.util.SortedSet;
  * always           there are at most five nodes, or two voters, or a daemon of an older format
  * as leader        it proposes or leads, or led the last term
  * as deputy        it is one of the first two by name of those that it hears and that could lead
- * at last          it hears a quorum and no term comes about: after one detection time for each
+ * at last          it hears a quorum and nobody proposes a term: after one detection time for each
  *                  node before it
  * </pre>
  */
@@ -50,11 +50,18 @@ final class Hubs {
     SortedSet<NodeName> heard = state.peers.hearsWithSelf();
     List<NodeName> inLine = heard.stream().filter(this::couldLead).toList();
     deputies = inLine.subList(0, Math.min(DEPUTIES, inLine.size()));
-    if (!state.role.free() || state.election.lacksQuorum(heard).isPresent()) {
+    // More hubs would only add to the load for which a proposal does not get on.
+    boolean proposed = heard.stream().anyMatch(this::proposes);
+    if (!state.role.free() || proposed || state.election.lacksQuorum(heard).isPresent()) {
       contentAt = state.now;
     }
     int place = inLine.indexOf(state.self);
     overdue = place > 0 && state.past(contentAt, state.settings.detection().multipliedBy(place));
+  }
+
+  private boolean proposes(NodeName node) {
+    PeerMessage.Beat beat = state.peers.of(node).beat;
+    return beat != null && beat.role() == PeerMessage.Role.PROPOSING;
   }
 
   private boolean anyIsOld() {
