@@ -105,7 +105,7 @@ type HistoryEvent = {
   resource: string | null;
   node: string | null;
   author: string;
-  gravity: "ROUTINE" | "CHANGE" | "TROUBLE" | null;
+  gravity?: "ROUTINE" | "CHANGE" | "TROUBLE";
 };
 
 type Cause = {

@@ -64,7 +64,10 @@ final class HistoryCommand implements Callable<Integer> {
             ? session.ask(Endpoints.HISTORY, query(session, from, Optional.ofNullable(limit)))
             : upTo(end(until, from), query(session, from, Optional.of(Integer.MAX_VALUE)), session);
     if (context.json()) {
-      context.printJson(history);
+      // Scripts know an event that they have seen before by comparing it whole.
+      List<HistoryEvent> plain =
+          history.events().stream().map(HistoryEvent::withoutGravity).toList();
+      context.printJson(new HistoryPage(plain, history.more()));
       return ExitCode.OK;
     }
     Page page = context.page();

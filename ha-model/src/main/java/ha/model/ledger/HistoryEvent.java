@@ -1,5 +1,6 @@
 package ha.model.ledger;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.time.Instant;
@@ -17,7 +18,11 @@ public record HistoryEvent(
     Optional<ResourceId> resource,
     Optional<NodeName> node,
     String author,
-    Optional<Gravity> gravity) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Gravity> gravity) {
+  public HistoryEvent withoutGravity() {
+    return new HistoryEvent(position, at, text, resource, node, author, Optional.empty());
+  }
+
   /** How much it matters to who looks back on a night. */
   public enum Gravity {
     /** The cluster did its work. */
