@@ -3,6 +3,8 @@ package ha.model.json;
 import static ha.model.json.JsonTree.require;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.ParameterizedType;
@@ -189,7 +191,10 @@ public final class QuickJson {
       }
     }
     for (RecordComponent component : type.getRecordComponents()) {
-      require(component.getAccessor().getAnnotations().length == 0);
+      for (Annotation annotation : component.getAccessor().getAnnotations()) {
+        // What is left out and what is null are read alike.
+        require(annotation instanceof JsonInclude);
+      }
       Object part = as(Object.class, component.getAccessor().invoke(value));
       Optional<?> present = part instanceof Optional<?> perhaps ? perhaps : Optional.of(part);
       parts.put(component.getName(), present.isPresent() ? tree(present.get()) : present);
