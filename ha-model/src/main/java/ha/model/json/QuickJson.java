@@ -158,8 +158,11 @@ public final class QuickJson {
     for (Constructor<?> other : type.getConstructors()) {
       chosen = other.isAnnotationPresent(JsonCreator.class) ? other : chosen;
     }
-    for (var annotations : chosen.getParameterAnnotations()) {
-      require(annotations.length == 0);
+    for (Annotation[] annotations : chosen.getParameterAnnotations()) {
+      for (Annotation annotation : annotations) {
+        // What is left out and what is null are read alike.
+        require(annotation instanceof JsonInclude);
+      }
     }
     List<String> names = new ArrayList<>();
     for (Parameter parameter : chosen.getParameters()) {
@@ -191,10 +194,7 @@ public final class QuickJson {
       }
     }
     for (RecordComponent component : type.getRecordComponents()) {
-      for (Annotation annotation : component.getAccessor().getAnnotations()) {
-        // What is left out and what is null are read alike.
-        require(annotation instanceof JsonInclude);
-      }
+      require(component.getAccessor().getAnnotations().length == 0);
       Object part = as(Object.class, component.getAccessor().invoke(value));
       Optional<?> present = part instanceof Optional<?> perhaps ? perhaps : Optional.of(part);
       parts.put(component.getName(), present.isPresent() ? tree(present.get()) : present);
