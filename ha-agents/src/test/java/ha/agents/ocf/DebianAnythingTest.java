@@ -15,6 +15,7 @@ class DebianAnythingTest extends AgentContract {
   static void installed() {
     Needs.root();
     Needs.file("/usr/lib/ocf/resource.d/heartbeat/anything", "resource-agents");
+    Needs.file("/var/lib/postgresql", "postgresql");
   }
 
   @Override
@@ -27,8 +28,10 @@ class DebianAnythingTest extends AgentContract {
     return new Calls("ocf:heartbeat:anything", "any").with(parameters());
   }
 
+  /** The script logs its user in; what root's profile does, and how long, is anybody's guess. */
   private Map<String, String> parameters() {
     return Map.of(
+        "user", "postgres",
         "binfile", "/usr/bin/sleep",
         "cmdline_options", "3600",
         "pidfile", directory.resolve("any.pid").toString());
