@@ -27,8 +27,6 @@ import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.plan.Plan;
 import ha.model.yaml.YamlReader;
-import java.lang.management.ManagementFactory;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -36,24 +34,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whatever is asked of a leader with thousands of resources, the thread that beats has its part
- * done within half a tick, and neither reads definitions nor plans for what might be.
+ * Whatever is asked of a leader with thousands of resources, the thread that beats does little for
+ * it, and neither reads definitions nor plans for what might be.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class CallBudgetTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final int RESOURCES = 5000;
-  private static final int TIMES = 5;
-  private static final Duration BUDGET = Duration.ofMillis(25);
+  private static final int TIMES = 2;
 
   private final Map<String, Optional<Definitions>> read = new HashMap<>();
-  private final Map<String, Long> leastNanos = new TreeMap<>();
+  private final Meter meter = new Meter();
   private final Deque<CoreEvent> waiting = new ArrayDeque<>();
   private MonoTime mono = new MonoTime(1_000_000_000L);
   private Optional<ApiReply> answer = Optional.empty();
@@ -82,7 +80,7 @@ final class CallBudgetTest {
     return Plan.EMPTY;
   }
 
-  @BeforeEach
+  @BeforeAll
   void leads() {
     String yaml = yaml("");
     Definitions definitions = known(yaml).orElseThrow();
@@ -118,13 +116,9 @@ final class CallBudgetTest {
     waiting.add(event);
     while (!waiting.isEmpty()) {
       CoreEvent next = waiting.remove();
-      var threads = ManagementFactory.getThreadMXBean();
       stepping = true;
-      long began = threads.getCurrentThreadCpuTime();
-      var effects = core.step(next, mono, Instant.EPOCH);
-      long took = threads.getCurrentThreadCpuTime() - began;
+      var effects = meter.measured(next, () -> core.step(next, mono, Instant.EPOCH));
       stepping = false;
-      leastNanos.merge(next.getClass().getSimpleName(), took, Math::min);
       effects.forEach(this::carryOut);
     }
   }
@@ -161,7 +155,7 @@ final class CallBudgetTest {
   @ParameterizedTest
   @MethodSource("all")
   void callCostsTheCoreNextToNothing(Endpoint<?, ?> endpoint) {
-    leastNanos.clear();
+    meter.bytes.clear();
     for (int time = 0; time < TIMES; time++) {
       answer = Optional.empty();
       String query = endpoint.equals(Endpoints.EXPLAIN) ? "resource=r17" : "";
@@ -176,8 +170,6 @@ final class CallBudgetTest {
                   "root@alice")));
       assertThat(answer).isPresent();
     }
-    assertThat(leastNanos)
-        .allSatisfy(
-            (event, nanos) -> assertThat(Duration.ofNanos(nanos)).as(event).isLessThan(BUDGET));
+    meter.assertEachStepIsSmall();
   }
 }

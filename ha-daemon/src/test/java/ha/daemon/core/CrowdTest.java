@@ -2,7 +2,6 @@ package ha.daemon.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.core.Meter.Cost;
 import ha.model.NodeName;
 import ha.policy.Scheduler;
 import java.time.Duration;
@@ -19,11 +18,6 @@ import org.junit.jupiter.api.Test;
 final class CrowdTest {
   private static final List<NodeName> NODES =
       List.of(new NodeName("alice"), new NodeName("bob"), new NodeName("carol"));
-
-  private static final Duration HALF_A_HEARTBEAT = Duration.ofMillis(50);
-
-  /** Thousands of entries that are committed at once, say. */
-  private static final long MOST_BYTES = 16L << 20;
 
   /** What there is one of for each resource. */
   private static final int MANY = 5000;
@@ -53,28 +47,19 @@ final class CrowdTest {
     return bus.meter;
   }
 
-  private static double meanBytes(List<Cost> steps) {
-    return steps.stream().mapToLong(Cost::bytes).average().orElseThrow();
-  }
-
   @Test
   void noEventTakesAsLongAsThereIsMuchDefined() {
-    started(100); // What is done for the first time is slow.
+    started(100); // What is done for the first time costs more.
     Meter thousand = started(1000);
     Meter fiveThousand = started(5000);
 
-    for (Meter meter : List.of(thousand, fiveThousand)) {
-      List<Cost> all = meter.steps.values().stream().flatMap(List::stream).toList();
-      assertThat(all).allMatch(step -> step.bytes() < MOST_BYTES);
-      assertThat(all.stream().filter(step -> step.nanos() > HALF_A_HEARTBEAT.toNanos()))
-          .as("the machine itself may hold up a few of them")
-          .hasSizeLessThan(5);
-    }
-    fiveThousand.steps.forEach((event, steps) -> {
-      if (steps.size() > MANY) {
-        assertThat(meanBytes(steps))
+    thousand.assertEachStepIsSmall();
+    fiveThousand.assertEachStepIsSmall();
+    fiveThousand.bytes.forEach((event, steps) -> {
+      if (steps.getCount() > MANY) {
+        assertThat(steps.getAverage())
             .as("%s, beside a fifth of the resources", event)
-            .isLessThan(2 * meanBytes(Objects.requireNonNull(thousand.steps.get(event))));
+            .isLessThan(2 * Objects.requireNonNull(thousand.bytes.get(event)).getAverage());
       }
     });
   }

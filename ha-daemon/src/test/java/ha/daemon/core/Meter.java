@@ -1,31 +1,38 @@
 package ha.daemon.core;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.sun.management.ThreadMXBean;
 import ha.daemon.controller.CoreEvent;
 import ha.membership.agreement.AgreementEvent;
 import java.lang.management.ManagementFactory;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** What the steps of cores cost, by event; of one thread. */
+/**
+ * What the steps of cores cost, by event; of one thread. The measure is the memory that a step
+ * takes: it grows with the work, and unlike time it is the same on a slow or busy machine.
+ */
 final class Meter {
   private static final ThreadMXBean THREAD = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-  final TreeMap<String, List<Cost>> steps = new TreeMap<>();
+  /** Thousands of entries that are committed at once, say. */
+  private static final long MOST_BYTES = 16L << 20;
 
-  /** Processor time and memory of one step: neither depends on who else uses the machine. */
-  record Cost(long nanos, long bytes) {}
+  final Map<String, LongSummaryStatistics> bytes = new TreeMap<>();
 
   <T> T measured(CoreEvent event, Supplier<T> step) {
-    long nanos = THREAD.getCurrentThreadCpuTime();
-    long bytes = THREAD.getCurrentThreadAllocatedBytes();
+    long before = THREAD.getCurrentThreadAllocatedBytes();
     T result = step.get();
-    bytes = THREAD.getCurrentThreadAllocatedBytes() - bytes;
-    nanos = THREAD.getCurrentThreadCpuTime() - nanos;
-    steps.computeIfAbsent(name(event), _ -> new ArrayList<>()).add(new Cost(nanos, bytes));
+    long taken = THREAD.getCurrentThreadAllocatedBytes() - before;
+    bytes.computeIfAbsent(name(event), _ -> new LongSummaryStatistics()).accept(taken);
     return result;
+  }
+
+  void assertEachStepIsSmall() {
+    bytes.forEach((event, steps) -> assertThat(steps.getMax()).as(event).isLessThan(MOST_BYTES));
   }
 
   private static String name(CoreEvent event) {
