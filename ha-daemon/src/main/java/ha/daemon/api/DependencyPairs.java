@@ -7,7 +7,7 @@ import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Score;
 import ha.model.definition.Constraint;
-import ha.model.definition.Constraint.OrderKind;
+import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.ResourceSet;
 import ha.model.definition.Definitions;
 import java.util.ArrayList;
@@ -105,9 +105,9 @@ final class DependencyPairs {
     }
   }
 
-  private void after(Side then, Side first, OrderKind kind, Constraint c) {
-    String link = kind == OrderKind.SERIALIZE ? "not while" : "after";
-    pairs(then, link, first, Kind.AFTER, kind == OrderKind.MANDATORY, c);
+  private void after(Side then, Side first, OrderingKind kind, Constraint c) {
+    String link = kind == OrderingKind.SERIALIZE ? "not while" : "after";
+    pairs(then, link, first, Kind.AFTER, kind == OrderingKind.MANDATORY, c);
   }
 
   private void beside(Side dependent, Side with, Score score, Constraint c) {

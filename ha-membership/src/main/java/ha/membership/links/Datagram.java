@@ -60,10 +60,10 @@ final class Datagram {
     to[1] = MAGIC_1;
     to[2] = VERSION;
     to[SEAL] = seal;
-    NetworkOrder.putInt(to, KEY_ID, keyId);
-    NetworkOrder.putInt(to, CLUSTER, nameTag);
+    BigEndian.putInt(to, KEY_ID, keyId);
+    BigEndian.putInt(to, CLUSTER, nameTag);
     salt.put(to, SALT);
-    NetworkOrder.putLong(to, COUNTER, counter);
+    BigEndian.putLong(to, COUNTER, counter);
   }
 
   static boolean hasMagic(byte[] datagram, int length) {
@@ -75,17 +75,17 @@ final class Datagram {
 
   /** First bytes of the name's digest; only tells early that a datagram is not meant for us. */
   static int clusterTag(String cluster) {
-    return NetworkOrder.intAt(digest(cluster), 0);
+    return BigEndian.intAt(digest(cluster), 0);
   }
 
   /** Tells whose key to try. */
   static int nodeTag(NodeName node) {
-    return NetworkOrder.intAt(digest(node.value()), 0);
+    return BigEndian.intAt(digest(node.value()), 0);
   }
 
   static byte[] digest(String name) {
     try {
-      return MessageDigest.getInstance("SHA-256").digest(NetworkOrder.utf8(name));
+      return MessageDigest.getInstance("SHA-256").digest(BigEndian.utf8(name));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java has SHA-256", e);
     }

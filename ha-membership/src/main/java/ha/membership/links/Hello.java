@@ -30,8 +30,8 @@ record Hello(
   private static final int FIXED = 1 + 4 * Salt.BYTES + 8 + 16 + 2;
 
   byte[] encode() {
-    byte[] name = NetworkOrder.utf8(sender.name().value());
-    byte[] clusterName = NetworkOrder.utf8(cluster);
+    byte[] name = BigEndian.utf8(sender.name().value());
+    byte[] clusterName = BigEndian.utf8(cluster);
     ByteBuffer out = ByteBuffer.allocate(FIXED + name.length + clusterName.length);
     out.put((byte) (answer ? 1 : 0));
     for (Salt salt : new Salt[] {challenge, echo, echoOf, known}) {

@@ -46,7 +46,7 @@ final class IncomingSession {
    * @return length of type and body, or -1 if the datagram is not authentic
    */
   int open(byte[] datagram, int length, byte[] plain) {
-    NetworkOrder.putLong(nonce, 4, NetworkOrder.longAt(datagram, Datagram.COUNTER));
+    BigEndian.putLong(nonce, 4, BigEndian.longAt(datagram, Datagram.COUNTER));
     try {
       cipher.init(Cipher.DECRYPT_MODE, key, new GCMParameterSpec(Datagram.TAG * Byte.SIZE, nonce));
       cipher.updateAAD(datagram, 0, Datagram.HEADER);

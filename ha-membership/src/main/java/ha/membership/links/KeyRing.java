@@ -20,8 +20,8 @@ public final class KeyRing {
   /** Fewest bytes of a key. */
   public static final int SHORTEST_KEY = 32;
 
-  private static final byte[] ID_INFO = NetworkOrder.utf8("ha links v1 key id");
-  private static final byte[] SESSION_INFO = NetworkOrder.utf8("ha links v1 session");
+  private static final byte[] ID_INFO = BigEndian.utf8("ha links v1 key id");
+  private static final byte[] SESSION_INFO = BigEndian.utf8("ha links v1 session");
 
   private final List<Key> keys;
 
@@ -53,7 +53,7 @@ public final class KeyRing {
   public static byte[] draw() {
     byte[] random = new byte[SHORTEST_KEY];
     new SecureRandom().nextBytes(random);
-    return NetworkOrder.utf8(Base64.getEncoder().encodeToString(random));
+    return BigEndian.utf8(Base64.getEncoder().encodeToString(random));
   }
 
   /** The names of the keys, the one that seals first. They travel in clear and tell nothing. */
@@ -93,7 +93,7 @@ public final class KeyRing {
       requireStrong(bytes);
       SecretKeySpec secret = new SecretKeySpec(bytes, "Generic");
       byte[] id = derive(secret, new byte[0], ID_INFO, Integer.BYTES).getEncoded();
-      return new Key(NetworkOrder.intAt(id, 0), secret);
+      return new Key(BigEndian.intAt(id, 0), secret);
     }
 
     /** The key of the session that drew {@code salt}. */
@@ -103,7 +103,7 @@ public final class KeyRing {
 
     /** The key with which that session seals for one peer; it takes both secrets. */
     SecretKey session(Salt salt, SecretKey pair, NodeKey from, NodeKey to) {
-      byte[] info = NetworkOrder.utf8("ha links v1 pair " + from + " " + to);
+      byte[] info = BigEndian.utf8("ha links v1 pair " + from + " " + to);
       return derive(pair, session(salt).getEncoded(), info, 32);
     }
 

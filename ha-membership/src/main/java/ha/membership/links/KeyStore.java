@@ -136,7 +136,7 @@ public final class KeyStore {
 
   private void write(List<byte[]> secrets) throws LinksException {
     List<String> lines = secrets.stream().map(Base64.getEncoder()::encodeToString).toList();
-    replace(others, NetworkOrder.utf8(String.join("\n", lines)));
+    replace(others, BigEndian.utf8(String.join("\n", lines)));
   }
 
   private static void replace(Path file, byte[] secret) throws LinksException {

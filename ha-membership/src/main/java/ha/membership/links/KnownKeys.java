@@ -47,7 +47,7 @@ public record KnownKeys(SortedMap<NodeName, List<String>> nodes) {
 
   /** When this returns, a loss of power changes nothing. */
   public void write(Path file) throws IOException {
-    PrivateFiles.replaceForGood(file, NetworkOrder.utf8(Json.pretty(this)));
+    PrivateFiles.replaceForGood(file, BigEndian.utf8(Json.pretty(this)));
   }
 
   /** The key that each node has now. */

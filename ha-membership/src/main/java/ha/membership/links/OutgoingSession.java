@@ -88,7 +88,7 @@ final class OutgoingSession {
       Datagram.putHeader(out, Datagram.FOR_PAIR, root.id, nodeTag, salt, number);
     }
     SecretKey with = pair == null ? key : pair.sealing(root, salt);
-    NetworkOrder.putLong(nonce, 4, number);
+    BigEndian.putLong(nonce, 4, number);
     out[Datagram.HEADER] = type;
     try {
       cipher.init(Cipher.ENCRYPT_MODE, with, new GCMParameterSpec(Datagram.TAG * Byte.SIZE, nonce));

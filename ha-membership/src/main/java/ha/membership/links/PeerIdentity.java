@@ -23,6 +23,6 @@ record PeerIdentity(NodeName name, Incarnation incarnation, UUID address) {
   }
 
   private static long half(NodeName name) {
-    return NetworkOrder.longAt(Datagram.digest(name.value()), 0);
+    return BigEndian.longAt(Datagram.digest(name.value()), 0);
   }
 }

@@ -114,7 +114,7 @@ final class Reception {
       otherVersion(source, data[2], now);
       return;
     }
-    KeyRing.Key key = keys.byId(NetworkOrder.intAt(data, Datagram.KEY_ID));
+    KeyRing.Key key = keys.byId(BigEndian.intAt(data, Datagram.KEY_ID));
     if (key == null) {
       unknownKey.increment();
       wrongKey(source, now);
@@ -125,7 +125,7 @@ final class Reception {
       copies.increment();
       return;
     }
-    int tag = NetworkOrder.intAt(data, Datagram.CLUSTER);
+    int tag = BigEndian.intAt(data, Datagram.CLUSTER);
     boolean paired = data[Datagram.SEAL] == Datagram.FOR_PAIR;
     Pair pair = paired ? introductions.pairOf(tag) : null;
     if (paired && pair == null) {
@@ -153,7 +153,7 @@ final class Reception {
     if (unknown) {
       unproven.put(id, session);
     }
-    long counter = NetworkOrder.longAt(data, Datagram.COUNTER);
+    long counter = BigEndian.longAt(data, Datagram.COUNTER);
     boolean ownCluster = paired || tag == clusterTag;
     dispatch(new Opened(origin, length, session, counter, opened, now), ownCluster);
   }
@@ -270,7 +270,7 @@ final class Reception {
   private void takePong(Peer peer, Opened datagram) {
     PeerLink lane = peer.lane(datagram.link().index);
     if (lane != null && datagram.length == 1 + Long.BYTES) {
-      lane.ponged(NetworkOrder.longAt(plain, 1), datagram.now);
+      lane.ponged(BigEndian.longAt(plain, 1), datagram.now);
     }
   }
 

@@ -18,12 +18,12 @@ record Salt(long high, long low) {
 
   static Salt at(byte[] bytes, int offset) {
     return new Salt(
-        NetworkOrder.longAt(bytes, offset), NetworkOrder.longAt(bytes, offset + Long.BYTES));
+        BigEndian.longAt(bytes, offset), BigEndian.longAt(bytes, offset + Long.BYTES));
   }
 
   void put(byte[] bytes, int offset) {
-    NetworkOrder.putLong(bytes, offset, high);
-    NetworkOrder.putLong(bytes, offset + Long.BYTES, low);
+    BigEndian.putLong(bytes, offset, high);
+    BigEndian.putLong(bytes, offset + Long.BYTES, low);
   }
 
   byte[] bytes() {

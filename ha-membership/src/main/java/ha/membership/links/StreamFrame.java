@@ -47,19 +47,19 @@ sealed interface StreamFrame {
   static Optional<StreamFrame> decode(byte[] array, int offset, int length) {
     if (length == TAKEN_LENGTH && array[offset] == KIND_TAKEN) {
       return Optional.of(
-          new Taken(NetworkOrder.intAt(array, offset + 1), NetworkOrder.longAt(array, offset + 5)));
+          new Taken(BigEndian.intAt(array, offset + 1), BigEndian.longAt(array, offset + 5)));
     }
     if (length < PART_HEADER || length > PART_HEADER + PART || array[offset] != KIND_PART) {
       return Optional.empty();
     }
-    int total = NetworkOrder.intAt(array, offset + 13);
+    int total = BigEndian.intAt(array, offset + 13);
     if (total < LATER || total > Links.LONGEST_MESSAGE) {
       return Optional.empty();
     }
     return Optional.of(
         new Part(
-            NetworkOrder.intAt(array, offset + 1),
-            NetworkOrder.longAt(array, offset + 5),
+            BigEndian.intAt(array, offset + 1),
+            BigEndian.longAt(array, offset + 5),
             total,
             ByteBuffer.wrap(array, offset + PART_HEADER, length - PART_HEADER)));
   }

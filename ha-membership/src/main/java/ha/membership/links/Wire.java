@@ -452,7 +452,7 @@ final class Wire implements AutoCloseable {
     for (PeerLink lane : peer.lanes) {
       long id = random.nextLong();
       byte[] body = new byte[Long.BYTES];
-      NetworkOrder.putLong(body, 0, id);
+      BigEndian.putLong(body, 0, id);
       lane.pinged(id, now);
       sender.send(Datagram.PING, body, peer, lane);
     }

@@ -60,7 +60,7 @@ class HaTransportTest implements WireEvents, Stack.Events {
   }
 
   private Message message(PeerIdentity named, String text) {
-    return new BytesMessage(HaTransport.toJGroups(self.address()), NetworkOrder.utf8(text))
+    return new BytesMessage(HaTransport.toJGroups(self.address()), BigEndian.utf8(text))
         .setSrc(HaTransport.toJGroups(named.address()))
         .putHeader(ClassConfigurator.getProtocolId(TP.class), new TpHeader("ha"));
   }

@@ -95,7 +95,7 @@ public sealed interface Constraint {
       String id,
       ActionReference first,
       ActionReference then,
-      OrderKind kind,
+      OrderingKind kind,
       Optional<Boolean> symmetrical,
       Optional<Boolean> requireAll,
       SourcePosition position)
@@ -104,7 +104,7 @@ public sealed interface Constraint {
   /** Order between and within sets. */
   record OrderSets(
       String id,
-      OrderKind kind,
+      OrderingKind kind,
       Optional<Boolean> symmetrical,
       List<ResourceSet> sets,
       SourcePosition position)
@@ -186,7 +186,7 @@ public sealed interface Constraint {
       Optional<Role> role,
       Optional<String> action,
       Optional<Score> score,
-      Optional<OrderKind> kind,
+      Optional<OrderingKind> kind,
       boolean listedOrder) {
     public ResourceSet {
       members = List.copyOf(members);
@@ -208,7 +208,7 @@ public sealed interface Constraint {
   }
 
   /** How strictly an order is kept. */
-  enum OrderKind {
+  enum OrderingKind {
     MANDATORY,
     OPTIONAL,
     SERIALIZE

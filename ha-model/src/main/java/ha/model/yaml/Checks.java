@@ -16,7 +16,7 @@ final class Checks {
     NodeChecks.run(read, findings);
     FencingCoverage.run(read, reading);
     Ties ties = new Ties(definitions);
-    OrderCycles.run(definitions, ties, findings);
+    OrderingCycles.run(definitions, ties, findings);
     TogetherChecks.run(definitions, ties, findings);
     PlacementChecks.run(definitions, ties, reading);
     ParameterChecks.run(definitions, reading);

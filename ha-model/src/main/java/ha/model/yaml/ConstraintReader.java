@@ -6,7 +6,7 @@ import ha.model.definition.Constraint.ActionReference;
 import ha.model.definition.Constraint.Colocation;
 import ha.model.definition.Constraint.LossPolicy;
 import ha.model.definition.Constraint.Order;
-import ha.model.definition.Constraint.OrderKind;
+import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.ResourceSet;
 import ha.model.definition.DefinitionKeys;
 import ha.model.key.Spelling;
@@ -129,7 +129,7 @@ final class ConstraintReader {
   private void order(Fields fields) {
     List<Pair> pairs = neighbours(places(fields, "order", Suffix.ACTION));
     Optional<String> written = fields.writtenId();
-    OrderKind kind = fields.word("kind", OrderKind.class);
+    OrderingKind kind = fields.word("kind", OrderingKind.class);
     Optional<Boolean> symmetrical = fields.given("symmetrical").map(Boolean::valueOf);
     Optional<Boolean> requireAll = fields.given("require-all").map(Boolean::valueOf);
     for (int i = 0; i < pairs.size(); i++) {
@@ -248,7 +248,7 @@ final class ConstraintReader {
     constraints.add(
         new Constraint.OrderSets(
             id,
-            fields.word("kind", OrderKind.class),
+            fields.word("kind", OrderingKind.class),
             fields.given("symmetrical").map(Boolean::valueOf),
             sets.sets(fields, "order-sets", id),
             fields.position()));

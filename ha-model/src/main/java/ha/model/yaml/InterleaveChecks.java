@@ -4,7 +4,7 @@ import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Order;
-import ha.model.definition.Constraint.OrderKind;
+import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.OrderSets;
 import ha.model.definition.Constraint.ResourceSet;
 import ha.model.definition.Definitions;
@@ -52,9 +52,9 @@ final class InterleaveChecks {
 
   private void constraint(Constraint constraint) {
     switch (constraint) {
-      case Order order when order.kind() == OrderKind.MANDATORY ->
+      case Order order when order.kind() == OrderingKind.MANDATORY ->
           follows(List.of(order.first().resource()), List.of(order.then().resource()));
-      case OrderSets order when order.kind() == OrderKind.MANDATORY -> {
+      case OrderSets order when order.kind() == OrderingKind.MANDATORY -> {
         List<ResourceId> before = new ArrayList<>();
         for (ResourceSet set : order.sets()) {
           follows(before, set.members());

@@ -3,7 +3,7 @@ package ha.model.yaml;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Score;
-import ha.model.definition.Constraint.OrderKind;
+import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.ResourceSet;
 import ha.model.definition.DefinitionKeys;
 import ha.model.key.Keys;
@@ -95,7 +95,7 @@ final class SetReader {
         role,
         action,
         fields.given("score").map(Score::parse),
-        fields.givenWord("kind", OrderKind.class),
+        fields.givenWord("kind", OrderingKind.class),
         fields.flag("listed-order"));
   }
 }

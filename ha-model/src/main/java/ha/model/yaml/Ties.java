@@ -6,7 +6,7 @@ import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Colocation;
 import ha.model.definition.Constraint.ColocationSets;
 import ha.model.definition.Constraint.Order;
-import ha.model.definition.Constraint.OrderKind;
+import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.OrderSets;
 import ha.model.definition.Constraint.Reference;
 import ha.model.definition.Constraint.ResourceSet;
@@ -133,8 +133,8 @@ final class Ties {
 
   private void constraint(Constraint constraint) {
     switch (constraint) {
-      case Order order when order.kind() == OrderKind.MANDATORY -> order(order);
-      case OrderSets order when order.kind() == OrderKind.MANDATORY -> order(order.sets());
+      case Order order when order.kind() == OrderingKind.MANDATORY -> order(order);
+      case OrderSets order when order.kind() == OrderingKind.MANDATORY -> order(order.sets());
       case Colocation together when together.score().isInfinite() && together.ofNodes() ->
           together(together);
       case ColocationSets together when together.score().isInfinite() -> together(together.sets());

@@ -7,7 +7,7 @@ import ha.model.Score;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.ActionReference;
-import ha.model.definition.Constraint.OrderKind;
+import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.Preference;
 import ha.model.definition.Constraint.Reference;
 import ha.model.definition.Constraint.ResourceSet;
@@ -78,7 +78,7 @@ final class RandomConstraints {
       case 3 ->
           new Constraint.OrderSets(
               own(),
-              dice.pick(List.of(OrderKind.values())),
+              dice.pick(List.of(OrderingKind.values())),
               flag(),
               sets("order", first, second),
               NONE);
@@ -119,7 +119,7 @@ final class RandomConstraints {
         id(ConstraintReader.orderId(before, after)),
         before,
         after,
-        dice.chance(2) ? OrderKind.MANDATORY : OrderKind.OPTIONAL,
+        dice.chance(2) ? OrderingKind.MANDATORY : OrderingKind.OPTIONAL,
         flag(),
         dice.chance(2) ? Optional.empty() : flag(),
         NONE);
@@ -199,7 +199,7 @@ final class RandomConstraints {
               promotable && !ordered ? Optional.of(Role.PROMOTED) : Optional.empty(),
               promotable && ordered ? Optional.of("promote") : Optional.empty(),
               dice.chance(3) ? Optional.of(Score.of(5)) : Optional.empty(),
-              dice.chance(3) ? Optional.of(OrderKind.OPTIONAL) : Optional.empty(),
+              dice.chance(3) ? Optional.of(OrderingKind.OPTIONAL) : Optional.empty(),
               dice.chance(2)));
     }
     return sets;

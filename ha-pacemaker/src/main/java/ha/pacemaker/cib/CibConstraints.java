@@ -5,7 +5,7 @@ import ha.model.Score;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.ActionReference;
 import ha.model.definition.Constraint.LossPolicy;
-import ha.model.definition.Constraint.OrderKind;
+import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.Reference;
 import ha.model.definition.Constraint.ResourceSet;
 import ha.policy.facts.OperationOptions;
@@ -88,7 +88,7 @@ final class CibConstraints {
   }
 
   private Constraint order(XmlElement e) {
-    OrderKind kind = kind(e);
+    OrderingKind kind = kind(e);
     Optional<Boolean> symmetrical =
         e.attribute("symmetrical").map(text -> OptionValues.flag(text, true));
     if (!e.all("resource_set").isEmpty()) {
@@ -110,18 +110,18 @@ final class CibConstraints {
   }
 
   /** The kind of an order, which a score may stand for; that of a set is only its own. */
-  private static OrderKind kind(XmlElement order) {
+  private static OrderingKind kind(XmlElement order) {
     boolean optional = CibSets.score(order.attribute("score", "1")).value() == 0;
-    return named(order).orElse(optional ? OrderKind.OPTIONAL : OrderKind.MANDATORY);
+    return named(order).orElse(optional ? OrderingKind.OPTIONAL : OrderingKind.MANDATORY);
   }
 
-  private static Optional<OrderKind> named(XmlElement e) {
+  private static Optional<OrderingKind> named(XmlElement e) {
     return e.attribute("kind")
         .map(text ->
             switch (text.toLowerCase(Locale.ROOT)) {
-              case "optional" -> OrderKind.OPTIONAL;
-              case "serialize" -> OrderKind.SERIALIZE;
-              default -> OrderKind.MANDATORY;
+              case "optional" -> OrderingKind.OPTIONAL;
+              case "serialize" -> OrderingKind.SERIALIZE;
+              default -> OrderingKind.MANDATORY;
             });
   }
 

@@ -33,7 +33,7 @@ public final class NodeStandings {
 
   public static void read(DecisionFacts facts) {
     Reached reached = Reached.of(facts);
-    TreeSet<NodeName> names = new TreeSet<>(NaturalOrder::compare);
+    TreeSet<NodeName> names = new TreeSet<>(NameSorting::compare);
     names.addAll(facts.definitions.nodes().keySet());
     names.addAll(facts.snapshot.nodes().keySet());
     names.addAll(reached.names());

@@ -2,7 +2,7 @@ package ha.policy.facts;
 
 import ha.model.ResourceId;
 import ha.model.definition.Constraint;
-import ha.model.definition.Constraint.OrderKind;
+import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.ResourceSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -44,12 +44,12 @@ final class Staying {
       in.children.stream().takeWhile(member -> member != r).forEach(member -> hold(member, r));
     }
     for (Constraint constraint : facts.definitions.constraints()) {
-      if (constraint instanceof Constraint.Order order && order.kind() == OrderKind.MANDATORY) {
+      if (constraint instanceof Constraint.Order order && order.kind() == OrderingKind.MANDATORY) {
         if (names(order.then().resource(), r)) {
           hold(order.first().resource(), r);
         }
       } else if (constraint instanceof Constraint.OrderSets sets
-          && sets.kind() == OrderKind.MANDATORY) {
+          && sets.kind() == OrderingKind.MANDATORY) {
         earlier(sets, r).forEach(first -> hold(first, r));
       }
     }

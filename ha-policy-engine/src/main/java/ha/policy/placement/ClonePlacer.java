@@ -33,7 +33,7 @@ final class ClonePlacer {
     places.of(clone).fewerThanNodes = clone.limits.all() < available;
     int fairShare = available == 0 ? 1 : Math.max(1, clone.limits.all() / available);
     List<Resource> instances = new ArrayList<>(clone.copies());
-    instances.sort(new InstanceOrder(places, clone, wishes));
+    instances.sort(new InstanceComparator(places, clone, wishes));
     List<Resource> stuck = instances.stream().filter(ClonePlacer::stuck).toList();
 
     int placed = 0;

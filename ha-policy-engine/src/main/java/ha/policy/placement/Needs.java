@@ -34,7 +34,7 @@ final class Needs {
     }
     boolean someFitsAll = false;
     Node roomiest = null;
-    for (Node node : TableOrder.of(places.facts.nodes)) {
+    for (Node node : TableSorting.of(places.facts.nodes)) {
       if (node.available() && places.score(r, node) >= 0) {
         someFitsAll |= places.room(node).fits(all);
         if (roomiest == null

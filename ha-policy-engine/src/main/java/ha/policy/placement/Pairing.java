@@ -14,7 +14,7 @@ final class Pairing {
     if (place != null) {
       return onNode(places, clone, place);
     }
-    for (Node node : NodeOrder.sorted(places, dependent, null)) {
+    for (Node node : NodeComparator.sorted(places, dependent, null)) {
       Resource partner = onNode(places, clone, node);
       if (partner != null) {
         return partner;

@@ -35,7 +35,7 @@ public final class Placer {
   public static void placeAll(Placements places) {
     Placer placer = new Placer(places);
     if (places.facts.options.strategy() != PlacementStrategy.DEFAULT) {
-      PlacementOrder.sort(places, placer.wishes);
+      PlacementSorting.sort(places, placer.wishes);
     }
     for (Resource r : List.copyOf(places.resources)) {
       if (places.facts.connections.isConnection(r)) {
@@ -281,7 +281,7 @@ public final class Placer {
 
   private @Nullable Node best(Resource r, @Nullable Node preferred) {
     Node current = r.current();
-    Node best = NodeOrder.best(places, r, current);
+    Node best = NodeComparator.best(places, r, current);
     if (best == null) {
       return null;
     }

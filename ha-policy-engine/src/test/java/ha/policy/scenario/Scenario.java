@@ -13,7 +13,7 @@ import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.ActionReference;
 import ha.model.definition.Constraint.Discovery;
 import ha.model.definition.Constraint.LossPolicy;
-import ha.model.definition.Constraint.OrderKind;
+import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.Preference;
 import ha.model.definition.Constraint.Reference;
 import ha.model.definition.Constraint.ResourceSet;
@@ -325,7 +325,7 @@ public final class Scenario {
             words[1],
             action(words[2]),
             action(words[3]),
-            OrderKind.valueOf(settings.getOrDefault("kind", "mandatory").toUpperCase(Locale.ROOT)),
+            OrderingKind.valueOf(settings.getOrDefault("kind", "mandatory").toUpperCase(Locale.ROOT)),
             Optional.ofNullable(settings.get("symmetrical")).map(Boolean::parseBoolean),
             Optional.ofNullable(settings.get("require-all")).map(Boolean::parseBoolean),
             position()));

@@ -2,7 +2,7 @@ package ha.policy.ordering;
 
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.ActionReference;
-import ha.model.definition.Constraint.OrderKind;
+import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.ResourceSet;
 import ha.model.definition.SourcePosition;
 import ha.model.plan.Reason;
@@ -21,13 +21,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Phase: which actions of which resources wait for each other, from the definitions. */
-public final class Orders {
+public final class ConstraintOrderings {
   private final ActionGraph graph;
   private final Partners partners;
   private final String id;
   private final SourcePosition position;
 
-  private Orders(ActionGraph graph, Partners partners, String id, SourcePosition position) {
+  private ConstraintOrderings(ActionGraph graph, Partners partners, String id, SourcePosition position) {
     this.graph = graph;
     this.partners = partners;
     this.id = id;
@@ -38,9 +38,9 @@ public final class Orders {
     Partners partners = new Partners(graph);
     for (Constraint constraint : graph.facts.definitions.constraints()) {
       if (constraint instanceof Constraint.Order order) {
-        new Orders(graph, partners, order.id(), order.position()).pair(order);
+        new ConstraintOrderings(graph, partners, order.id(), order.position()).pair(order);
       } else if (constraint instanceof Constraint.OrderSets sets) {
-        new Orders(graph, partners, sets.id(), sets.position()).sets(sets);
+        new ConstraintOrderings(graph, partners, sets.id(), sets.position()).sets(sets);
       }
     }
     partners.settle();
@@ -52,7 +52,7 @@ public final class Orders {
         boolean some =
             first.isMultiple() && (!order.requireAll().orElse(true) || first.limits.least() > 0);
         // A number of instances that must be there must be there whatever the kind.
-        OrderKind kind = some ? OrderKind.MANDATORY : order.kind();
+        OrderingKind kind = some ? OrderingKind.MANDATORY : order.kind();
         if (some) {
           enough(first, order.first().action());
         }
@@ -84,8 +84,8 @@ public final class Orders {
         .toList();
   }
 
-  private static boolean symmetrical(OrderKind kind, Optional<Boolean> asked) {
-    return kind != OrderKind.SERIALIZE && asked.orElse(true);
+  private static boolean symmetrical(OrderingKind kind, Optional<Boolean> asked) {
+    return kind != OrderingKind.SERIALIZE && asked.orElse(true);
   }
 
   // ---- sets
@@ -93,13 +93,13 @@ public final class Orders {
   private void sets(Constraint.OrderSets constraint) {
     ResourceSet previous = null;
     for (ResourceSet set : constraint.sets()) {
-      OrderKind kind = set.kind().orElse(constraint.kind());
+      OrderingKind kind = set.kind().orElse(constraint.kind());
       boolean symmetrical = symmetrical(kind, constraint.symmetrical());
       List<Resource> members = graph.facts.expand(set.members());
-      if (kind == OrderKind.SERIALIZE || set.sequential()) {
+      if (kind == OrderingKind.SERIALIZE || set.sequential()) {
         for (int i = 0; i < members.size(); i++) {
           // Of what must not happen at once each has to wait for each, not only for its neighbour.
-          int last = kind == OrderKind.SERIALIZE ? members.size() - 1 : i + 1;
+          int last = kind == OrderingKind.SERIALIZE ? members.size() - 1 : i + 1;
           for (int j = i + 1; j <= last && j < members.size(); j++) {
             Resource then = members.get(j);
             both(members.get(i), action(set), then, action(set), kind, symmetrical, false);
@@ -121,7 +121,7 @@ public final class Orders {
     return set.action().orElse("start");
   }
 
-  private void between(ResourceSet before, ResourceSet after, OrderKind kind, boolean symmetrical) {
+  private void between(ResourceSet before, ResourceSet after, OrderingKind kind, boolean symmetrical) {
     List<Resource> firsts = graph.facts.expand(before.members());
     List<Resource> thens = graph.facts.expand(after.members());
     if (firsts.isEmpty() || thens.isEmpty()) {
@@ -186,27 +186,27 @@ public final class Orders {
       String firstAction,
       Resource then,
       String thenAction,
-      OrderKind kind,
+      OrderingKind kind,
       boolean symmetrical,
       boolean someInstances) {
     Set<Effect> forward = forward(kind, symmetrical || someInstances, firstAction);
     boolean restartsAnyway =
-        kind == OrderKind.OPTIONAL && "restart".equals(then.options.get("restart-type"));
+        kind == OrderingKind.OPTIONAL && "restart".equals(then.options.get("restart-type"));
     if (restartsAnyway) {
       forward.add(Effect.THEN_TOO);
     }
-    boolean givesWay = kind != OrderKind.MANDATORY;
+    boolean givesWay = kind != OrderingKind.MANDATORY;
     if (givesWay) {
       forward.add(Effect.GIVES_WAY);
     }
     boolean stuck = firstAction.equals("stop") && !first.managed && first.isActive();
-    if (stuck && kind == OrderKind.MANDATORY) {
+    if (stuck && kind == OrderingKind.MANDATORY) {
       forward.add(Effect.NEEDS_FIRST);
     }
     apply(first, firstAction, then, thenAction, forward, someInstances);
     if (symmetrical) {
       Set<Effect> inverse = EnumSet.noneOf(Effect.class);
-      if (kind == OrderKind.MANDATORY) {
+      if (kind == OrderingKind.MANDATORY) {
         if (!isDown(firstAction)) { // what starts stops nobody
           inverse.add(Effect.FIRST_TOO);
         }
@@ -231,10 +231,10 @@ public final class Orders {
     }
   }
 
-  private static Set<Effect> forward(OrderKind kind, boolean symmetrical, String firstAction) {
+  private static Set<Effect> forward(OrderingKind kind, boolean symmetrical, String firstAction) {
     Set<Effect> effects = EnumSet.noneOf(Effect.class);
     boolean up = firstAction.equals("start") || firstAction.equals("promote");
-    if (kind == OrderKind.MANDATORY) {
+    if (kind == OrderingKind.MANDATORY) {
       if (symmetrical) {
         effects.add(Effect.THEN_TOO);
         if (up) {

@@ -3,7 +3,7 @@ package ha.model.yaml;
 import ha.model.ResourceId;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Order;
-import ha.model.definition.Constraint.OrderKind;
+import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.OrderSets;
 import ha.model.definition.Constraint.ResourceSet;
 import ha.model.definition.Definitions;
@@ -21,7 +21,7 @@ import java.util.Set;
  * Mandatory orders that wait for each other. Constraints are added one by one; one that closes a
  * cycle is told of and left out, so that each cycle is told of once.
  */
-final class OrderCycles {
+final class OrderingCycles {
   /** Begins the action of a moment when all of a set are done, and the next set may begin. */
   private static final String BETWEEN = " ";
 
@@ -33,13 +33,13 @@ final class OrderCycles {
   private final Ties ties;
   private final Findings findings;
 
-  private OrderCycles(Ties ties, Findings findings) {
+  private OrderingCycles(Ties ties, Findings findings) {
     this.ties = ties;
     this.findings = findings;
   }
 
   static void run(Definitions definitions, Ties ties, Findings findings) {
-    OrderCycles cycles = new OrderCycles(ties, findings);
+    OrderingCycles cycles = new OrderingCycles(ties, findings);
     for (ResourceDefinition resource : definitions.resources().values()) {
       if (resource instanceof Clone clone) {
         cycles.copiedBy.put(clone.id(), clone.child().id());
@@ -57,8 +57,8 @@ final class OrderCycles {
 
   private List<Wait> waits(Constraint constraint) {
     return switch (constraint) {
-      case Order order when order.kind() == OrderKind.MANDATORY -> waits(order);
-      case OrderSets sets when sets.kind() == OrderKind.MANDATORY -> waits(sets);
+      case Order order when order.kind() == OrderingKind.MANDATORY -> waits(order);
+      case OrderSets sets when sets.kind() == OrderingKind.MANDATORY -> waits(sets);
       case Order order -> List.of();
       case OrderSets sets -> List.of();
       case Constraint.Location location -> List.of();

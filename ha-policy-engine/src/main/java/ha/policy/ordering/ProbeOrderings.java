@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * whatever waits for its stop waits for its probe, and whatever a start of it would restart does
  * not stop before.
  */
-public final class ProbeOrders {
+public final class ProbeOrderings {
   private static final Effect[] NO_EFFECT = {};
   private static final Effect[] GIVES_WAY = {Effect.GIVES_WAY};
 
-  private ProbeOrders() {}
+  private ProbeOrderings() {}
 
   public static void apply(ActionGraph graph) {
     for (Resource r : graph.facts.all) {

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  * Which instance of a clone gets a place first: those that run well, then those that run badly,
  * then those that do not run.
  */
-final class InstanceOrder implements Comparator<Resource> {
+final class InstanceComparator implements Comparator<Resource> {
   private final Placements places;
   private final Resource clone;
   private final Wishes wishes;
   private final Map<Node, Integer> pull = new LinkedHashMap<>();
 
-  InstanceOrder(Placements places, Resource clone, Wishes wishes) {
+  InstanceComparator(Placements places, Resource clone, Wishes wishes) {
     this.places = places;
     this.clone = clone;
     this.wishes = wishes;

@@ -13,8 +13,8 @@ import java.util.Map;
  * Who is placed first where capacities count: by priority, then who wants its present node more,
  * then who wants the best nodes more.
  */
-final class PlacementOrder {
-  private PlacementOrder() {}
+final class PlacementSorting {
+  private PlacementSorting() {}
 
   static void sort(Placements places, Wishes wishes) {
     Map<Resource, Scores> wanted = new HashMap<>();
@@ -24,7 +24,7 @@ final class PlacementOrder {
     Scores level = new Scores(places.facts.nodes.size());
     List<Node> nodes = new ArrayList<>(places.facts.nodes);
     nodes.forEach(node -> level.allow(node.index));
-    nodes.sort(new NodeOrder(places, level, null));
+    nodes.sort(new NodeComparator(places, level, null));
     places.resources.sort(
         Comparator.comparingInt((Resource r) -> -r.priority)
             .thenComparing((a, b) -> compare(places, a, b, wanted, nodes)));

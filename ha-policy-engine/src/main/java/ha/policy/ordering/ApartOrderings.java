@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Phase: of two resources that must be apart, one leaves a node before the other comes. */
-public final class ApartOrders {
-  private ApartOrders() {}
+public final class ApartOrderings {
+  private ApartOrderings() {}
 
   public static void apply(ActionGraph graph) {
     for (Colocation c : graph.places.colocations) {

@@ -17,8 +17,8 @@ import java.util.Set;
  * Phase: on each node what leaves makes room before what needs room comes. Where two would wait for
  * each other, neither does.
  */
-public final class LoadOrders {
-  private LoadOrders() {}
+public final class LoadOrderings {
+  private LoadOrderings() {}
 
   public static void apply(ActionGraph graph) {
     if (graph.facts.options.strategy() == PlacementStrategy.DEFAULT) {

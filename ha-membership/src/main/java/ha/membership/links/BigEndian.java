@@ -6,13 +6,13 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /** Numbers in byte arrays, in network order. */
-final class NetworkOrder {
+final class BigEndian {
   private static final VarHandle INTS =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-  private NetworkOrder() {}
+  private BigEndian() {}
 
   static byte[] utf8(String text) {
     return text.getBytes(StandardCharsets.UTF_8);

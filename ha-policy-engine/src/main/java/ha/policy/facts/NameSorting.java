@@ -4,8 +4,8 @@ import ha.model.NodeName;
 import java.math.BigInteger;
 
 /** How names are sorted where nothing else decides. */
-final class NaturalOrder {
-  private NaturalOrder() {}
+final class NameSorting {
+  private NameSorting() {}
 
   /** By name, numbers in it by value: {@code node2} before {@code node10}. */
   static int compare(NodeName a, NodeName b) {

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * Which node is best: usable and with the highest score; then by the placement strategy; then with
  * the fewest instances; then where the resource is already; then by name.
  */
-final class NodeOrder implements Comparator<Node> {
+final class NodeComparator implements Comparator<Node> {
   private final Placements places;
   private final PlacementStrategy strategy;
   private final Scores scores;
   private final @Nullable Node active;
 
   /** By the scores in a table, which need not be those of a resource. */
-  public NodeOrder(Placements places, Scores scores, @Nullable Node active) {
+  public NodeComparator(Placements places, Scores scores, @Nullable Node active) {
     this.places = places;
     this.strategy = places.facts.options.strategy();
     this.scores = scores;
@@ -29,7 +29,7 @@ final class NodeOrder implements Comparator<Node> {
 
   /** The best of the nodes that the resource may have; null if it may have none. */
   public static @Nullable Node best(Placements places, Resource r, @Nullable Node active) {
-    NodeOrder order = new NodeOrder(places, places.scores(r), active);
+    NodeComparator order = new NodeComparator(places, places.scores(r), active);
     Node best = null;
     for (Node node : places.facts.nodes) {
       if (places.allows(r, node) && (best == null || order.compare(node, best) < 0)) {
@@ -47,7 +47,7 @@ final class NodeOrder implements Comparator<Node> {
         nodes.add(node);
       }
     }
-    nodes.sort(new NodeOrder(places, places.scores(r), active));
+    nodes.sort(new NodeComparator(places, places.scores(r), active));
     return nodes;
   }
 

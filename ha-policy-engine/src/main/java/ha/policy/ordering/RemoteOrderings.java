@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * Phase: what is done on a remote node or guest is done while its connection is up. Where that
  * cannot be, the node has to be fenced.
  */
-public final class RemoteOrders {
+public final class RemoteOrderings {
   private final ActionGraph graph;
 
-  private RemoteOrders(ActionGraph graph) {
+  private RemoteOrderings(ActionGraph graph) {
     this.graph = graph;
   }
 
@@ -39,7 +39,7 @@ public final class RemoteOrders {
   }
 
   public static void apply(ActionGraph graph) {
-    RemoteOrders orders = new RemoteOrders(graph);
+    RemoteOrderings orders = new RemoteOrderings(graph);
     orders.lost();
     graph.facts.all.stream()
         .filter(graph.facts.connections::isConnection)

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Phase: what lives in a container starts after it and stops before it. */
-public final class ContainerOrders {
-  private ContainerOrders() {}
+public final class ContainerOrderings {
+  private ContainerOrderings() {}
 
   public static void apply(ActionGraph graph) {
     for (Resource r : graph.facts.all) {
