@@ -11,6 +11,7 @@ import ha.daemon.controller.CoreEvent;
 import ha.fencing.watchdog.Urgency;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
+import ha.membership.agreement.Build;
 import ha.membership.agreement.PeerMessage;
 import ha.membership.links.KeyTrouble;
 import ha.membership.links.KnownKeys;
@@ -63,6 +64,9 @@ final class MessageEdge implements LinksListener, AutoCloseable {
   /** Nodes that read packed answers, by the newest call of each. */
   private final Set<NodeName> unpacking = ConcurrentHashMap.newKeySet();
 
+  /** Nodes that read a {@link CompactBeat}, by the newest beat of each. */
+  private final Set<NodeName> readingCompact = ConcurrentHashMap.newKeySet();
+
   private SortedMap<String, String> troubles = new TreeMap<>();
 
   /**
@@ -89,7 +93,12 @@ final class MessageEdge implements LinksListener, AutoCloseable {
 
   void beat(AgreementEffect.Beat beat) {
     beat.message().build().ifPresent(own -> keys.keys().format(own.needs()));
-    links.beat(beat.to(), Json.bytes(new DaemonMessage.Peer(beat.life(), beat.message())));
+    links.beat(
+        node -> beat.isFor(node) && readingCompact.contains(node),
+        () -> CompactBeat.write(beat.life(), beat.message()));
+    links.beat(
+        node -> beat.isFor(node) && !readingCompact.contains(node),
+        () -> Json.bytes(new DaemonMessage.Peer(beat.life(), beat.message())));
   }
 
   void send(AgreementEffect.Send effect) {
@@ -191,13 +200,12 @@ final class MessageEdge implements LinksListener, AutoCloseable {
 
   private Optional<CoreEvent> arrived(NodeName from, byte[] payload) {
     try {
-      DaemonMessage frame = ApiJson.read(Packing.unpack(payload), DaemonMessage.class);
+      DaemonMessage frame = read(payload);
+      if (frame instanceof DaemonMessage.Peer(Incarnation _, PeerMessage.Beat beat)) {
+        note(readingCompact, from, beat.build().map(Build::knows).orElse(0) >= Build.COMPACT_BEATS);
+      }
       if (frame instanceof DaemonMessage.Call call) {
-        if (call.accepts().contains(Packing.GZIP)) {
-          unpacking.add(from);
-        } else {
-          unpacking.remove(from);
-        }
+        note(unpacking, from, call.accepts().contains(Packing.GZIP));
       }
       if (frame instanceof DaemonMessage.Keys(KnownKeys known)) {
         keys.keys().told(from, known);
@@ -211,6 +219,21 @@ final class MessageEdge implements LinksListener, AutoCloseable {
       LOG.warn("{} sent what this version does not understand: {}", from, e.getMessage());
       return Optional.empty();
     }
+  }
+
+  private static void note(Set<NodeName> able, NodeName node, boolean is) {
+    if (is) {
+      able.add(node);
+    } else {
+      able.remove(node);
+    }
+  }
+
+  /** In whichever form it has travelled. */
+  static DaemonMessage read(byte[] payload) {
+    return CompactBeat.is(payload)
+        ? CompactBeat.read(payload)
+        : ApiJson.read(Packing.unpack(payload), DaemonMessage.class);
   }
 
   /** What the core hears when another node has sent this. */

@@ -1,6 +1,5 @@
 package ha.daemon.runtime;
 
-import ha.api.ApiJson;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.Order;
@@ -223,7 +222,12 @@ final class WarmUp {
       case CoreEffect.OfAgreement(AgreementEffect.Beat e) -> {
         for (NodeName to : actors.keySet()) {
           if (!to.equals(name) && e.isFor(to)) {
-            send(name, to, new DaemonMessage.Peer(e.life(), e.message()));
+            // The first ones go to a daemon of which nothing is known.
+            if (e.message().echoes().isEmpty()) {
+              send(name, to, new DaemonMessage.Peer(e.life(), e.message()));
+            } else {
+              send(name, to, CompactBeat.write(e.life(), e.message()));
+            }
           }
         }
       }
@@ -256,8 +260,11 @@ final class WarmUp {
 
   /** Through the form in which it travels. */
   private void send(NodeName from, NodeName to, DaemonMessage frame) {
-    DaemonMessage arrived = ApiJson.read(Json.bytes(frame), DaemonMessage.class);
-    later(to, MessageEdge.event(from, arrived));
+    send(from, to, Json.bytes(frame));
+  }
+
+  private void send(NodeName from, NodeName to, byte[] payload) {
+    later(to, MessageEdge.event(from, MessageEdge.read(payload)));
   }
 
   private static void persist(Actor actor, AgreementEffect.Persist effect) {

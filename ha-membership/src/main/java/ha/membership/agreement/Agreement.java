@@ -32,6 +32,9 @@ public final class Agreement {
   private boolean replayed;
   private Optional<Place> announced = Optional.empty();
 
+  /** As of the last step that was no routine; those only ever make it longer. */
+  private MonoTime leaseUntil;
+
   /**
    * An agreement at the start of its process.
    *
@@ -46,6 +49,7 @@ public final class Agreement {
       Supplier<JsonText> report,
       MonoTime now) {
     this.state = new AgreementState(config, incarnation, durable, report, now);
+    this.leaseUntil = now;
   }
 
   /** This life's number; stands in the envelope of every message. */
@@ -55,7 +59,7 @@ public final class Agreement {
 
   /** Whether this node may act at {@code now}: in an open term, with a valid lease. */
   public boolean mayAct(MonoTime now) {
-    return state.role.authority(now);
+    return state.role.authority(now, leaseUntil);
   }
 
   /**
@@ -79,7 +83,7 @@ public final class Agreement {
 
   /** When the right to act ends unless it is renewed. */
   public MonoTime leaseUntil() {
-    return state.role.leaseUntil();
+    return leaseUntil;
   }
 
   /** The format in which the cluster works. */
@@ -115,16 +119,16 @@ public final class Agreement {
       state.beats.send();
     } else {
       settle();
+      leaseUntil = state.role.leaseUntil();
     }
     return List.copyOf(state.out);
   }
 
-  /** Among many nodes, what follows from the hundreds of beats of an open term waits for a tick. */
+  /** Among many nodes, what follows from their hundreds of beats waits for a tick. */
   private boolean isRoutine(AgreementEvent event) {
     return event instanceof AgreementEvent.PeerSaid(var from, var life, PeerMessage.Beat _)
         && !state.hubs.areAll()
-        && announced.isPresent()
-        && mayAct(state.now)
+        && (announced.isEmpty() || mayAct(state.now))
         && !state.role.ledBy(from, life);
   }
 

@@ -15,6 +15,7 @@ import ha.model.ledger.LedgerEntry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -62,6 +63,7 @@ final class AgreementState {
   long claim;
   boolean beatSoon = true;
   boolean rebirth;
+  private @Nullable SortedSet<NodeName> others;
 
   AgreementState(
       AgreementConfig config,
@@ -141,10 +143,18 @@ final class AgreementState {
    * was away may not know of all that were added since, but has to hear them to be taken in.
    */
   SortedSet<NodeName> others() {
-    SortedSet<NodeName> others = peers.heardOf();
-    electorates().forEach(electorate -> others.addAll(electorate.nodes().keySet()));
-    others.remove(self);
+    if (others == null) {
+      SortedSet<NodeName> all = peers.heardOf();
+      electorates().forEach(electorate -> all.addAll(electorate.nodes().keySet()));
+      all.remove(self);
+      others = Collections.unmodifiableSortedSet(all);
+    }
     return others;
+  }
+
+  /** There is another electorate, or a node was heard for the first time. */
+  void othersChanged() {
+    others = null;
   }
 
   boolean configured(NodeName node) {

@@ -69,7 +69,9 @@ final class Beats {
         new Sent(
             state.now, state.role.bound() ? state.role.term() : Term.NONE, state.settings.lease()));
     Duration old = state.settings.detection().multipliedBy(2);
-    sent.values().removeIf(one -> state.now.since(one.at).compareTo(old) > 0);
+    while (state.now.since(sent.firstEntry().getValue().at).compareTo(old) > 0) {
+      sent.pollFirstEntry();
+    }
     boolean leads = state.leaderTerm != null && state.role.authority(state.now);
     Duration authority = leads ? state.role.leaseUntil().since(state.now) : Duration.ofNanos(-1);
     if (state.hubs.areAll()) {

@@ -23,6 +23,9 @@ public record Build(String version, int needs, int knows) {
   /** Daemons that all know this format beat through hubs, where they are many. */
   static final int HUBS = 4;
 
+  /** Daemons that know this format read beats that are not JSON. */
+  public static final int COMPACT_BEATS = 4;
+
   /** From this format on silences are told and recorded, and the detection follows them. */
   public static final int SILENCES = 4;
 

@@ -247,6 +247,7 @@ final class Journal {
   private void refold() {
     tailMembership = committedMembership;
     electorates.clear();
+    state.othersChanged();
     electorates.add(committedMembership.electorate().orElse(state.config.seed()));
     int from = (int) (commit - base.position().index());
     entries.subList(from, entries.size()).forEach(this::fold);
@@ -256,6 +257,7 @@ final class Journal {
     MembershipRecord next = tailMembership.apply(entry.entry(), state.config.reader());
     if (!next.electorate().equals(tailMembership.electorate())) {
       electorates.add(next.electorate().orElse(state.config.seed()));
+      state.othersChanged();
     }
     tailMembership = next;
   }

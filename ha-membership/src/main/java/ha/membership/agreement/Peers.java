@@ -89,6 +89,7 @@ final class Peers {
   /** A new life of a node shows itself. */
   void began(Peer peer, Incarnation life) {
     peer.begin(life);
+    state.othersChanged();
     peer.beganAt = state.now;
     state.beats.owe(peer.name);
   }

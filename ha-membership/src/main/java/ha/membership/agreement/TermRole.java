@@ -351,10 +351,15 @@ final class TermRole {
 
   /** Whether this node is in an open term and its lease is valid at {@code moment}. */
   boolean authority(MonoTime moment) {
+    return open() && authority(moment, leaseUntil());
+  }
+
+  /** The same for who knows the end of the lease already: a leader has to reckon it. */
+  boolean authority(MonoTime moment, MonoTime leaseEnd) {
     return open()
         && !state.departure.leaving()
         && !state.rebirth
-        && (moment.before(leaseUntil()) || state.unsafe(Unsafe.IGNORE_LEASE));
+        && (moment.before(leaseEnd) || state.unsafe(Unsafe.IGNORE_LEASE));
   }
 
   /** Entries of the leader of the term that this node is bound by. */

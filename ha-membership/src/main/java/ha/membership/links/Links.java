@@ -2,7 +2,7 @@ package ha.membership.links;
 
 import ha.model.NodeName;
 import java.net.InetSocketAddress;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +13,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,17 +77,25 @@ public final class Links implements AutoCloseable {
   /**
    * Sends a beat over every link: one datagram each, unreliable, at once.
    *
-   * @param to empty: every configured peer
+   * @param to which of the configured peers
+   * @param beat asked only if it is for anybody
    * @throws IllegalArgumentException if it is longer than {@link #LONGEST_BEAT}
    */
-  public void beat(Optional<NodeName> to, byte[] payload) {
+  public void beat(Predicate<NodeName> to, Supplier<byte[]> beat) {
+    List<Peer> addressees = new ArrayList<>();
+    for (Peer peer : wire.peers().values()) {
+      if (to.test(peer.name)) {
+        addressees.add(peer);
+      }
+    }
+    if (addressees.isEmpty()) {
+      return;
+    }
+    byte[] payload = beat.get();
     if (payload.length > LONGEST_BEAT) {
       throw new IllegalArgumentException(
           "beat has " + payload.length + " bytes; at most " + LONGEST_BEAT + " are allowed");
     }
-    Map<NodeName, Peer> peers = wire.peers();
-    Collection<Peer> addressees =
-        to.isEmpty() ? peers.values() : to.map(peers::get).stream().toList();
     wire.send(addressees, Datagram.BEAT, payload, 0, payload.length);
   }
 

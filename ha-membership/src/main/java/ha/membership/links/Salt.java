@@ -17,8 +17,7 @@ record Salt(long high, long low) {
   }
 
   static Salt at(byte[] bytes, int offset) {
-    return new Salt(
-        BigEndian.longAt(bytes, offset), BigEndian.longAt(bytes, offset + Long.BYTES));
+    return new Salt(BigEndian.longAt(bytes, offset), BigEndian.longAt(bytes, offset + Long.BYTES));
   }
 
   void put(byte[] bytes, int offset) {

@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
@@ -83,7 +82,7 @@ class BadPathTest {
       await().atMost(SOON).until(() -> longest(a).equals(List.of(1252 + 28, 1100 + 28)));
       byte[] beat = new byte[10_000];
       new Random(8).nextBytes(beat);
-      a.links.beat(Optional.empty(), beat);
+      a.links.beat(_ -> true, () -> beat);
       await()
           .atMost(SOON)
           .until(() -> b.beats.stream().anyMatch(heard -> Arrays.equals(heard.payload, beat)));

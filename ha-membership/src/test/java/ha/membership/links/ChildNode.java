@@ -6,7 +6,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -36,7 +35,7 @@ final class ChildNode {
       byte[] beat = "beat".getBytes(StandardCharsets.UTF_8);
       var _ =
           beater.scheduleAtFixedRate(
-              () -> links.beat(Optional.empty(), beat), 0, 100, TimeUnit.MILLISECONDS);
+              () -> links.beat(_ -> true, () -> beat), 0, 100, TimeUnit.MILLISECONDS);
       while (System.in.read() >= 0) {
         // until the parent closes our input or kills us
       }

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -120,7 +119,8 @@ class LinksSecurityTest {
         b.messages.clear();
         toB.capture(true);
         for (int i = 0; i < 20; i++) {
-          a.links.beat(Optional.empty(), new byte[] {(byte) i});
+          byte[] beat = {(byte) i};
+          a.links.beat(_ -> true, () -> beat);
           a.send("b", "m" + i);
         }
         await().atMost(SOON).until(() -> b.beats.size() == 20 && b.messages.size() >= 20);

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -68,7 +67,7 @@ final class TestNode implements AutoCloseable, LinksListener {
   TestNode beating() {
     var _ =
         beater.scheduleAtFixedRate(
-            () -> links.beat(Optional.empty(), "beat".getBytes(StandardCharsets.UTF_8)),
+            () -> links.beat(_ -> true, () -> "beat".getBytes(StandardCharsets.UTF_8)),
             0,
             100,
             TimeUnit.MILLISECONDS);

@@ -27,7 +27,8 @@ public final class ConstraintOrderings {
   private final String id;
   private final SourcePosition position;
 
-  private ConstraintOrderings(ActionGraph graph, Partners partners, String id, SourcePosition position) {
+  private ConstraintOrderings(
+      ActionGraph graph, Partners partners, String id, SourcePosition position) {
     this.graph = graph;
     this.partners = partners;
     this.id = id;
@@ -121,7 +122,8 @@ public final class ConstraintOrderings {
     return set.action().orElse("start");
   }
 
-  private void between(ResourceSet before, ResourceSet after, OrderingKind kind, boolean symmetrical) {
+  private void between(
+      ResourceSet before, ResourceSet after, OrderingKind kind, boolean symmetrical) {
     List<Resource> firsts = graph.facts.expand(before.members());
     List<Resource> thens = graph.facts.expand(after.members());
     if (firsts.isEmpty() || thens.isEmpty()) {

@@ -325,7 +325,8 @@ public final class Scenario {
             words[1],
             action(words[2]),
             action(words[3]),
-            OrderingKind.valueOf(settings.getOrDefault("kind", "mandatory").toUpperCase(Locale.ROOT)),
+            OrderingKind.valueOf(
+                settings.getOrDefault("kind", "mandatory").toUpperCase(Locale.ROOT)),
             Optional.ofNullable(settings.get("symmetrical")).map(Boolean::parseBoolean),
             Optional.ofNullable(settings.get("require-all")).map(Boolean::parseBoolean),
             position()));
