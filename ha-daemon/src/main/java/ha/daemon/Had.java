@@ -42,6 +42,8 @@ public final class Had {
 
   /** Runs until told to stop. */
   public static void main(String[] args) {
+    // Right for a heap as small as ours. To find it out Jetty would start all of JMX.
+    System.setProperty("org.eclipse.jetty.util.referencesPerCacheLine", "16");
     int code = run(List.of(args), System.out, System.err);
     if (code != OK) {
       System.exit(code);

@@ -1,5 +1,6 @@
 package ha.daemon.controller;
 
+import ha.daemon.proof.FenceProof;
 import ha.membership.agreement.AgreementEffect;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -329,8 +330,14 @@ public final class Controller {
           leadership.failuresCleared(e, now, step);
         }
       }
-      case LedgerEntry.AttributeChanged e when e.node().equals(self) ->
+      case LedgerEntry.AttributeChanged e -> {
+        if (e.node().equals(self)) {
           local.recorded(view.record().node(self).incarnation(), e.attribute(), e.value());
+        }
+        if (FenceProof.isIn(e.attribute())) {
+          return; // for people, too
+        }
+      }
       case LedgerEntry ignored -> {}
     }
     somethingChanged();

@@ -2,6 +2,7 @@ package ha.daemon.controller;
 
 import ha.daemon.controller.ControllerEvent.FenceProgress;
 import ha.daemon.controller.ControllerMessage.Change;
+import ha.daemon.proof.FenceProof;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.Build;
 import ha.model.NodeName;
@@ -217,9 +218,14 @@ final class Leadership {
     }
     SortedMap<String, String> present =
         record.attributes().getOrDefault(node, Collections.emptySortedMap());
-    if (!Optional.ofNullable(present.get(name)).equals(value)) {
-      entries.append(
-          new LedgerEntry.AttributeChanged(now.wall(), node, name, value, "agent"), step);
+    if (Optional.ofNullable(present.get(name)).equals(value)) {
+      return;
+    }
+    LedgerEntry changed = new LedgerEntry.AttributeChanged(now.wall(), node, name, value, "agent");
+    if (FenceProof.isIn(name)) {
+      entries.note(List.of(changed), step);
+    } else {
+      entries.append(changed, step);
     }
   }
 

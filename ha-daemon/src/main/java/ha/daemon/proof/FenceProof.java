@@ -45,6 +45,11 @@ public record FenceProof(
     return PREFIX + device + "/" + target;
   }
 
+  /** Whether an attribute of this name holds one. */
+  public static boolean isIn(String attribute) {
+    return attribute.startsWith(PREFIX);
+  }
+
   /** Value of the attribute. */
   public String value() {
     return (good ? GOOD : BAD) + " " + at + " " + detail;

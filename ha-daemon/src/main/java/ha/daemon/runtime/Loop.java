@@ -7,6 +7,7 @@ import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
 import ha.daemon.core.NodeCore;
 import ha.membership.agreement.AgreementEvent;
+import ha.membership.agreement.PeerMessage;
 import ha.model.MonoTime;
 import ha.model.Term;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -30,6 +32,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The one thread that owns the core: takes an event, steps, hands the effects to the edges. Ticks
  * twice a heartbeat whatever else there is to do.
+ *
+ * <p>Being woken costs more than a step. So while nothing but beats come and the agreement is calm,
+ * it sleeps until its own beat is due, and takes the others' then, each at the moment it came.
  */
 final class Loop {
   private static final Logger LOG = LoggerFactory.getLogger("had");
@@ -45,13 +50,19 @@ final class Loop {
   private final InstantSource wall;
   private final BiConsumer<NodeCore, MonoTime> alive;
 
-  /** Empty: only somebody's question has come. */
+  /** Empty: only somebody's question has come, or a beat as the calm ended. */
   private final BlockingQueue<Optional<CoreEvent>> queue = new LinkedBlockingQueue<>();
 
   /** What concerns calls of the API. It has every other turn, however much else there is. */
   private final Queue<CoreEvent> questions = new ConcurrentLinkedQueue<>();
 
+  /** Beats that came while it was calm. */
+  private final Queue<Arrival> unhurried = new ConcurrentLinkedQueue<>();
+
+  private record Arrival(CoreEvent beat, MonoTime at) {}
+
   private final Map<Long, CompletableFuture<ApiReply>> calls = new ConcurrentHashMap<>();
+  private final AtomicInteger waitingBeats = new AtomicInteger();
   private final Pace pace = new Pace();
   private final AtomicLong callNumbers = new AtomicLong();
   private volatile Duration tick;
@@ -59,6 +70,8 @@ final class Loop {
   private volatile Term term = Term.NONE;
   private volatile boolean mayAct;
   private volatile boolean stopped;
+  private volatile boolean calm;
+  private MonoTime steppedAt;
 
   /**
    * @param tick how often the core hears that time passes
@@ -76,7 +89,8 @@ final class Loop {
     this.wall = wall;
     this.alive = alive;
     this.edges = edges;
-    this.leaseUntilNanos = nanos.getAsLong();
+    this.steppedAt = now();
+    this.leaseUntilNanos = steppedAt.nanos();
   }
 
   /** From any thread. Words of other nodes may be lost, and are when they come in floods. */
@@ -85,15 +99,24 @@ final class Loop {
         switch (event) {
           case CoreEvent.ForAgreement(AgreementEvent.PeerSaid ignored) -> true;
           case CoreEvent.ControllerSaid ignored -> true;
-          case CoreEvent.LinksSeen ignored -> true;
           case CoreEvent ignored -> false;
         };
-    if (isOfCall(event)) {
+    if (calm && isBeat(event) && waitingBeats.incrementAndGet() < GATHERED) {
+      unhurried.add(new Arrival(event, now()));
+      if (!calm) {
+        queue.add(Optional.empty());
+      }
+    } else if (isOfCall(event)) {
       questions.add(event);
       queue.add(Optional.empty());
     } else if (!repeated || queue.size() < FLOOD) {
       queue.add(Optional.of(event));
     }
+  }
+
+  private static boolean isBeat(CoreEvent event) {
+    return event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerSaid said)
+        && said.message() instanceof PeerMessage.Beat;
   }
 
   private static boolean isOfCall(CoreEvent event) {
@@ -156,20 +179,34 @@ final class Loop {
   }
 
   private void takeTurns(NodeCore core) throws InterruptedException {
-    long nextTick = nanos.getAsLong();
+    MonoTime nextTick = now();
+    MonoTime calmUntil = nextTick;
     while (!stopped) {
-      long wait = nextTick - nanos.getAsLong();
+      MonoTime due = calm ? calmUntil : nextTick;
+      long wait = due.nanos() - nanos.getAsLong();
       Optional<CoreEvent> event = wait > 0 ? queue.poll(wait, TimeUnit.NANOSECONDS) : null;
+      calm = false;
+      takeUnhurried(core, now().max(due).since(due));
       if (event != null) {
         take(core, event);
       }
-      if (nanos.getAsLong() - nextTick >= 0) {
-        pace.ticked(nextTick, nanos.getAsLong(), tick).ifPresent(LOG::warn);
-        nextTick = nanos.getAsLong() + tick.toNanos();
+      if (!now().before(nextTick)) {
+        pace.ticked(due.nanos(), nanos.getAsLong(), tick).ifPresent(LOG::warn);
+        nextTick = now().plus(tick);
         drain(core);
-        step(core, new CoreEvent.Tick());
-        alive.accept(core, new MonoTime(nanos.getAsLong()));
+        step(core, new CoreEvent.Tick(), now());
+        alive.accept(core, now());
+        calmUntil = core.agreement().calmUntil().orElse(nextTick);
+        calm = nextTick.before(calmUntil);
       }
+    }
+  }
+
+  /** They seem later by as much as this thread is {@code late}, so that its pause stays one. */
+  private void takeUnhurried(NodeCore core, Duration late) {
+    waitingBeats.set(0);
+    for (Arrival next = unhurried.poll(); next != null; next = unhurried.poll()) {
+      step(core, next.beat(), next.at().plus(late).max(steppedAt).min(now()));
     }
   }
 
@@ -191,18 +228,23 @@ final class Loop {
   private void take(NodeCore core, Optional<CoreEvent> event) {
     CoreEvent question = questions.poll();
     if (question != null) {
-      step(core, question);
+      step(core, question, now());
     }
-    event.ifPresent(e -> step(core, e));
+    event.ifPresent(e -> step(core, e, now()));
   }
 
-  private void step(NodeCore core, CoreEvent event) {
-    MonoTime now = new MonoTime(nanos.getAsLong());
+  private void step(NodeCore core, CoreEvent event, MonoTime now) {
+    long began = nanos.getAsLong();
+    steppedAt = now;
     var effects = core.step(event, now, wall.instant());
     leaseUntilNanos = core.leaseUntil().nanos();
     mayAct = core.mayAct(now);
     term = core.controller().term();
     effects.forEach(edges);
-    pace.stepped(event, now.nanos(), nanos.getAsLong());
+    pace.stepped(event, began, nanos.getAsLong());
+  }
+
+  private MonoTime now() {
+    return new MonoTime(nanos.getAsLong());
   }
 }

@@ -67,6 +67,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
   /** Nodes that read a {@link CompactBeat}, by the newest beat of each. */
   private final Set<NodeName> readingCompact = ConcurrentHashMap.newKeySet();
 
+  private SortedMap<NodeName, List<NodeStatus.LinkStatus>> told = new TreeMap<>();
   private SortedMap<String, String> troubles = new TreeMap<>();
 
   /**
@@ -150,8 +151,15 @@ final class MessageEdge implements LinksListener, AutoCloseable {
           Optional.ofNullable(ofKeys.get(link.peer())).map(KeysEdge::inWordsOfApi);
       seen.computeIfAbsent(link.peer(), p -> new ArrayList<>()).add(inWordsOfApi(link, key));
     }
-    tellTroubles(new Contacts(seen));
-    loop.accept(new CoreEvent.LinksSeen(seen));
+    tell(seen);
+  }
+
+  private synchronized void tell(SortedMap<NodeName, List<NodeStatus.LinkStatus>> seen) {
+    if (!seen.equals(told)) {
+      told = seen;
+      tellTroubles(new Contacts(seen));
+      loop.accept(new CoreEvent.LinksSeen(seen));
+    }
   }
 
   private static NodeStatus.LinkStatus inWordsOfApi(LinkStatus link, Optional<OtherKey> key) {
@@ -175,7 +183,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
   }
 
   /** What the status says of links that are not simply down belongs into the log, once. */
-  private synchronized void tellTroubles(Contacts contacts) {
+  private void tellTroubles(Contacts contacts) {
     SortedMap<String, String> now = contacts.troubles();
     now.forEach((link, trouble) -> {
       if (!troubles.containsKey(link)) {

@@ -51,7 +51,7 @@ final class WarmUp {
   private static final NodeName GOES = new NodeName("first");
   private static final NodeName STAYS = new NodeName("second");
   private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
-  private static final Duration LONGEST_BEFORE_LINKS = Duration.ofSeconds(8);
+  private static final Duration LONGEST_BEFORE_LINKS = Duration.ofSeconds(30);
   private static final int OK = 200;
   private static final Duration LONGEST = Duration.ofSeconds(20);
   private static final String DEFINITIONS =

@@ -24,8 +24,8 @@ import java.util.function.Supplier;
  * {@link #step} takes what happened and gives what is to be done; there is no clock, thread, file
  * or random number inside. Not thread-safe: one thread owns it.
  *
- * <p>A {@code Tick} is to come every half heartbeat. A step that comes more than a lease after the
- * one before ends whatever authority there was.
+ * <p>A {@code Tick} is to come every half heartbeat, or at the end of a {@link #calmUntil calm}. A
+ * step that comes more than a lease after the one before ends whatever authority there was.
  */
 public final class Agreement {
   private final AgreementState state;
@@ -84,6 +84,21 @@ public final class Agreement {
   /** When the right to act ends unless it is renewed. */
   public MonoTime leaseUntil() {
     return leaseUntil;
+  }
+
+  /**
+   * When the next beat is due, if neither the lease nor any member's time can run out before, or if
+   * all that this node can do is to wait for a proposal. Until then no tick is needed, and nothing
+   * is lost if the beats of others wait.
+   */
+  public Optional<MonoTime> calmUntil() {
+    MonoTime due = state.beats.dueAt();
+    boolean calm =
+        announced.isPresent()
+            ? mayAct(due.plus(state.tick()))
+                && state.peers.allLast(state.role.members().keySet(), due)
+            : state.role.free() && !state.hubs.includeSelf();
+    return calm ? Optional.of(due) : Optional.empty();
   }
 
   /** The format in which the cluster works. */

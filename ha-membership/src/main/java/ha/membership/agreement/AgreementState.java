@@ -122,6 +122,11 @@ final class AgreementState {
     return settings.heartbeat().dividedBy(2);
   }
 
+  /** After which a leader asks again. Each answer waits for those of the other members. */
+  Duration answerTime() {
+    return settings.heartbeat().multipliedBy(Math.max(1, electorate().nodes().size() / 3));
+  }
+
   boolean past(MonoTime start, Duration duration) {
     return now.since(start).compareTo(duration) >= 0;
   }

@@ -38,6 +38,10 @@ final class Beats {
     return seq;
   }
 
+  MonoTime dueAt() {
+    return dueAt;
+  }
+
   /** The beat of that number, unless it is too old to count. */
   Optional<Sent> sent(long number) {
     return Optional.ofNullable(sent.get(number));
@@ -61,7 +65,7 @@ final class Beats {
       return;
     }
     if (due || state.hubs.areAll()) {
-      dueAt = state.now.plus(state.settings.heartbeat());
+      dueAt = state.now.plus(state.hubs.interval());
     }
     seq++;
     sent.put(

@@ -2,16 +2,19 @@ package ha.membership.agreement;
 
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.definition.ClusterSettings;
+import ha.model.definition.DetectionBounds;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * Which pairs of nodes watch each other, with a beat each heartbeat: those with a hub in them. The
- * other pairs rest between their beats, the longer the more nodes there are. Only a hub calls
- * others lost or proposes a term. Leases do not depend on any of this: they count from beats that
- * were answered, however seldom.
+ * Which pairs of nodes watch each other, with a beat each {@link #interval}: those with a hub in
+ * them. The other pairs rest between their beats, the longer the more nodes there are. Only a hub
+ * calls others lost or proposes a term. Leases do not depend on any of this: they count from beats
+ * that were answered, however seldom.
  *
  * <pre>
  * a node is a hub  when
@@ -28,10 +31,17 @@ final class Hubs {
 
   private static final int DEPUTIES = 2;
 
+  /** As the usual heartbeat is of the usual lease. */
+  private static final int BEATS_PER_LEASE = 8;
+
+  /** Watchdogs are fed no more often than the daemon beats. */
+  private static final Duration LONGEST_INTERVAL = Duration.ofMillis(500);
+
   private final AgreementState state;
   private boolean all = true;
   private List<NodeName> deputies = List.of();
   private boolean overdue;
+  private Duration stretched = Duration.ZERO;
 
   /** The last moment at which this node had a place in a term, or could not hope for one. */
   private MonoTime contentAt;
@@ -47,6 +57,7 @@ final class Hubs {
     if (all) {
       return;
     }
+    stretched = stretched(state.settings);
     SortedSet<NodeName> heard = state.peers.hearsWithSelf();
     List<NodeName> inLine = heard.stream().filter(this::couldLead).toList();
     deputies = inLine.subList(0, Math.min(DEPUTIES, inLine.size()));
@@ -80,6 +91,22 @@ final class Hubs {
     return all;
   }
 
+  /**
+   * Between two beats of nodes that watch each other: a heartbeat, and among many nodes more if
+   * even the shortest lease that the definitions allow has room for it.
+   */
+  Duration interval() {
+    return all ? state.settings.heartbeat() : stretched;
+  }
+
+  private static Duration stretched(ClusterSettings settings) {
+    Duration lease =
+        Collections.min(
+            List.of(settings.lease(), DetectionBounds.leaseOf(settings.range().least())));
+    Duration room = Collections.min(List.of(lease.dividedBy(BEATS_PER_LEASE), LONGEST_INTERVAL));
+    return Collections.max(List.of(settings.heartbeat(), room));
+  }
+
   boolean includeSelf() {
     return all
         || overdue
@@ -97,7 +124,7 @@ final class Hubs {
     return beat != null && beat.personal().map(PeerMessage.Personal::hub).orElse(true);
   }
 
-  /** Whether this node and that one are to hear each other each heartbeat. */
+  /** Whether this node and that one are to hear each other each interval. */
   boolean watch(NodeName node) {
     return includeSelf() || include(node) || deputies.contains(node);
   }

@@ -112,7 +112,7 @@ final class LeaderTerm {
       asked.stream().filter(node -> !promises.containsKey(node)).forEach(state.election::shun);
       return Optional.of(waitsFor());
     }
-    if (state.past(saidAt, state.settings.heartbeat())) {
+    if (state.past(saidAt, state.answerTime())) {
       ask();
     }
     return Optional.empty();
@@ -222,11 +222,10 @@ final class LeaderTerm {
     if (dropIfBroken()) {
       return;
     }
-    Duration again = state.settings.heartbeat();
     switch (stage) {
       case INVITING -> {}
       case ASKING -> {
-        if (state.past(saidAt, again)) {
+        if (state.past(saidAt, state.answerTime())) {
           ask();
         }
       }

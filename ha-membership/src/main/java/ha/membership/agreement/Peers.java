@@ -7,6 +7,7 @@ import ha.model.Term;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -211,6 +212,21 @@ final class Peers {
         && !processGone(peer);
   }
 
+  /** Whether none of these can be lost until then, if no word comes. */
+  boolean allLast(Set<NodeName> nodes, MonoTime until) {
+    for (NodeName node : nodes) {
+      Peer peer = of(node);
+      boolean lasts =
+          peer.anchor != null
+              && !peer.gone
+              && until.before(peer.anchor.plus(state.settings.detection()));
+      if (!lasts && !node.equals(state.self)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** Whether it has answered so lately that it need not be asked yet. */
   boolean rests(NodeName node) {
     MonoTime anchor = of(node).anchor;
@@ -221,7 +237,7 @@ final class Peers {
   private boolean processGone(Peer peer) {
     return peer.gone
         && (peer.heardAt == null
-            || state.past(peer.heardAt, state.settings.heartbeat().multipliedBy(2)));
+            || state.past(peer.heardAt, state.hubs.interval().multipliedBy(2)));
   }
 
   boolean processGone(NodeName node) {
@@ -237,7 +253,7 @@ final class Peers {
         && !peer.beat.authority().isNegative()
         && state.configured(node)
         && !processGone(peer)
-        && !state.past(peer.heardAt, state.settings.heartbeat().multipliedBy(3));
+        && !state.past(peer.heardAt, state.hubs.interval().multipliedBy(3));
   }
 
   /** Alive, and able to take part. */

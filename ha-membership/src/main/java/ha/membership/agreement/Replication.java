@@ -77,21 +77,37 @@ final class Replication {
   }
 
   void tellCommit() {
-    members.forEach(this::send);
+    members.forEach((member, progress) -> {
+      if (progress.waitingSince == null || lacksSnapshot(progress)) {
+        send(member, progress);
+      } else {
+        append(member, progress, List.of());
+      }
+    });
   }
 
   private void send(NodeName member, Progress progress) {
-    progress.waitingSince = state.now;
-    progress.toldCommit = state.journal.commit();
-    long base = state.journal.base().position().index();
-    if (progress.snapshot || progress.next <= base) {
+    if (lacksSnapshot(progress)) {
       progress.snapshot = true;
-      progress.next = base + 1;
+      progress.next = state.journal.base().position().index() + 1;
+      progress.waitingSince = state.now;
+      progress.toldCommit = state.journal.commit();
       state.send(member, new PeerMessage.Install(term, state.journal.base(), progress.reset));
       return;
     }
+    List<LogEntry> entries = LeaderTerm.batch(state, progress.next - 1);
+    // The commit alone gets no answer, and the next entry must not wait for one.
+    progress.waitingSince = entries.isEmpty() ? null : state.now;
+    append(member, progress, entries);
+  }
+
+  private boolean lacksSnapshot(Progress progress) {
+    return progress.snapshot || progress.next <= state.journal.base().position().index();
+  }
+
+  private void append(NodeName member, Progress progress, List<LogEntry> entries) {
+    progress.toldCommit = state.journal.commit();
     Position after = state.journal.at(progress.next - 1).orElseThrow();
-    List<LogEntry> entries = LeaderTerm.batch(state, after.index());
     state.send(member, new PeerMessage.Append(term, after, entries, progress.toldCommit));
   }
 
@@ -164,9 +180,9 @@ final class Replication {
 
   /** Less and less often: whoever still reads long definitions is not helped by more of them. */
   private boolean isDue(Progress progress) {
-    long heartbeats = 2L << Math.min(progress.repeats, MOST_DOUBLED);
+    long times = 2L << Math.min(progress.repeats, MOST_DOUBLED);
     return progress.waitingSince == null
-        || state.past(progress.waitingSince, state.settings.heartbeat().multipliedBy(heartbeats));
+        || state.past(progress.waitingSince, state.answerTime().multipliedBy(times));
   }
 
   /** The members that do not have the log up to {@code index} yet. */

@@ -75,14 +75,14 @@ final class Silences {
 
   /** A step comes so long after the one before. */
   void stepsAfter(Duration gap) {
-    if (gap.compareTo(state.settings.heartbeat().multipliedBy(2)) < 0) {
+    if (gap.compareTo(state.hubs.interval().multipliedBy(2)) < 0) {
       return;
     }
     pause = gap;
     wokeAt = state.now;
     // After so long this life may be over, and hear nobody again.
     if (gap.compareTo(state.settings.lease()) > 0 && state.role.open() && !partners.isEmpty()) {
-      ended(state.self, gap.plus(state.settings.heartbeat()), Silence.Kind.PAUSED);
+      ended(state.self, gap.plus(state.hubs.interval()), Silence.Kind.PAUSED);
     }
   }
 
@@ -93,7 +93,7 @@ final class Silences {
       return;
     }
     // Late is not lost, and a beat out of turn may go missing without leaving a gap.
-    Duration gap = state.settings.heartbeat().multipliedBy(7).dividedBy(4);
+    Duration gap = state.hubs.interval().multipliedBy(7).dividedBy(4);
     long count = beat.personal().map(PeerMessage.Personal::count).orElse(beat.seq());
     MonoTime anchor = peer.anchor;
     if (isBetweenTerms() || !state.hubs.watch(peer.name)) {
@@ -123,7 +123,7 @@ final class Silences {
     partner.losses.addLast(state.now);
     if (partner.losses.size() >= LOSSES) {
       partner.losses.clear();
-      ended(node, state.settings.heartbeat().multipliedBy(2), Silence.Kind.LOSSY);
+      ended(node, state.hubs.interval().multipliedBy(2), Silence.Kind.LOSSY);
     }
   }
 

@@ -373,7 +373,10 @@ final class TermRole {
     }
     matched = Math.max(matched, message.after().index() + message.entries().size());
     committed(message.commit());
-    acknowledge();
+    // What is not on the disk yet is acknowledged when it is.
+    if (!message.entries().isEmpty() && state.journal.durable() >= matched) {
+      acknowledge();
+    }
   }
 
   void install(NodeName from, Incarnation life, PeerMessage.Install message) {

@@ -163,4 +163,13 @@ final class Passage {
     }
     return arrives ? Way.BOTH : Way.NONE;
   }
+
+  /** Whether datagrams of any length pass both ways, and none is known to be lost. */
+  synchronized boolean isBeyondDoubt(long nowNanos) {
+    return told
+        && size.isWhole()
+        && lostPercent == 0
+        && nowNanos - reachedNanos < slower * RECENT_NANOS
+        && way(nowNanos) == Way.BOTH;
+  }
 }

@@ -34,6 +34,7 @@ final class PeerLink {
   private final LongAdder sent = new LongAdder();
   private final LongAdder notSent = new LongAdder();
   private volatile @Nullable DatagramChannel channel;
+  private long sentWhenLookedAfter;
   private volatile boolean up;
   private volatile long heardNanos;
   private volatile boolean everHeard;
@@ -169,6 +170,15 @@ final class PeerLink {
   /** What came of the peer over this link. */
   Receipt.Entry receipt() {
     return new Receipt.Entry(received.sum(), passage.longest());
+  }
+
+  /** Whether anything went over it since it was last looked after. */
+  boolean hasSentMeanwhile() {
+    return sent.sum() > sentWhenLookedAfter;
+  }
+
+  void lookedAfter() {
+    sentWhenLookedAfter = sent.sum();
   }
 
   /** The peer says what came of ours. */

@@ -34,8 +34,11 @@ final class Wire implements AutoCloseable {
   private static final long TICK_NANOS = Duration.ofMillis(200).toNanos();
   private static final int TICKS_PER_SECOND = 5;
 
-  /** Links are looked after for so many peers a tick; among more, each waits for its turn. */
-  private static final int PEERS_PER_TICK = 4;
+  /** The links to so few peers are looked after each tick. */
+  private static final int FEW_PEERS = 4;
+
+  /** Among more each waits for its turn, which so many have in a tick. */
+  private static final int PEERS_PER_TICK = 2;
 
   private static final int DATAGRAMS_PER_TURN = 64;
 
@@ -359,7 +362,7 @@ final class Wire implements AutoCloseable {
 
   /** So many ticks it takes until all peers had their turn. */
   private int turns() {
-    return Math.max(1, Math.ceilDiv(peers.size(), PEERS_PER_TICK));
+    return peers.size() <= FEW_PEERS ? 1 : Math.ceilDiv(peers.size(), PEERS_PER_TICK);
   }
 
   private long linkTimeoutNanos() {
@@ -397,6 +400,7 @@ final class Wire implements AutoCloseable {
       if (measure) {
         ping(peer, now);
       }
+      peer.lanes.forEach(PeerLink::lookedAfter);
     }
   }
 
@@ -406,9 +410,13 @@ final class Wire implements AutoCloseable {
    * answers through.
    */
   private void tellWhatCame(Peer peer, long now, boolean measure) {
-    Receipt receipt = peer.receipt();
     for (PeerLink lane : peer.lanes) {
       Passage passage = lane.passage;
+      // Where beats show that the link is up and nothing is in doubt, once a second is enough.
+      if (lane.hasSentMeanwhile() && !measure && passage.isBeyondDoubt(now)) {
+        continue;
+      }
+      Receipt receipt = peer.receipt();
       sender.send(Datagram.RECEIPT, receipt.encode(0), peer, lane);
       if (measure || passage.isSearching()) {
         int length = passage.probe(now) - Datagram.SHORTEST;
