@@ -158,13 +158,15 @@ final class FenceRounds implements AutoCloseable {
       current = true;
     }
     boolean good = true;
+    // Among many nodes good news waits for the end, so that the ledger takes it in one go.
+    List<NodeCheck> later = new ArrayList<>();
     for (NodeName node : nodes) {
       Optional<NodeCheck> checked = check.apply(node);
-      if (checked.isPresent()) {
-        tell(checked.get());
-        good &= checked.get().allWell();
-      }
+      boolean well = checked.map(NodeCheck::allWell).orElse(true);
+      checked.ifPresent(well && nodes.size() >= PROMPT ? later::add : this::tell);
+      good &= well;
     }
+    later.forEach(this::tell);
     synchronized (this) {
       failed = !good;
       // For what changed meanwhile another round is on its way already.

@@ -5,19 +5,29 @@ import ha.api.NodeStatus.OtherKey;
 import ha.daemon.secret.NodeKeys;
 import ha.membership.links.KeyTrouble;
 import ha.membership.links.KnownKeys;
+import ha.membership.links.LinkStatus;
 import ha.membership.links.Links;
 import ha.membership.links.LinksException;
 import ha.membership.links.NodeKey;
 import ha.model.NodeName;
 import ha.model.json.Json;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Joins the nodes' own keys to the links, which are opened after the keys were read. */
 final class KeysEdge implements NodeKeys.Heard {
+  /** So few are all told. */
+  private static final int FEW_PEERS = 4;
+
+  private final NodeName self;
   private final NodeKeys keys;
   private final CompletableFuture<Links> links = new CompletableFuture<>();
 
@@ -25,6 +35,7 @@ final class KeysEdge implements NodeKeys.Heard {
   private final Map<NodeName, KnownKeys> told = new ConcurrentHashMap<>();
 
   KeysEdge(NodeName self, Path stateDirectory) throws LinksException {
+    this.self = self;
     keys = new NodeKeys(self, stateDirectory, this);
   }
 
@@ -45,13 +56,37 @@ final class KeysEdge implements NodeKeys.Heard {
   void look() {
     keys.look();
     KnownKeys known = keys.known();
-    for (NodeName peer : proven().keySet()) {
+    for (NodeName peer : toTell()) {
       if (known.nodes().containsKey(peer)
           && !known.equals(told.put(peer, known))
           && !links.join().send(peer, Json.bytes(new DaemonMessage.Keys(known)))) {
         told.remove(peer);
       }
     }
+  }
+
+  private List<NodeName> toTell() {
+    Set<NodeName> proven = proven().keySet();
+    if (proven.size() <= FEW_PEERS) {
+      return List.copyOf(proven);
+    }
+    TreeSet<NodeName> there = new TreeSet<>();
+    links.join().status().stream().filter(LinkStatus::up).forEach(link -> there.add(link.peer()));
+    return passingOn(self, there);
+  }
+
+  /**
+   * The first, second, fourth, eighth … after {@code self} by name, round the corner. They tell
+   * theirs, so news reaches 32 nodes in five steps with a sixth of the messages.
+   */
+  static List<NodeName> passingOn(NodeName self, NavigableSet<NodeName> others) {
+    List<NodeName> round = new ArrayList<>(others.tailSet(self, false));
+    round.addAll(others.headSet(self, false));
+    List<NodeName> some = new ArrayList<>();
+    for (int place = 1; place <= round.size(); place *= 2) {
+      some.add(round.get(place - 1));
+    }
+    return some;
   }
 
   static OtherKey inWordsOfApi(KeyTrouble trouble) {

@@ -10,16 +10,22 @@ import ha.daemon.call.ApiCall;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
 import ha.daemon.controller.Holding;
+import ha.daemon.controller.NodeReport;
 import ha.daemon.core.NodeCore;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
+import ha.membership.agreement.PeerMessage;
+import ha.membership.ledger.DiskWrite;
 import ha.membership.ledger.LedgerStore;
 import ha.membership.ledger.MemoryDisk;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.Term;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
+import ha.model.json.JsonText;
+import ha.model.ledger.Position;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
@@ -243,6 +249,7 @@ final class WarmUp {
       case CoreEffect.Answer e -> answers += e.reply().status() == OK ? 1 : 0;
       case CoreEffect.OfAgreement(AgreementEffect.Persist e) -> {
         persist(actor, e);
+        asIfToAThird(actor, e.write());
         later(name, new CoreEvent.ForAgreement(new AgreementEvent.Persisted(e.ticket())));
       }
       case CoreEffect.RunAgent e -> {
@@ -265,6 +272,15 @@ final class WarmUp {
 
   private void send(NodeName from, NodeName to, byte[] payload) {
     later(to, MessageEdge.event(from, MessageEdge.read(payload)));
+  }
+
+  /** Where there are more nodes, they read what the one that stays writes, and it their reports. */
+  private static void asIfToAThird(Actor actor, DiskWrite write) {
+    if (write instanceof DiskWrite.Append append) {
+      PeerMessage entries = new PeerMessage.Append(Term.NONE, Position.START, append.entries(), 0);
+      MessageEdge.read(Json.bytes(new DaemonMessage.Peer(actor.core().life(), entries)));
+      NodeReport.of(JsonText.of(actor.core().controller().report()));
+    }
   }
 
   private static void persist(Actor actor, AgreementEffect.Persist effect) {

@@ -77,6 +77,12 @@ final class Replication {
   }
 
   void tellCommit() {
+    if (!state.hubs.areAll()) {
+      // A beat says it too, and costs far less.
+      members.values().forEach(progress -> progress.toldCommit = state.journal.commit());
+      state.beatSoon = true;
+      return;
+    }
     members.forEach((member, progress) -> {
       if (progress.waitingSince == null || lacksSnapshot(progress)) {
         send(member, progress);
