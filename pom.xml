@@ -15,10 +15,7 @@
     </license>
   </licenses>
 
-  <!--
-    One module for each processor at a time (.mvn/maven.config), but none beside ha-e2e, whose daemons a busy machine
-    disturbs: each is needed by it or needs it, if only by a dependency of the type "pom" that brings nothing.
-  -->
+  <!-- Built beside each other, a few more than there are processors (.mvn/maven.config): their tests wait much. -->
   <modules>
     <module>ha-picocli</module>
     <module>ha-model</module>
@@ -70,7 +67,7 @@
     <jmh.version>1.37</jmh.version>
 
     <!-- What the tests of one JVM need; modules add to it, never replace it. -->
-    <test.jvm.args>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm.args>
+    <test.jvm.args>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m</test.jvm.args>
     <!-- "concurrent" where test classes mostly wait, so that some run beside each other. -->
     <test.classes>same_thread</test.classes>
     <!-- "concurrent" where also the tests of one class share nothing. -->
@@ -146,6 +143,7 @@
             <argLine>${test.jvm.args}</argLine>
             <properties>
               <configurationParameters>
+                junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
                 junit.jupiter.execution.parallel.enabled = true
                 junit.jupiter.execution.parallel.mode.default = ${test.methods}
                 junit.jupiter.execution.parallel.mode.classes.default = ${test.classes}
@@ -224,6 +222,7 @@
             <arg>-J-XX:+UseSerialGC</arg>
             <!-- javac begins with 8 MB, and collects hundreds of times until it has enough. -->
             <arg>-J-Xms512m</arg>
+            <arg>-J-XX:MetaspaceSize=256m</arg>
             <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
           </compilerArgs>
           <annotationProcessorPaths>

@@ -24,11 +24,11 @@
   </properties>
 
   <dependencies>
-    <!-- Everything that there is, so that these checks run after it was built. -->
+    <!-- So that these checks run after everything was compiled: the tests of ha-e2e are, by the time that there are packages. -->
     <dependency><groupId>ha</groupId><artifactId>ha-manual</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-simulation</artifactId><scope>test</scope></dependency>
     <dependency>
-      <groupId>${project.groupId}</groupId><artifactId>ha-e2e</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <groupId>${project.groupId}</groupId><artifactId>ha-distribution</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>

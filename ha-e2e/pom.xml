@@ -19,15 +19,6 @@
     <dependency><groupId>ha</groupId><artifactId>ha-daemon</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-fencing</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-    <!-- Only so that these are done before, and nothing is built beside real daemons. -->
-    <dependency>
-      <groupId>${project.groupId}</groupId><artifactId>ha-manual</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>${project.groupId}</groupId><artifactId>ha-simulation</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version><scope>test</scope></dependency>
     <dependency>
       <!-- Only for the script of axe-core that it holds. -->

@@ -298,18 +298,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Nothing is built beside real daemons. Without tests there are none, and bin/hactl builds only what it needs. -->
-      <id>after-e2e</id>
-      <activation><property><name>!maven.test.skip</name></property></activation>
-      <dependencies>
-        <dependency>
-          <groupId>${project.groupId}</groupId><artifactId>ha-e2e</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -22,6 +22,7 @@ import picocli.CommandLine;
 
 /** The console's pages in a real browser, served by real daemons. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TakesLong
 class ConsolePagesTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3);
 

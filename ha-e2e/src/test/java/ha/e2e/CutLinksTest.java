@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes live, but what they say does not arrive. */
+@TakesLong
 class CutLinksTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3);
 

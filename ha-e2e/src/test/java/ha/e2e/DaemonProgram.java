@@ -47,23 +47,24 @@ final class DaemonProgram {
   static Process start(List<String> by, Path config, Path log, String... more) throws IOException {
     List<String> command = new ArrayList<>(by);
     command.addAll(PRIORITY);
-    command.add(java());
-    command.addAll(FLAGS);
-    command.addAll(CACHE);
-    command.addAll(List.of(more));
-    command.addAll(
-        List.of(
-            "-cp",
-            CACHE.isEmpty() ? System.getProperty("java.class.path") : classPath(),
-            Had.class.getName(),
-            "--foreground",
-            "--config",
-            config.toString()));
+    command.addAll(command(Had.class, more));
+    command.addAll(List.of("--foreground", "--config", config.toString()));
     return new ProcessBuilder(command)
         .redirectErrorStream(true)
         .redirectInput(Path.of("/dev/null").toFile())
         .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
         .start();
+  }
+
+  /** Starts a program of ours. The daemon's cache holds most of what any of them loads. */
+  static List<String> command(Class<?> main, String... flags) {
+    List<String> command = new ArrayList<>(List.of(java()));
+    command.addAll(FLAGS);
+    command.addAll(CACHE);
+    command.addAll(List.of(flags));
+    String classes = CACHE.isEmpty() ? System.getProperty("java.class.path") : classPath();
+    command.addAll(List.of("-cp", classes, main.getName()));
+    return command;
   }
 
   private static String classPath() {

@@ -19,12 +19,12 @@ import ha.api.OrderRequest;
 import ha.api.Queries;
 import ha.api.Reply;
 import ha.api.ResourceStatus.State;
+import ha.cli.Hactl;
 import ha.e2e.history.Happening;
 import ha.e2e.history.History;
 import ha.model.NodeName;
 import ha.model.ledger.HistoryEvent;
 import ha.model.snapshot.Standing;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -298,10 +298,7 @@ final class TestCluster implements AutoCloseable {
 
   /** As {@link #hactl}, with something on its standard input. */
   Tool.Result hactlTyping(String input, String on, String... arguments) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")); // as bin/hactl
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), "ha.cli.Hactl"));
+    List<String> command = DaemonProgram.command(Hactl.class);
     command.addAll(List.of(arguments));
     command.addAll(List.of("--socket", site.socket(on).toString()));
     return Tool.feed(input, command.toArray(String[]::new));

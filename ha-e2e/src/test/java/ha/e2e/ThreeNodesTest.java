@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three nodes lose daemons, time, power and leaders. */
+@TakesLong
 class ThreeNodesTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3);
 

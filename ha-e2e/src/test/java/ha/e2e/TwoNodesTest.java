@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two nodes: who may go on alone, and who must wait. */
+@TakesLong
 class TwoNodesTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2);
 

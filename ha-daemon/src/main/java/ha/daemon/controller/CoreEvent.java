@@ -6,6 +6,7 @@ import ha.daemon.call.ApiReply;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.ControllerEvent.FenceProgress;
 import ha.membership.agreement.AgreementEvent;
+import ha.membership.agreement.PeerMessage;
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -100,5 +101,11 @@ public sealed interface CoreEvent {
     public LinksSeen {
       links = FixedMap.copyOf(links);
     }
+  }
+
+  /** Whether it is another node's beat, which may wait while the agreement is calm. */
+  default boolean isBeat() {
+    return this instanceof ForAgreement(AgreementEvent.PeerSaid said)
+        && said.message() instanceof PeerMessage.Beat;
   }
 }

@@ -7,7 +7,6 @@ import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
 import ha.daemon.core.NodeCore;
 import ha.membership.agreement.AgreementEvent;
-import ha.membership.agreement.PeerMessage;
 import ha.model.MonoTime;
 import ha.model.Term;
 import java.time.Duration;
@@ -101,7 +100,7 @@ final class Loop {
           case CoreEvent.ControllerSaid ignored -> true;
           case CoreEvent ignored -> false;
         };
-    if (calm && isBeat(event) && waitingBeats.incrementAndGet() < GATHERED) {
+    if (calm && event.isBeat() && waitingBeats.incrementAndGet() < GATHERED) {
       unhurried.add(new Arrival(event, now()));
       if (!calm) {
         queue.add(Optional.empty());
@@ -112,11 +111,6 @@ final class Loop {
     } else if (!repeated || queue.size() < FLOOD) {
       queue.add(Optional.of(event));
     }
-  }
-
-  private static boolean isBeat(CoreEvent event) {
-    return event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerSaid said)
-        && said.message() instanceof PeerMessage.Beat;
   }
 
   private static boolean isOfCall(CoreEvent event) {

@@ -54,6 +54,21 @@ final class OrderedAttributesTest {
   }
 
   @Test
+  void aFenceProofIsRecordedAndCallsForNoPlan() {
+    Stage alice = new Stage(ALICE, Samples.yaml(List.of(ALICE, BOB), RESOURCES));
+    alice.lead(ALICE, BOB);
+    int before = alice.decisions;
+
+    alice.step(new CoreEvent.AttributeSet("#fence-check/pdu/bob", Optional.of("ok")));
+
+    assertThat(alice.controller().record().attributes().get(ALICE))
+        .containsKey("#fence-check/pdu/bob");
+    assertThat(alice.decisions).isEqualTo(before);
+    alice.step(new CoreEvent.AttributeSet("rack", Optional.of("1")));
+    assertThat(alice.decisions).isGreaterThan(before);
+  }
+
+  @Test
   void lastingOnesStayWhenTheNodeIsLostAndMayBeSetMeanwhile() {
     two.lead(ALICE, BOB);
     orders(BOB, BOB, "status", Optional.of("HS:sync"));

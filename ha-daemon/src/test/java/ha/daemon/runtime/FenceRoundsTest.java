@@ -10,6 +10,7 @@ import ha.fencing.device.Cause;
 import ha.fencing.device.FenceResult;
 import ha.model.DeviceId;
 import ha.model.NodeName;
+import ha.model.definition.Definitions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,11 +95,7 @@ class FenceRoundsTest {
 
   @Test
   void amongManyNodesOnlyTheFirstAndTheLeaderBeginAtOnce() {
-    String nine =
-        IntStream.rangeClosed(1, 9)
-            .mapToObj("  a%1$d: {links: [127.0.1.%1$d], fence: [pdu]}\n"::formatted)
-            .collect(Collectors.joining());
-    rounds.use(Definers.recorded(YAML.replace("nodes:\n", "nodes:\n" + nine)).orElseThrow());
+    rounds.use(withMore(9));
     assertThat(clock.delays()).containsExactly(Duration.ofHours(9).dividedBy(11));
 
     rounds.leads(true);
@@ -109,6 +106,44 @@ class FenceRoundsTest {
     rounds.leads(false);
     rounds.leads(true);
     assertThat(clock.delays()).containsExactly(Duration.ofHours(1));
+  }
+
+  @Test
+  void amongManyNodesAFailureIsToldAtOnceAndTheRestAtTheEnd() {
+    List<Integer> toldBefore = new ArrayList<>();
+    FenceRounds many =
+        new FenceRounds(
+            new NodeName("alice"),
+            clock,
+            node -> {
+              toldBefore.add(told.size());
+              FenceResult result =
+                  node.value().equals("a2")
+                      ? FenceResult.failed(Cause.UNREACHABLE, "silent")
+                      : FenceResult.failed(Cause.ON_CONFIRMED, "on");
+              return Optional.of(
+                  new NodeCheck(
+                      node,
+                      List.of(
+                          new NodeCheck.DeviceCheck(
+                              1, new DeviceId("pdu"), result, Duration.ZERO))));
+            },
+            () -> Instant.EPOCH,
+            told::add);
+    many.use(withMore(4));
+
+    clock.wakeFirst();
+
+    assertThat(toldBefore).containsExactly(0, 0, 1, 1, 1);
+    assertThat(told).hasSize(5).first().asString().contains("pdu/a2", "failed");
+  }
+
+  private static Definitions withMore(int nodes) {
+    String more =
+        IntStream.rangeClosed(1, nodes)
+            .mapToObj("  a%1$d: {links: [127.0.1.%1$d], fence: [pdu]}\n"::formatted)
+            .collect(Collectors.joining());
+    return Definers.recorded(YAML.replace("nodes:\n", "nodes:\n" + more)).orElseThrow();
   }
 
   @Test

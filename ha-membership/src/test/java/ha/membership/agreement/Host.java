@@ -145,6 +145,10 @@ final class Host {
     }
   }
 
+  boolean isCalm() {
+    return agreement != null && agreement.calmUntil().isPresent();
+  }
+
   private void tick(long of) {
     if (of != process || agreement == null) {
       return;
@@ -231,6 +235,7 @@ final class Host {
     switch (effect) {
       case AgreementEffect.Beat beat -> {
         rank = beat.message().rank();
+        world.watcher.accept(this, effect);
         for (Host other : world.all()) {
           if (other != this && beat.isFor(other.name)) {
             world.carry(this, other.name, beat.message());

@@ -12,6 +12,7 @@ import ha.membership.agreement.PeerMessage;
 import ha.membership.ledger.CorruptLedgerException;
 import ha.membership.ledger.LedgerStore;
 import ha.model.Incarnation;
+import ha.model.MonoTime;
 import ha.model.Term;
 import ha.model.json.JsonText;
 import ha.model.ledger.Position;
@@ -51,6 +52,10 @@ public final class SimulatedDaemon {
   private Duration heldUp = Duration.ZERO;
   private List<CoreEffect> late = List.of();
   private long alarms;
+
+  /** As in the daemon's loop: no tick until then, unless something comes that is no beat. */
+  private Optional<MonoTime> calmUntil = Optional.empty();
+
   private Incarnation life;
   private @Nullable JsonText firstReport;
   private boolean stopped;
@@ -142,7 +147,10 @@ public final class SimulatedDaemon {
       return;
     }
     if (!isPaused()) {
-      step(new CoreEvent.Tick());
+      if (calmUntil.filter(machine.mono()::before).isEmpty()) {
+        step(new CoreEvent.Tick());
+        calmUntil = core.agreement().calmUntil();
+      }
       world.timeline().after(tick.plus(dice.millis(0, 2)), this::tick);
     }
   }
@@ -229,6 +237,7 @@ public final class SimulatedDaemon {
       return;
     }
     world.trace().mix(machine.index() * 64L + event.name().hashCode());
+    calmUntil = calmUntil.filter(_ -> event.isBeat());
     List<CoreEffect> effects;
     try {
       effects = core.step(event, machine.mono(), machine.wall());

@@ -1,0 +1,69 @@
+package ha.membership.agreement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.model.definition.ClusterSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How little a node has to do while nothing happens, and that it is awake when something may. */
+final class CalmTest {
+  private static World formed(Map<String, String> times, String nodes) {
+    ClusterSettings settings =
+        ClusterSettings.of("test", key -> Optional.ofNullable(times.get(key)));
+    World world = new World(5, Set.of(), settings, World.electorate(nodes.split(" ")));
+    world.startAll();
+    assertThat(world.runUntil(() -> world.together(world.all()), Duration.ofMinutes(1)))
+        .isPresent();
+    world.run(Duration.ofSeconds(2));
+    return world;
+  }
+
+  @Test
+  void itEndsBeforeASilentMemberIsLost() {
+    World world = formed(Map.of(), "alice bob carol");
+    Host leader = world.leader().orElseThrow();
+    assertThat(world.all()).allMatch(Host::isCalm);
+
+    world.cutBoth("carol", "alice");
+    world.cutBoth("carol", "bob");
+
+    assertThat(world.runUntil(() -> !leader.isCalm(), Duration.ofSeconds(1))).isPresent();
+    assertThat(leader.view().members()).hasSize(3);
+    assertThat(world.host("carol").isCalm()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a b c d e f, 5s, 4s, 2",
+    "a b c d e f, 5s, 800ms, 10",
+    "a b c d e f, 60s, 48s, 2",
+    "a b c d e, 5s, 4s, 10"
+  })
+  void manyNodesBeatAsSeldomAsTheLeaseAllows(
+      String nodes, String detection, String lease, int perSecond) {
+    World world = formed(Map.of("detection", detection, "lease", lease), nodes);
+    Host leader = world.leader().orElseThrow();
+    AtomicInteger beats = new AtomicInteger();
+    world.watcher =
+        (host, effect) -> {
+          if (host.equals(leader)
+              && effect instanceof AgreementEffect.Beat beat
+              && beat.isFor(world.host("e").name)) {
+            beats.incrementAndGet();
+          }
+        };
+
+    world.run(Duration.ofSeconds(10));
+
+    assertThat(beats.get()).isBetween(8 * perSecond, 10 * perSecond + 1);
+    assertThat(world.together(List.copyOf(world.all()))).isTrue();
+  }
+}
