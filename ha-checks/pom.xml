@@ -24,13 +24,9 @@
   </properties>
 
   <dependencies>
-    <!-- So that these checks run after everything was compiled: the tests of ha-e2e are, by the time that there are packages. -->
+    <!-- These two need all others, so that everything that is checked has been compiled. -->
     <dependency><groupId>ha</groupId><artifactId>ha-manual</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-simulation</artifactId><scope>test</scope></dependency>
-    <dependency>
-      <groupId>${project.groupId}</groupId><artifactId>ha-distribution</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -25,6 +25,11 @@ class ModuleTableTest {
   private static final Modules MODULES = Modules.compiled(ROOT, TABLE.keySet());
   private static final JavaClasses MAIN = imported("target/classes");
 
+  /** Has tests only, which may be compiled while these run; so their sources are read. */
+  private static final String BESIDE = "ha-e2e";
+
+  private static final Pattern SLEEP = Pattern.compile("\\bsleep\\(|::sleep\\b");
+
   /** Modules without classes of the product, which the table does not rule. */
   private static final List<String> OTHERS =
       List.of("ha-benchmarks", "ha-checks", "ha-picocli", "packaging");
@@ -83,6 +88,9 @@ class ModuleTableTest {
   void nothingSleeps() {
     CodeRules.noSleep(CodeRules.EDGES).check(MAIN);
     CodeRules.noSleep().check(imported("target/test-classes"));
+    assertThat(Project.at(ROOT.resolve(BESIDE)).ending(".java").toList())
+        .isNotEmpty()
+        .noneMatch(file -> SLEEP.matcher(file.text()).find());
   }
 
   @Test
@@ -102,7 +110,7 @@ class ModuleTableTest {
     List<Path> directories = new ArrayList<>();
     for (String module : TABLE.keySet()) {
       Path directory = ROOT.resolve(module).resolve(output);
-      if (Files.isDirectory(directory)) {
+      if (Files.isDirectory(directory) && !module.equals(BESIDE)) {
         directories.add(directory);
       }
     }

@@ -334,8 +334,8 @@ public final class Controller {
         if (e.node().equals(self)) {
           local.recorded(view.record().node(self).incarnation(), e.attribute(), e.value());
         }
-        if (FenceProof.isIn(e.attribute())) {
-          return; // for people, too
+        if (FenceProof.isAttribute(e.attribute())) {
+          return; // no decision follows from it
         }
       }
       case LedgerEntry ignored -> {}

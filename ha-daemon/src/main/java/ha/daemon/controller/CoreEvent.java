@@ -22,7 +22,7 @@ public sealed interface CoreEvent {
     return getClass().getSimpleName();
   }
 
-  /** Half a heartbeat went by. */
+  /** Time went by: half a heartbeat, or a calm. */
   record Tick() implements ForController {}
 
   /**

@@ -222,7 +222,7 @@ final class Leadership {
       return;
     }
     LedgerEntry changed = new LedgerEntry.AttributeChanged(now.wall(), node, name, value, "agent");
-    if (FenceProof.isIn(name)) {
+    if (FenceProof.isAttribute(name)) {
       entries.note(List.of(changed), step);
     } else {
       entries.append(changed, step);

@@ -46,7 +46,7 @@ public record FenceProof(
   }
 
   /** Whether an attribute of this name holds one. */
-  public static boolean isIn(String attribute) {
+  public static boolean isAttribute(String attribute) {
     return attribute.startsWith(PREFIX);
   }
 

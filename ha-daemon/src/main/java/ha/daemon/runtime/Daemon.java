@@ -130,7 +130,7 @@ public final class Daemon implements AutoCloseable {
     fences.tellAttemptsTo(fenceRounds::attempted);
     doors = new Doors(config, definitions, loop::call);
     metrics = config.metrics().map(at -> MetricServer.start(at, config.node(), loop::call));
-    WarmUp.beforeLinksOpen();
+    WarmUp.beforeLinksOpen(watchdog.isPresent());
     // Last of all: from here on the others hear this node, and count on it.
     messages = new MessageEdge(links, nodeKeys, loop::post, this::duplicate, this::failed);
   }

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -33,6 +34,9 @@ final class FenceRounds implements AutoCloseable {
 
   /** So many members begin at once. What each finds is written on all, so the rest take an hour. */
   private static final int PROMPT = 5;
+
+  /** Of more nodes good news waits for the round's end, so that the ledger takes it in one go. */
+  private static final int FEW = 4;
 
   private final NodeName self;
   private final MonitorSchedule clock;
@@ -53,6 +57,9 @@ final class FenceRounds implements AutoCloseable {
 
   /** How devices failed last that did so in a fencing, by device and node. */
   private final Map<String, Cause> failing = new HashMap<>();
+
+  /** Good news of this round, unless something newer was told. */
+  private final Map<NodeName, NodeCheck> heldBack = new ConcurrentHashMap<>();
 
   private boolean closed;
 
@@ -158,15 +165,13 @@ final class FenceRounds implements AutoCloseable {
       current = true;
     }
     boolean good = true;
-    // Among many nodes good news waits for the end, so that the ledger takes it in one go.
-    List<NodeCheck> later = new ArrayList<>();
     for (NodeName node : nodes) {
       Optional<NodeCheck> checked = check.apply(node);
       boolean well = checked.map(NodeCheck::allWell).orElse(true);
-      checked.ifPresent(well && nodes.size() >= PROMPT ? later::add : this::tell);
+      checked.ifPresent(well && nodes.size() > FEW ? c -> heldBack.put(node, c) : this::tell);
       good &= well;
     }
-    later.forEach(this::tell);
+    nodes.forEach(node -> Optional.ofNullable(heldBack.remove(node)).ifPresent(this::tell));
     synchronized (this) {
       failed = !good;
       // For what changed meanwhile another round is on its way already.
@@ -177,6 +182,7 @@ final class FenceRounds implements AutoCloseable {
   }
 
   private void tell(NodeCheck checked) {
+    heldBack.remove(checked.node());
     for (NodeCheck.DeviceCheck each : checked.devices()) {
       FenceProof proof =
           new FenceProof(

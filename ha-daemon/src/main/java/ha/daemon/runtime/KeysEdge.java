@@ -9,6 +9,7 @@ import ha.membership.links.LinkStatus;
 import ha.membership.links.Links;
 import ha.membership.links.LinksException;
 import ha.membership.links.NodeKey;
+import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.json.Json;
 import java.nio.file.Path;
@@ -34,6 +35,8 @@ final class KeysEdge implements NodeKeys.Heard {
   /** What each peer has been told since it was last heard anew. */
   private final Map<NodeName, KnownKeys> told = new ConcurrentHashMap<>();
 
+  private final Map<NodeName, Incarnation> processes = new ConcurrentHashMap<>();
+
   KeysEdge(NodeName self, Path stateDirectory) throws LinksException {
     this.self = self;
     keys = new NodeKeys(self, stateDirectory, this);
@@ -47,9 +50,16 @@ final class KeysEdge implements NodeKeys.Heard {
     links.complete(open);
   }
 
-  /** It may be another process, or have missed something. */
+  /** It may have missed something. */
   void heardAnew(NodeName peer) {
     told.remove(peer);
+  }
+
+  /** A daemon may restart sooner than its link counts as down. */
+  void heard(NodeName peer, Incarnation process) {
+    if (!process.equals(processes.put(peer, process))) {
+      heardAnew(peer);
+    }
   }
 
   /** Once a second, on a thread that may wait for the disk. */

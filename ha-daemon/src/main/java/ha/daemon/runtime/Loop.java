@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The one thread that owns the core: takes an event, steps, hands the effects to the edges. Ticks
- * twice a heartbeat whatever else there is to do.
+ * twice a heartbeat, however much else there is to do.
  *
  * <p>Being woken costs more than a step. So while nothing but beats come and the agreement is calm,
  * it sleeps until its own beat is due, and takes the others' then, each at the moment it came.
@@ -43,6 +43,12 @@ final class Loop {
 
   /** Events that are taken before a tick: many more than gather in a pause that others outlast. */
   private static final int GATHERED = 1_000;
+
+  /** Watchdogs are fed with the ticks, and may be set to two seconds. */
+  private static final Duration LONGEST_CALM = Duration.ofMillis(500);
+
+  /** Beats that may be put aside; a flood goes the ordinary way, and meets its limit there. */
+  private static final int MOST_UNHURRIED = 1_000;
 
   private final Consumer<CoreEffect> edges;
   private final LongSupplier nanos;
@@ -100,7 +106,7 @@ final class Loop {
           case CoreEvent.ControllerSaid ignored -> true;
           case CoreEvent ignored -> false;
         };
-    if (calm && event.isBeat() && waitingBeats.incrementAndGet() < GATHERED) {
+    if (calm && event.isBeat() && waitingBeats.incrementAndGet() < MOST_UNHURRIED) {
       unhurried.add(new Arrival(event, now()));
       if (!calm) {
         queue.add(Optional.empty());
@@ -190,7 +196,7 @@ final class Loop {
         drain(core);
         step(core, new CoreEvent.Tick(), now());
         alive.accept(core, now());
-        calmUntil = core.agreement().calmUntil().orElse(nextTick);
+        calmUntil = core.agreement().calmUntil().orElse(nextTick).min(now().plus(LONGEST_CALM));
         calm = nextTick.before(calmUntil);
       }
     }

@@ -198,6 +198,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
 
   @Override
   public void beat(NodeName from, Incarnation incarnation, byte[] payload) {
+    keys.heard(from, incarnation);
     arrived(from, payload).ifPresent(loop);
   }
 

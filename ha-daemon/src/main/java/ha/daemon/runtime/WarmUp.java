@@ -57,9 +57,8 @@ final class WarmUp {
   private static final NodeName GOES = new NodeName("first");
   private static final NodeName STAYS = new NodeName("second");
   private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
-  private static final Duration LONGEST_BEFORE_LINKS = Duration.ofSeconds(30);
   private static final int OK = 200;
-  private static final Duration LONGEST = Duration.ofSeconds(20);
+  private static final Duration LONGEST_PLAYED = Duration.ofSeconds(20);
   private static final String DEFINITIONS =
       """
       cluster: {name: practice}
@@ -113,14 +112,19 @@ final class WarmUp {
     }
   }
 
-  /** All that the loop will have to do has been done once before anybody waits for it. */
-  static void beforeLinksOpen() {
+  /**
+   * All that the loop will have to do has been done once before anybody waits for it.
+   *
+   * @param watched whether a watchdog may be counting meanwhile, left by a daemon that crashed
+   */
+  static void beforeLinksOpen(boolean watched) {
+    Duration longest = Duration.ofSeconds(watched ? 8 : 30);
     long began = System.nanoTime();
-    End end = run(LONGEST_BEFORE_LINKS);
+    End end = run(longest);
     LOG.debug("practised for {} ms", Duration.ofNanos(System.nanoTime() - began).toMillis());
     switch (end) {
       case WHOLE -> {}
-      case OUT_OF_TIME -> LOG.info("slow here: practised for {}", LONGEST_BEFORE_LINKS);
+      case OUT_OF_TIME -> LOG.info("slow here: practised for {}", longest);
       case STUCK -> LOG.warn("Bug: the practice before the links open did not come to its end");
     }
   }
@@ -184,7 +188,7 @@ final class WarmUp {
 
   private boolean passUntil(BooleanSupplier over) {
     Duration tick = definitions.cluster().heartbeat().dividedBy(2);
-    MonoTime end = mono.plus(LONGEST);
+    MonoTime end = mono.plus(LONGEST_PLAYED);
     while (!over.getAsBoolean()) {
       if (!mono.before(end) || isOutOfTime()) {
         return false;

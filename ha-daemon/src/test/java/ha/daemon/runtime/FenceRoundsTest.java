@@ -117,6 +117,9 @@ class FenceRoundsTest {
             clock,
             node -> {
               toldBefore.add(told.size());
+              if (node.value().equals("a3")) {
+                meanwhile.run();
+              }
               FenceResult result =
                   node.value().equals("a2")
                       ? FenceResult.failed(Cause.UNREACHABLE, "silent")
@@ -136,6 +139,16 @@ class FenceRoundsTest {
 
     assertThat(toldBefore).containsExactly(0, 0, 1, 1, 1);
     assertThat(told).hasSize(5).first().asString().contains("pdu/a2", "failed");
+
+    told.clear();
+    meanwhile = () -> many.attempted(new NodeName("a1"), attempt(Cause.UNREACHABLE));
+    clock.wakeFirst();
+    assertThat(told)
+        .filteredOn(event -> event.toString().contains("pdu/a1"))
+        .as("good news does not replace what was found out since")
+        .singleElement()
+        .asString()
+        .contains("failed");
   }
 
   private static Definitions withMore(int nodes) {

@@ -32,7 +32,10 @@ public final class Agreement {
   private boolean replayed;
   private Optional<Place> announced = Optional.empty();
 
-  /** As of the last step that was no routine; those only ever make it longer. */
+  /**
+   * As of the last step that was no routine. What a member has given holds even if it restarts
+   * meanwhile, for its new life waits that out.
+   */
   private MonoTime leaseUntil;
 
   /**
@@ -88,8 +91,8 @@ public final class Agreement {
 
   /**
    * When the next beat is due, if neither the lease nor any member's time can run out before, or if
-   * all that this node can do is to wait for a proposal. Until then no tick is needed, and nothing
-   * is lost if the beats of others wait.
+   * all that this node can do is to wait for a proposal. Until then no tick is needed, and the
+   * beats of others may wait, with all that they say.
    */
   public Optional<MonoTime> calmUntil() {
     MonoTime due = state.beats.dueAt();

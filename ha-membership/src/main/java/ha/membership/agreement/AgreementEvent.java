@@ -12,7 +12,7 @@ import java.util.TreeSet;
 
 /** What can happen to an {@link Agreement}. */
 public sealed interface AgreementEvent {
-  /** Half a heartbeat went by. */
+  /** Time went by: half a heartbeat, or a calm. */
   record Tick() implements AgreementEvent {}
 
   /** A message of that life of a node, authenticated by the links. */

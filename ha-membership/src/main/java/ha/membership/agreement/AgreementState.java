@@ -49,7 +49,7 @@ final class AgreementState {
   Instant wall = Instant.EPOCH;
   MonoTime lastStep;
 
-  /** Start of this life, or end of the last pause: before it nothing was heard. */
+  /** Start of this life, or end of the last pause: no silence before it counts. */
   MonoTime resumedAt;
 
   /** Start of this process, or of this life of it. */
@@ -124,7 +124,8 @@ final class AgreementState {
 
   /** After which a leader asks again. Each answer waits for those of the other members. */
   Duration answerTime() {
-    return settings.heartbeat().multipliedBy(Math.max(1, electorate().nodes().size() / 3));
+    Duration all = settings.heartbeat().multipliedBy(Math.max(1, electorate().nodes().size() / 3));
+    return Collections.min(List.of(all, settings.detection().dividedBy(2)));
   }
 
   boolean past(MonoTime start, Duration duration) {

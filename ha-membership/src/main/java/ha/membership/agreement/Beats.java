@@ -59,6 +59,7 @@ final class Beats {
 
   /** Sends what is due. */
   void send() {
+    dueAt = dueAt.min(state.now.plus(state.hubs.interval()));
     boolean due = !state.now.before(dueAt);
     boolean any = due || state.beatSoon || !owed.isEmpty();
     if (!any || state.rebirth || state.awaitingFence.isSilent()) {

@@ -5,6 +5,7 @@ import ha.model.NodeName;
 import ha.model.definition.ClusterSettings;
 import ha.model.definition.DetectionBounds;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ final class Hubs {
   /** As the usual heartbeat is of the usual lease. */
   private static final int BEATS_PER_LEASE = 8;
 
-  /** Watchdogs are fed no more often than the daemon beats. */
+  /** What is committed, and who leaves, is told by beats. */
   private static final Duration LONGEST_INTERVAL = Duration.ofMillis(500);
 
   private final AgreementState state;
@@ -57,7 +58,7 @@ final class Hubs {
     if (all) {
       return;
     }
-    stretched = stretched(state.settings);
+    stretched = stretched();
     SortedSet<NodeName> heard = state.peers.hearsWithSelf();
     List<NodeName> inLine = heard.stream().filter(this::couldLead).toList();
     deputies = inLine.subList(0, Math.min(DEPUTIES, inLine.size()));
@@ -77,7 +78,11 @@ final class Hubs {
 
   private boolean anyIsOld() {
     return state.formats.own().knows() < Build.HUBS
-        || state.peers.beats().map(Formats::of).anyMatch(build -> build.knows() < Build.HUBS);
+        || state
+            .peers
+            .beatsOfHeard()
+            .map(Formats::of)
+            .anyMatch(build -> build.knows() < Build.HUBS);
   }
 
   private boolean couldLead(NodeName node) {
@@ -99,11 +104,15 @@ final class Hubs {
     return all ? state.settings.heartbeat() : stretched;
   }
 
-  private static Duration stretched(ClusterSettings settings) {
-    Duration lease =
-        Collections.min(
-            List.of(settings.lease(), DetectionBounds.leaseOf(settings.range().least())));
-    Duration room = Collections.min(List.of(lease.dividedBy(BEATS_PER_LEASE), LONGEST_INTERVAL));
+  /** A node that was away may go by a shorter lease than the definitions have now. */
+  private Duration stretched() {
+    ClusterSettings settings = state.settings;
+    List<Duration> leases = new ArrayList<>();
+    leases.add(settings.lease());
+    leases.add(DetectionBounds.leaseOf(settings.range().least()));
+    leases.add(LONGEST_INTERVAL.multipliedBy(BEATS_PER_LEASE));
+    state.peers.beatsOfHeard().forEach(beat -> leases.add(beat.lease()));
+    Duration room = Collections.min(leases).dividedBy(BEATS_PER_LEASE);
     return Collections.max(List.of(settings.heartbeat(), room));
   }
 

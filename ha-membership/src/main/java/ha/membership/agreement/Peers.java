@@ -82,9 +82,11 @@ final class Peers {
     return peers.computeIfAbsent(node, Peer::new);
   }
 
-  /** The newest beat of each that was ever heard. */
-  Stream<PeerMessage.Beat> beats() {
-    return peers.values().stream().flatMap(peer -> Stream.ofNullable(peer.beat));
+  /** The newest beat of each that is heard. */
+  Stream<PeerMessage.Beat> beatsOfHeard() {
+    return peers.values().stream()
+        .filter(peer -> isHeard(peer.name))
+        .flatMap(peer -> Stream.ofNullable(peer.beat));
   }
 
   /** A new life of a node shows itself. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Brings the leader's log to the members, and knows what each has on its disk. */
 final class Replication {
-  /** From two heartbeats to 32. */
+  /** From twice the time of an answer to 32 times. */
   private static final int MOST_DOUBLED = 4;
 
   private final AgreementState state;
@@ -87,6 +87,7 @@ final class Replication {
       if (progress.waitingSince == null || lacksSnapshot(progress)) {
         send(member, progress);
       } else {
+        // Entries are on their way to it, and need not go a second time.
         append(member, progress, List.of());
       }
     });

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * from what it says of ours. Any thread may ask; no clock but the caller's.
  */
 final class Passage {
-  /** Both ends say something several times a second. */
+  /** Both ends say something several times a second, and what came at least once. */
   private static final long RECENT_NANOS = Duration.ofMillis(1500).toNanos();
 
   /** A daemon that begins, or stumbles, answers later than it speaks. */

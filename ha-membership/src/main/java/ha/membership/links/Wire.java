@@ -412,7 +412,7 @@ final class Wire implements AutoCloseable {
   private void tellWhatCame(Peer peer, long now, boolean measure) {
     for (PeerLink lane : peer.lanes) {
       Passage passage = lane.passage;
-      // Where beats show that the link is up and nothing is in doubt, once a second is enough.
+      // Where beats show that the link is up and nothing is in doubt, each fifth turn is enough.
       if (lane.hasSentMeanwhile() && !measure && passage.isBeyondDoubt(now)) {
         continue;
       }

@@ -21,11 +21,12 @@
  * with its echo and B's challenge, and one with the echo of that. Until then, and after a restart,
  * a change of the key or a pause, and to whoever is not heard, hellos go out five times a second.
  *
- * <p>Five times a second each also tells the other what came over each link ({@code Receipt}). From
- * that follow the links that carry datagrams in one direction only ({@code Passage}), what share
- * gets lost, and the longest datagram that arrives ({@code PathSize}). Longer ones travel over that
- * link in pieces ({@code Pieces}), so that none depends on fragments of IP or on what a router
- * says. A daemon that sends no receipts is older and gets all in one piece.
+ * <p>Each also tells the other what came over each link ({@code Receipt}), once a second, and five
+ * times where there is doubt; among many peers more seldom. From that follow the links that carry
+ * datagrams in one direction only ({@code Passage}), what share gets lost, and the longest datagram
+ * that arrives ({@code PathSize}). Longer ones travel over that link in pieces ({@code Pieces}), so
+ * that none depends on fragments of IP or on what a router says. A daemon that sends no receipts is
+ * older and gets all in one piece.
  */
 @NullMarked
 package ha.membership.links;

@@ -3,7 +3,9 @@ package ha.membership.agreement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.definition.ClusterSettings;
+import ha.model.ledger.LedgerEntry;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How little a node has to do while nothing happens, and that it is awake when something may. */
 final class CalmTest {
@@ -38,6 +41,37 @@ final class CalmTest {
     assertThat(world.runUntil(() -> !leader.isCalm(), Duration.ofSeconds(1))).isPresent();
     assertThat(leader.view().members()).hasSize(3);
     assertThat(world.host("carol").isCalm()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 100, 200, 300, 400, 500, 600, 700})
+  void nobodyIsLostWhenSeldomBeatsMeetAShortDetection(int millis) {
+    World world = formed(Map.of("detection", "5s", "lease", "4s"), "a b c d e f g");
+    Map<String, String> times = Map.of("detection", "600ms", "lease", "480ms");
+    AgreementEvent shorter =
+        new AgreementEvent.SettingsChanged(
+            ClusterSettings.of("test", key -> Optional.ofNullable(times.get(key))));
+    List<AgreementEffect> losses = new ArrayList<>();
+    world.watcher =
+        (_, effect) -> {
+          if (effect instanceof AgreementEffect.PeerLost
+              || (effect instanceof AgreementEffect.Committed one
+                  && one.entry() instanceof LedgerEntry.NodeLost)) {
+            losses.add(effect);
+          }
+        };
+    world.run(Duration.ofMillis(millis));
+
+    // The leader knows it first, the others when they next wake.
+    long later = 0;
+    for (Host host : world.all()) {
+      world.at(Duration.ofMillis(later), () -> host.event(shorter));
+      later += 80;
+    }
+    world.run(Duration.ofSeconds(15));
+
+    assertThat(losses).isEmpty();
+    assertThat(world.together(world.all())).isTrue();
   }
 
   @ParameterizedTest

@@ -157,13 +157,18 @@ public final class Operators {
     String why = "all is well again";
     Optional<Instant> never = Optional.empty();
     order(at, new Order.MaintenanceOrder(Optional.empty(), Optional.empty(), false, never, why));
-    for (Machine machine : world.machines()) {
-      order(at, new Order.StandbyOrder(machine.name(), false, never, why));
-      order(
-          at,
-          new Order.MaintenanceOrder(
-              Optional.of(machine.name()), Optional.empty(), false, never, why));
-    }
+    // Only what stands: orders for each of many nodes would take a slow leader longer than a round.
+    commanding(at).daemon().stream()
+        .flatMap(daemon -> daemon.core().controller().record().overrides().stream())
+        .map(ClusterRecord.OverrideFact::override)
+        .forEach(override -> {
+          if (override instanceof OperatorOverride.Standby standby) {
+            order(at, new Order.StandbyOrder(standby.node(), false, never, why));
+          } else if (override instanceof OperatorOverride.NodeMaintenance held) {
+            Optional<NodeName> node = Optional.of(held.node());
+            order(at, new Order.MaintenanceOrder(node, Optional.empty(), false, never, why));
+          }
+        });
     for (Duty duty : world.blueprint().duties()) {
       ResourceId resource = new ResourceId(duty.handle());
       order(at, new Order.TargetRoleOrder(resource, Role.STARTED, never, why));
@@ -197,6 +202,7 @@ public final class Operators {
         .filter(override ->
             switch (override) {
               case OperatorOverride.Move ignored -> true;
+              case OperatorOverride.Standby ignored -> true;
               case OperatorOverride.ClusterMaintenance ignored -> true;
               case OperatorOverride.NodeMaintenance ignored -> true;
               case OperatorOverride.Unmanaged ignored -> true;

@@ -1,0 +1,130 @@
+package ha.daemon.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ha.daemon.api.ApiHandler;
+import ha.daemon.api.ApplyHandler;
+import ha.daemon.controller.CoreEffect;
+import ha.daemon.controller.CoreEvent;
+import ha.daemon.core.NodeCore;
+import ha.membership.agreement.AgreementEffect;
+import ha.membership.agreement.AgreementEvent;
+import ha.membership.agreement.PeerMessage;
+import ha.membership.ledger.Durable;
+import ha.model.Incarnation;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.plan.Plan;
+import ha.model.yaml.YamlReader;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The loop of a node that leads by itself and is calm, while beats come. */
+class CalmLoopTest {
+  private static final NodeName OTHER = new NodeName("bob");
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final String YAML =
+      """
+      cluster: {name: test, fencing: false}
+      nodes:
+        alice: {links: [127.0.0.1]}
+      """;
+
+  private final List<String> said = new CopyOnWriteArrayList<>();
+  private final List<PeerMessage.Beat> beats = new CopyOnWriteArrayList<>();
+  private final Loop loop =
+      new Loop(Duration.ofMillis(50), this::nanos, Instant::now, this::ticked, this::carryOut);
+  private Thread thread;
+  private long paused;
+  private volatile boolean calm;
+
+  /** Whoever holds this test's lock holds the loop up. */
+  private synchronized long nanos() {
+    return System.nanoTime() + paused;
+  }
+
+  private void ticked(NodeCore core, MonoTime now) {
+    calm = core.mayAct(now) && core.controller().isSettled();
+  }
+
+  private void carryOut(CoreEffect effect) {
+    switch (effect) {
+      case CoreEffect.OfAgreement(AgreementEffect.Persist e) ->
+          loop.post(new CoreEvent.ForAgreement(new AgreementEvent.Persisted(e.ticket())));
+      case CoreEffect.OfAgreement(AgreementEffect.Beat e) -> beats.add(e.message());
+      case CoreEffect.OfAgreement(AgreementEffect.Say e) -> said.add(e.sentence());
+      case CoreEffect.Elsewhere e -> loop.post(e.work().get());
+      case CoreEffect ignored -> {}
+    }
+  }
+
+  @BeforeEach
+  void leads() {
+    Definitions definitions = Definers.recorded(YAML).orElseThrow();
+    NodeCore core =
+        new NodeCore(
+            Bootstrap.agreement(new NodeName("alice"), definitions),
+            new Incarnation(1),
+            Durable.fresh(new Incarnation(1)),
+            (d, snapshot, at) -> Plan.EMPTY,
+            Definers::recorded,
+            new ApiHandler(
+                (d, snapshot, at) -> Plan.EMPTY,
+                new ApplyHandler((label, text) -> new YamlReader().read(label, text))),
+            new NodeCore.Seed(YAML, "root@alice"),
+            new MonoTime(nanos()),
+            Instant.now());
+    thread =
+        Thread.ofPlatform()
+            .start(() -> {
+              try {
+                loop.run(core);
+              } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+              }
+            });
+    await().atMost(PATIENCE).until(() -> calm);
+  }
+
+  @AfterEach
+  void ends() throws InterruptedException {
+    loop.stop();
+    thread.join();
+  }
+
+  /** Any beat will do: its first, from a node that is none of the cluster's. */
+  private void hears() {
+    loop.post(
+        new CoreEvent.ForAgreement(
+            new AgreementEvent.PeerSaid(OTHER, new Incarnation(7), beats.getFirst())));
+  }
+
+  @Test
+  void aBeatThatDoesNotWakeItIsAnsweredAllTheSame() {
+    hears();
+
+    await().atMost(PATIENCE).until(() -> beats.getLast().echoes().containsKey(OTHER));
+  }
+
+  @Test
+  void beatsThatCameDuringItsPauseDoNotHideThat() {
+    said.clear();
+    synchronized (this) {
+      for (int i = 0; i < 30; i++) {
+        paused += Duration.ofMillis(100).toNanos();
+        hears();
+      }
+    }
+
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() -> assertThat(said).anyMatch(s -> s.contains("was not run for")));
+  }
+}
