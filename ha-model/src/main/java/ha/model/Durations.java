@@ -42,10 +42,12 @@ public final class Durations {
     /** The unit by any of its names. */
     Optional<Unit> anyUnit() {
       String word = unit.strip().toLowerCase(Locale.ROOT);
-      return UNITS.stream()
-          .filter(known -> known.name.equals(word) || known.elsewhere.contains(word))
-          .findFirst()
-          .filter(known -> !number.isEmpty());
+      for (Unit known : UNITS) {
+        if (!number.isEmpty() && (known.name.equals(word) || known.elsewhere.contains(word))) {
+          return Optional.of(known);
+        }
+      }
+      return Optional.empty();
     }
   }
 
@@ -78,15 +80,16 @@ public final class Durations {
         boolean shortened = stripped.matches("P\\d+[HS]");
         return Optional.of(Duration.parse(shortened ? "PT" + stripped.substring(1) : stripped));
       }
-      if (SEVERAL.matcher(stripped).matches()) {
+      Parts parts = Parts.of(stripped);
+      Optional<Unit> unit = parts.anyUnit();
+      if (unit.isEmpty() && SEVERAL.matcher(stripped).matches()) {
         return ONE.matcher(stripped)
             .results()
             .map(one -> readAny(one.group()))
             .reduce((sum, next) -> sum.flatMap(a -> next.map(a::plus)))
             .orElseThrow();
       }
-      Parts parts = Parts.of(stripped);
-      return parts.anyUnit().map(unit -> unit.length.multipliedBy(Long.parseLong(parts.number)));
+      return unit.map(one -> one.length.multipliedBy(Long.parseLong(parts.number)));
     } catch (ArithmeticException | DateTimeException | NumberFormatException e) {
       return Optional.empty();
     }

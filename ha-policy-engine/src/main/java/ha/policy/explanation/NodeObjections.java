@@ -208,13 +208,7 @@ final class NodeObjections {
               "it must run where " + other + " runs, and that runs nowhere: " + constraint(reason),
               Remedy.command("hactl explain " + other));
       case NO_COPY_THERE, NO_COPY_TO_PAIR_WITH -> noCopy(reason, partner.get(), node);
-      case THERE ->
-          plain(
-              reason,
-              "it must not run where " + other + " runs, and that is there: " + constraint(reason),
-              Remedy.command("hactl migrate " + other),
-              Remedy.edit(
-                  reason.position(), "give the constraint a score, so that it is only avoided"));
+      case THERE -> there(reason, other);
       case ELSEWHERE, NOT_IN_ROLE -> elsewhere(reason, partner.get(), node);
     };
   }
@@ -230,6 +224,19 @@ final class NodeObjections {
             + constraint(reason),
         Remedy.command(
             elsewhere ? "hactl migrate " + other + " --to " + node : "hactl explain " + other));
+  }
+
+  private Cause there(Reason reason, String other) {
+    String where = " where " + other + " runs, and that is there: " + constraint(reason);
+    Remedy move = Remedy.command("hactl migrate " + other);
+    return reason.score().filter(score -> !score.isMinusInfinite()).isPresent()
+        ? plain(reason, "it prefers not to run" + where, move)
+        : plain(
+            reason,
+            "it must not run" + where,
+            move,
+            Remedy.edit(
+                reason.position(), "give the constraint a score, so that it is only avoided"));
   }
 
   private Cause elsewhere(Reason reason, ResourceId other, NodeName node) {

@@ -16,7 +16,8 @@ public final class Retries {
   /** When it may be tried there again; empty if that waits for a person, or nothing failed. */
   public static Optional<Instant> at(DecisionFacts facts, Resource r, Node node) {
     List<FailureCount> failures = FailCounts.failures(r, node);
-    if (failures.stream().noneMatch(f -> f.retryAt().isPresent())) {
+    // Asked of each resource on each node, so the usual answer must cost nothing.
+    if (failures.isEmpty() || failures.stream().noneMatch(f -> f.retryAt().isPresent())) {
       return Optional.empty();
     }
     List<FailureCount> forGood = failures.stream().filter(f -> f.retryAt().isEmpty()).toList();
@@ -50,9 +51,9 @@ public final class Retries {
    * are a thing of the past. What fails again before that has to wait longer.
    */
   public static boolean hasSucceeded(DecisionFacts facts, Resource r, Node node) {
-    return FailCounts.failures(r, node).stream()
+    return at(facts, r, node).isPresent()
+        && FailCounts.failures(r, node).stream()
             .allMatch(f -> f.forgottenAt().filter(at -> !at.isAfter(facts.now)).isPresent())
-        && at(facts, r, node).isPresent()
         && FailCounts.recorded(facts, r, node) >= r.migrationThreshold
         && alike(r).stream().anyMatch(p -> isTried(p, node) && p.pendingStart != node);
   }
