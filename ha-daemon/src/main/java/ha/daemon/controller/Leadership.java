@@ -2,7 +2,6 @@ package ha.daemon.controller;
 
 import ha.daemon.controller.ControllerEvent.FenceProgress;
 import ha.daemon.controller.ControllerMessage.Change;
-import ha.daemon.proof.FenceProof;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.Build;
 import ha.model.NodeName;
@@ -18,9 +17,7 @@ import ha.model.plan.Plan;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.OperationRecord.Status;
 import ha.model.snapshot.Standing;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +34,7 @@ final class Leadership {
   private final Questions questions;
   private final SortedMap<NodeName, MemberState> members = new TreeMap<>();
   private final PendingEntries entries;
+  private final MemberAttributes attributes;
   private final MemberCommands commands;
   private final LeaderFencings fences;
   private final PowerKeeper powerKeeper;
@@ -66,6 +64,7 @@ final class Leadership {
             members.put(
                 node, new MemberState(member.incarnation(), NodeReport.of(member.report()))));
     this.entries = new PendingEntries(term);
+    this.attributes = new MemberAttributes(members, entries);
     this.commands = new MemberCommands(term, members, leading.format() >= Build.WITHDRAWN_ORDERS);
     this.powerKeeper = new PowerKeeper(fences);
     this.execution = new Execution(self, members, commands, fences, entries);
@@ -79,9 +78,10 @@ final class Leadership {
       step.send(node, new ControllerMessage.ReportReceived(term, report.version()));
       report
           .attributes()
-          .forEach((name, value) -> attribute(record, node, name, Optional.of(value), now, step));
+          .forEach((name, value) ->
+              attributes.record(record, node, name, Optional.of(value), now, step));
       // Also what is not said any more: nobody may count on a watchdog that has been given up.
-      watchdog(
+      attributes.watchdog(
           record,
           node,
           Optional.ofNullable(report.attributes().get(WatchdogReport.ATTRIBUTE)),
@@ -170,11 +170,11 @@ final class Leadership {
       case Change.OperationEnded c -> operationEnded(from, member, c, view, now, step);
       case Change.Remarked c -> remarked(from, c.remark(), now, step);
       case Change.AttributeSet c when c.attribute().equals(WatchdogReport.ATTRIBUTE) ->
-          watchdog(view.record(), from, c.value(), now, step);
+          attributes.watchdog(view.record(), from, c.value(), now, step);
       case Change.AttributeSet c ->
-          attribute(view.record(), from, c.attribute(), c.value(), now, step);
+          attributes.record(view.record(), from, c.attribute(), c.value(), now, step);
       case Change.AttributeOrdered c when members.containsKey(c.node()) || isKnown(c, view) ->
-          attribute(view.record(), c.node(), c.attribute(), c.value(), now, step);
+          attributes.record(view.record(), c.node(), c.attribute(), c.value(), now, step);
       case Change.AttributeOrdered c ->
           step.say(
               "attribute " + c.attribute() + " of " + c.node() + " is not set: it is no member");
@@ -204,39 +204,6 @@ final class Leadership {
                   Optional.of(node));
         },
         step);
-  }
-
-  private void attribute(
-      ClusterRecord record,
-      NodeName node,
-      String name,
-      Optional<String> value,
-      Now now,
-      Step step) {
-    if (name.equals(WatchdogReport.ATTRIBUTE)) {
-      return;
-    }
-    SortedMap<String, String> present =
-        record.attributes().getOrDefault(node, Collections.emptySortedMap());
-    if (Optional.ofNullable(present.get(name)).equals(value)) {
-      return;
-    }
-    LedgerEntry changed = new LedgerEntry.AttributeChanged(now.wall(), node, name, value, "agent");
-    if (FenceProof.isAttribute(name)) {
-      entries.note(List.of(changed), step);
-    } else {
-      entries.append(changed, step);
-    }
-  }
-
-  private void watchdog(
-      ClusterRecord record, NodeName node, Optional<String> value, Now now, Step step) {
-    MemberState member = members.get(node);
-    Optional<Duration> within = value.flatMap(WatchdogReport::read);
-    if (member != null && !record.node(node).resetWithin().equals(within)) {
-      entries.append(
-          new LedgerEntry.NodeWatched(now.wall(), node, member.incarnation(), within), step);
-    }
   }
 
   private void operationEnded(

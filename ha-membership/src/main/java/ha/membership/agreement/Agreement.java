@@ -15,8 +15,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -29,8 +27,8 @@ import java.util.function.Supplier;
  */
 public final class Agreement {
   private final AgreementState state;
+  private final Authority authority;
   private boolean replayed;
-  private Optional<Place> announced = Optional.empty();
 
   /**
    * As of the last step that was no routine. What a member has given holds even if it restarts
@@ -52,6 +50,7 @@ public final class Agreement {
       Supplier<JsonText> report,
       MonoTime now) {
     this.state = new AgreementState(config, incarnation, durable, report, now);
+    this.authority = new Authority(state);
     this.leaseUntil = now;
   }
 
@@ -97,7 +96,7 @@ public final class Agreement {
   public Optional<MonoTime> calmUntil() {
     MonoTime due = state.beats.dueAt();
     boolean calm =
-        announced.isPresent()
+        authority.isAnnounced()
             ? mayAct(due.plus(state.tick()))
                 && state.peers.allLast(state.role.members().keySet(), due)
             : state.role.free() && !state.hubs.includeSelf();
@@ -146,7 +145,7 @@ public final class Agreement {
   private boolean isRoutine(AgreementEvent event) {
     return event instanceof AgreementEvent.PeerSaid(var from, var life, PeerMessage.Beat _)
         && !state.hubs.areAll()
-        && (announced.isEmpty() || mayAct(state.now))
+        && (!authority.isAnnounced() || mayAct(state.now))
         && !state.role.ledBy(from, life);
   }
 
@@ -378,7 +377,7 @@ public final class Agreement {
 
   /** What follows from the state, whatever the event was. */
   private void settle() {
-    endLapsed();
+    authority.endLapsed();
     state.role.upkeep();
     if (state.leaderTerm != null) {
       state.leaderTerm.upkeep();
@@ -390,20 +389,8 @@ public final class Agreement {
     noteLost();
     state.silences.upkeep();
     state.disk.pump();
-    announce();
+    authority.announce();
     state.beats.send();
-  }
-
-  /**
-   * A leader's lease that ran out is never renewed: its term is over. What the members reported was
-   * said when they promised it, and nothing may be decided on that again once others had the time
-   * to act; the next term's promises bring it up to date.
-   */
-  private void endLapsed() {
-    boolean led = state.leaderTerm != null && state.leaderTerm.open() && announced.equals(place());
-    if (led && !state.unsafe(Unsafe.IGNORE_LEASE) && !state.now.before(state.role.leaseUntil())) {
-      state.role.leave("the lease ran out before the others were heard");
-    }
   }
 
   private void noteLost() {
@@ -423,59 +410,6 @@ public final class Agreement {
         state.out.add(new AgreementEffect.PeerLost(node, peer.incarnation, how));
       }
     }
-  }
-
-  /** Says when the right to act comes and goes. */
-  private void announce() {
-    TermRole role = state.role;
-    LeaderTerm leaderTerm = state.leaderTerm;
-    if (!role.authority(state.now)) {
-      if (announced.isPresent()) {
-        state.out.add(new AgreementEffect.Suspended(waitsFor()));
-      }
-      announced = Optional.empty();
-      return;
-    }
-    if (place().equals(announced)) {
-      return;
-    }
-    announced = place();
-    if (leaderTerm != null) {
-      SortedMap<NodeName, AgreementEffect.Member> members = new TreeMap<>();
-      leaderTerm
-          .members()
-          .forEach((node, life) ->
-              members.put(node, new AgreementEffect.Member(life, leaderTerm.report(node))));
-      state.out.add(new AgreementEffect.Leading(role.term(), members, state.formats.own().needs()));
-    } else {
-      NodeName leader = role.leader().orElseThrow();
-      state.out.add(new AgreementEffect.Following(role.term(), leader, role.members()));
-    }
-  }
-
-  /** What the rest of the daemon was told of this node's part. */
-  private record Place(PeerMessage.Role role, Term term) {}
-
-  private Optional<Place> place() {
-    return Optional.of(new Place(state.role.inBeats(), state.role.term()));
-  }
-
-  private String waitsFor() {
-    if (state.departure.leaving()) {
-      return "leaving the cluster";
-    }
-    if (state.rebirth) {
-      return "beginning a new life";
-    }
-    LeaderTerm leaderTerm = state.leaderTerm;
-    if (leaderTerm != null && !leaderTerm.open()) {
-      return leaderTerm.waitsFor();
-    }
-    if (state.role.open()) {
-      return "the lease ran out; waiting to hear the other members";
-    }
-    String waits = state.election.waits();
-    return state.role.why() + (waits.isEmpty() ? "" : "; " + waits);
   }
 
   /** What can be said of the present state. */
@@ -507,7 +441,7 @@ public final class Agreement {
         role.open() ? role.members() : Collections.emptySortedMap(),
         acts,
         leaseUntil(),
-        acts ? "" : waitsFor(),
+        acts ? "" : authority.waitsFor(),
         peers,
         state.electorate(),
         state.journal.last(),

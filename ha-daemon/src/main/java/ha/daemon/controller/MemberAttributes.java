@@ -1,0 +1,54 @@
+package ha.daemon.controller;
+
+import ha.daemon.proof.FenceProof;
+import ha.model.NodeName;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** A leader records what members say of themselves, where the record says otherwise. */
+final class MemberAttributes {
+  private final SortedMap<NodeName, MemberState> members;
+  private final PendingEntries entries;
+
+  MemberAttributes(SortedMap<NodeName, MemberState> members, PendingEntries entries) {
+    this.members = members;
+    this.entries = entries;
+  }
+
+  void record(
+      ClusterRecord record,
+      NodeName node,
+      String name,
+      Optional<String> value,
+      Now now,
+      Step step) {
+    if (name.equals(WatchdogReport.ATTRIBUTE)) {
+      return;
+    }
+    SortedMap<String, String> present =
+        record.attributes().getOrDefault(node, Collections.emptySortedMap());
+    if (Optional.ofNullable(present.get(name)).equals(value)) {
+      return;
+    }
+    LedgerEntry changed = new LedgerEntry.AttributeChanged(now.wall(), node, name, value, "agent");
+    if (FenceProof.isAttribute(name)) {
+      entries.note(List.of(changed), step);
+    } else {
+      entries.append(changed, step);
+    }
+  }
+
+  void watchdog(ClusterRecord record, NodeName node, Optional<String> value, Now now, Step step) {
+    MemberState member = members.get(node);
+    Optional<Duration> within = value.flatMap(WatchdogReport::read);
+    if (member != null && !record.node(node).resetWithin().equals(within)) {
+      entries.append(
+          new LedgerEntry.NodeWatched(now.wall(), node, member.incarnation(), within), step);
+    }
+  }
+}
