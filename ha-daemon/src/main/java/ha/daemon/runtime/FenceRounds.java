@@ -8,6 +8,7 @@ import ha.fencing.NodeCheck;
 import ha.fencing.device.Cause;
 import ha.fencing.device.FenceResult;
 import ha.model.NodeName;
+import ha.model.definition.ClusterSettings;
 import ha.model.definition.Definitions;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -34,9 +35,6 @@ final class FenceRounds implements AutoCloseable {
 
   /** So many members begin at once. What each finds is written on all, so the rest take an hour. */
   private static final int PROMPT = 5;
-
-  /** Of more nodes good news waits for the round's end, so that the ledger takes it in one go. */
-  private static final int FEW = 4;
 
   private final NodeName self;
   private final MonitorSchedule clock;
@@ -164,11 +162,13 @@ final class FenceRounds implements AutoCloseable {
       known = changes;
       current = true;
     }
+    // Among many nodes good news waits for the end, so that the ledger takes it in one go.
+    boolean many = nodes.size() >= ClusterSettings.FEW_NODES;
     boolean good = true;
     for (NodeName node : nodes) {
       Optional<NodeCheck> checked = check.apply(node);
       boolean well = checked.map(NodeCheck::allWell).orElse(true);
-      checked.ifPresent(well && nodes.size() > FEW ? c -> heldBack.put(node, c) : this::tell);
+      checked.ifPresent(well && many ? c -> heldBack.put(node, c) : this::tell);
       good &= well;
     }
     nodes.forEach(node -> Optional.ofNullable(heldBack.remove(node)).ifPresent(this::tell));

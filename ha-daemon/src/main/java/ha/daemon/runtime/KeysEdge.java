@@ -11,6 +11,7 @@ import ha.membership.links.LinksException;
 import ha.membership.links.NodeKey;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.definition.ClusterSettings;
 import ha.model.json.Json;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,9 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Joins the nodes' own keys to the links, which are opened after the keys were read. */
 final class KeysEdge implements NodeKeys.Heard {
-  /** So few are all told. */
-  private static final int FEW_PEERS = 4;
-
   private final NodeName self;
   private final NodeKeys keys;
   private final CompletableFuture<Links> links = new CompletableFuture<>();
@@ -77,7 +75,7 @@ final class KeysEdge implements NodeKeys.Heard {
 
   private List<NodeName> toTell() {
     Set<NodeName> proven = proven().keySet();
-    if (proven.size() <= FEW_PEERS) {
+    if (proven.size() < ClusterSettings.FEW_NODES) {
       return List.copyOf(proven);
     }
     TreeSet<NodeName> there = new TreeSet<>();

@@ -27,9 +27,6 @@ import java.util.SortedSet;
  * </pre>
  */
 final class Hubs {
-  /** Up to here nearly every pair would have a hub in it. */
-  private static final int FEW = 5;
-
   private static final int DEPUTIES = 2;
 
   /** As the usual heartbeat is of the usual lease. */
@@ -54,7 +51,10 @@ final class Hubs {
 
   /** What the passing of time makes of this node. */
   void upkeep() {
-    all = state.electorate().nodes().size() <= FEW || state.two.other().isPresent() || anyIsOld();
+    all =
+        state.electorate().nodes().size() <= ClusterSettings.FEW_NODES
+            || state.two.other().isPresent()
+            || anyIsOld();
     if (all) {
       return;
     }

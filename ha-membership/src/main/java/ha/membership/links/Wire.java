@@ -1,6 +1,7 @@
 package ha.membership.links;
 
 import ha.model.NodeName;
+import ha.model.definition.ClusterSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
@@ -34,10 +35,7 @@ final class Wire implements AutoCloseable {
   private static final long TICK_NANOS = Duration.ofMillis(200).toNanos();
   private static final int TICKS_PER_SECOND = 5;
 
-  /** The links to so few peers are looked after each tick. */
-  private static final int FEW_PEERS = 4;
-
-  /** Among more each waits for its turn, which so many have in a tick. */
+  /** Among many nodes the links to so many peers are looked after in a tick, in turns. */
   private static final int PEERS_PER_TICK = 2;
 
   private static final int DATAGRAMS_PER_TURN = 64;
@@ -362,7 +360,9 @@ final class Wire implements AutoCloseable {
 
   /** So many ticks it takes until all peers had their turn. */
   private int turns() {
-    return peers.size() <= FEW_PEERS ? 1 : Math.ceilDiv(peers.size(), PEERS_PER_TICK);
+    return peers.size() < ClusterSettings.FEW_NODES
+        ? 1
+        : Math.ceilDiv(peers.size(), PEERS_PER_TICK);
   }
 
   private long linkTimeoutNanos() {

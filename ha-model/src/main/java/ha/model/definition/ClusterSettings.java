@@ -36,6 +36,9 @@ public record ClusterSettings(
     Duration fenceDelay,
     boolean lastMan,
     Optional<DetectionBounds> bounds) {
+  /** Up to so many nodes each tells every other everything at once; more have to be sparing. */
+  public static final int FEW_NODES = 5;
+
   /** Keys that leave the cluster a choice. */
   public static final List<String> BOUNDS =
       List.of("detection-least", "detection-most", "detection-patience");
