@@ -48,7 +48,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class CallBudgetTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final int RESOURCES = 5000;
-  private static final int TIMES = 2;
+  private static final int TIMES = 3;
+
+  /** Less than the smallest object for each resource. */
+  private static final long CALL_BYTES = 16L * RESOURCES;
 
   private final Map<String, Optional<Definitions>> read = new HashMap<>();
   private final Meter meter = new Meter();
@@ -171,5 +174,10 @@ final class CallBudgetTest {
       assertThat(answer).isPresent();
     }
     meter.assertEachStepIsSmall();
+    // The least, for what is done for the first time loads classes. Entries that count are no call.
+    meter.bytes.remove("ForAgreement");
+    assertThat(meter.bytes)
+        .isNotEmpty()
+        .allSatisfy((event, steps) -> assertThat(steps.getMin()).as(event).isLessThan(CALL_BYTES));
   }
 }
