@@ -3,21 +3,15 @@ package ha.daemon.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ha.daemon.api.ApiHandler;
-import ha.daemon.api.ApplyHandler;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
 import ha.daemon.core.NodeCore;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.PeerMessage;
-import ha.membership.ledger.Durable;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
-import ha.model.definition.Definitions;
-import ha.model.plan.Plan;
-import ha.model.yaml.YamlReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -67,20 +61,7 @@ class CalmLoopTest {
 
   @BeforeEach
   void leads() {
-    Definitions definitions = Definers.recorded(YAML).orElseThrow();
-    NodeCore core =
-        new NodeCore(
-            Bootstrap.agreement(new NodeName("alice"), definitions),
-            new Incarnation(1),
-            Durable.fresh(new Incarnation(1)),
-            (d, snapshot, at) -> Plan.EMPTY,
-            Definers::recorded,
-            new ApiHandler(
-                (d, snapshot, at) -> Plan.EMPTY,
-                new ApplyHandler((label, text) -> new YamlReader().read(label, text))),
-            new NodeCore.Seed(YAML, "root@alice"),
-            new MonoTime(nanos()),
-            Instant.now());
+    NodeCore core = LoopTest.core(YAML);
     thread =
         Thread.ofPlatform()
             .start(() -> {

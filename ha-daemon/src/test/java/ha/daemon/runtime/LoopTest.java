@@ -46,8 +46,9 @@ class LoopTest {
   private int beats;
   private int afterPause = -1;
 
-  private static NodeCore core() {
-    Definitions definitions = new YamlReader().read("test", YAML).definitions().orElseThrow();
+  /** Of alice, with an empty ledger and no plans. */
+  static NodeCore core(String yaml) {
+    Definitions definitions = new YamlReader().read("test", yaml).definitions().orElseThrow();
     return new NodeCore(
         Bootstrap.agreement(ALICE, definitions),
         new Incarnation(1),
@@ -57,7 +58,7 @@ class LoopTest {
         new ApiHandler(
             (d, snapshot, at) -> Plan.EMPTY,
             new ApplyHandler((label, text) -> new YamlReader().read(label, text))),
-        new NodeCore.Seed(YAML, "root@alice"),
+        new NodeCore.Seed(yaml, "root@alice"),
         new MonoTime(System.nanoTime()),
         Instant.now());
   }
@@ -84,7 +85,7 @@ class LoopTest {
   /** Whoever spoke during the pause was not silent, so time is judged after the words. */
   @Test
   void whatWasSaidDuringAPauseIsHeardBeforeTimeIsJudged() throws Exception {
-    loop.run(core());
+    loop.run(core(YAML));
     List<CoreEffect> later = effects.subList(afterPause, effects.size());
     assertThat(later)
         .filteredOn(e ->
@@ -107,7 +108,7 @@ class LoopTest {
                 "",
                 "root@alice"));
     loop.stop();
-    loop.run(core());
+    loop.run(core(YAML));
     assertThat(waiting).isCompletedWithValueMatching(reply -> reply.status() == 503);
   }
 }
