@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A beat in a sixth of the bytes of its JSON, for daemons that know {@link Build#COMPACT_BEATS}.
- * Writing, sealing and reading beats is most of what an idle daemon does.
+ * A beat in far fewer bytes than its JSON, for daemons that know {@link Build#COMPACT_BEATS}. A hub
+ * writes, seals and reads hundreds of beats a second.
  *
  * <p>After the mark come the sender's life and the components of {@link PeerMessage.Beat} in their
  * order. A number has seven bits to a byte, the lowest first, and the eighth says that more follow.
