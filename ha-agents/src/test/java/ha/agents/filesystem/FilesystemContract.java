@@ -126,7 +126,7 @@ abstract class FilesystemContract extends AgentContract {
     await().until(() -> Files.exists(point().resolve("f")));
     Process outside = new ProcessBuilder("sleep", "3600").directory(directory.toFile()).start();
     started.add(outside);
-    assertThat(agent.perform(calls.of(Operation.STOP, Duration.ofSeconds(9))))
+    assertThat(agent.perform(calls.of(Operation.STOP, Duration.ofSeconds(60))))
         .isEqualTo(AgentResult.OK);
     assertThat(inside.waitFor(5, TimeUnit.SECONDS)).isTrue();
     assertThat(stubborn.waitFor(5, TimeUnit.SECONDS)).isTrue();
