@@ -8,9 +8,6 @@ import static ha.model.definition.AccessRole.ADMIN;
 import static ha.model.definition.AccessRole.OPERATOR;
 import static ha.model.definition.AccessRole.VIEWER;
 
-import ha.api.alert.AlertRelay;
-import ha.api.alert.Mailboxes;
-import ha.api.alert.NodeAlerts;
 import ha.model.ledger.Revision;
 import java.util.List;
 import java.util.Optional;

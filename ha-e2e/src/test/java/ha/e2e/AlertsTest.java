@@ -3,8 +3,8 @@ package ha.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import ha.api.alert.Alert;
-import ha.api.alert.AlertMessage;
+import ha.api.Alert;
+import ha.api.AlertMessage;
 import ha.cli.ExitCode;
 import ha.model.definition.AlertKind;
 import ha.model.json.Json;

@@ -2,9 +2,9 @@ package ha.cli.command;
 
 import ha.api.ApiError;
 import ha.api.Endpoint;
+import ha.api.NodeAlerts;
 import ha.api.NodeStatus;
 import ha.api.Reply;
-import ha.api.alert.NodeAlerts;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;

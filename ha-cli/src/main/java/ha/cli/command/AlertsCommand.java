@@ -1,8 +1,8 @@
 package ha.cli.command;
 
 import ha.api.Endpoints;
+import ha.api.NodeAlerts;
 import ha.api.Queries;
-import ha.api.alert.NodeAlerts;
 import ha.cli.Context;
 import ha.cli.text.Line;
 import ha.cli.text.Page;

@@ -1,8 +1,8 @@
 package ha.daemon.alert;
 
+import ha.api.Alert;
+import ha.api.AlertMessage;
 import ha.api.Product;
-import ha.api.alert.Alert;
-import ha.api.alert.AlertMessage;
 import ha.model.SecretNames;
 import ha.model.definition.AlertDefinition;
 import ha.model.definition.AlertKind;

@@ -1,14 +1,14 @@
 package ha.daemon.alert;
 
+import ha.api.AlertRelay;
 import ha.api.ApiError;
 import ha.api.ApiJson;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
+import ha.api.Mailbox;
+import ha.api.Mailboxes;
 import ha.api.Queries;
 import ha.api.QueryString;
-import ha.api.alert.AlertRelay;
-import ha.api.alert.Mailbox;
-import ha.api.alert.Mailboxes;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.MonoTime;

@@ -1,6 +1,6 @@
 package ha.daemon.alert;
 
-import ha.api.alert.Mailboxes;
+import ha.api.Mailboxes;
 import ha.model.file.PrivateFiles;
 import ha.model.json.Json;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package ha.daemon.alert;
 
-import ha.api.alert.Alert;
-import ha.api.alert.AlertMessage;
+import ha.api.Alert;
+import ha.api.AlertMessage;
 import ha.model.NodeName;
 import ha.model.definition.AlertKind;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package ha.daemon.alert;
 
 import ha.agents.command.MonoClock;
-import ha.api.alert.Alert;
-import ha.api.alert.AlertMessage;
-import ha.api.alert.AlertRelay;
-import ha.api.alert.Mailbox;
-import ha.api.alert.NodeAlerts;
+import ha.api.Alert;
+import ha.api.AlertMessage;
+import ha.api.AlertRelay;
+import ha.api.Mailbox;
+import ha.api.NodeAlerts;
 import ha.daemon.api.AlertFailures;
 import ha.model.NodeName;
 import ha.model.definition.AlertDefinition;

@@ -1,6 +1,6 @@
 package ha.daemon.alert;
 
-import ha.api.alert.Alert;
+import ha.api.Alert;
 import ha.daemon.controller.CoreEffect;
 import ha.model.Incarnation;
 import ha.model.NodeName;

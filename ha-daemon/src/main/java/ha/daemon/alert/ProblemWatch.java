@@ -1,8 +1,8 @@
 package ha.daemon.alert;
 
+import ha.api.Alert;
+import ha.api.Mailbox;
 import ha.api.StatusProblem;
-import ha.api.alert.Alert;
-import ha.api.alert.Mailbox;
 import ha.model.MonoTime;
 import ha.model.definition.AlertDefinition;
 import ha.model.definition.AlertKind;

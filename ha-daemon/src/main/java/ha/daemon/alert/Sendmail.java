@@ -1,6 +1,6 @@
 package ha.daemon.alert;
 
-import ha.api.alert.AlertMessage;
+import ha.api.AlertMessage;
 import ha.model.definition.AlertDefinition;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

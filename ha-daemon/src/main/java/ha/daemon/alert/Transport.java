@@ -1,7 +1,7 @@
 package ha.daemon.alert;
 
 import ha.agents.command.Commands;
-import ha.api.alert.AlertMessage;
+import ha.api.AlertMessage;
 import ha.model.definition.AlertDefinition;
 import ha.model.file.SecretFile;
 import java.nio.charset.StandardCharsets;

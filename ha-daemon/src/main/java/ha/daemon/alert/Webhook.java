@@ -1,7 +1,7 @@
 package ha.daemon.alert;
 
+import ha.api.AlertMessage;
 import ha.api.Product;
-import ha.api.alert.AlertMessage;
 import ha.model.Durations;
 import ha.model.definition.AlertDefinition;
 import ha.model.json.Json;

@@ -1,6 +1,6 @@
 package ha.daemon.console;
 
-import ha.api.tls.ServerCertificate;
+import ha.api.ServerCertificate;
 import ha.model.NodeName;
 import ha.model.file.PrivateFiles;
 import ha.model.file.SecretFile;

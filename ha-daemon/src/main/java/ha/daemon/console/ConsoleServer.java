@@ -1,6 +1,6 @@
 package ha.daemon.console;
 
-import ha.api.tls.ServerCertificate;
+import ha.api.ServerCertificate;
 import ha.daemon.door.ApiDoor;
 import ha.daemon.door.Gate;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import ha.api.ConsoleClosed;
 import ha.api.ConsoleLink;
 import ha.api.ConsoleRequest;
 import ha.api.Endpoints;
-import ha.api.tls.ServerCertificate;
+import ha.api.ServerCertificate;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.door.Gate;

@@ -2,7 +2,7 @@ package ha.daemon.runtime;
 
 import ha.api.ApiError;
 import ha.api.Endpoints;
-import ha.api.alert.NodeAlerts;
+import ha.api.NodeAlerts;
 import ha.daemon.alert.Alerting;
 import ha.daemon.api.ApiView;
 import ha.daemon.call.ApiCall;

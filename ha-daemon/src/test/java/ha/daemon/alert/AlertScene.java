@@ -1,9 +1,9 @@
 package ha.daemon.alert;
 
+import ha.api.AlertMessage;
 import ha.api.Queries;
 import ha.api.QueryString;
 import ha.api.StatusProblem;
-import ha.api.alert.AlertMessage;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.CoreEffect;

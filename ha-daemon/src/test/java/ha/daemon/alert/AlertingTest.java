@@ -5,10 +5,10 @@ import static ha.daemon.alert.AlertScene.BOB;
 import static ha.daemon.alert.AlertScene.CAROL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.Alert;
+import ha.api.Mailbox;
+import ha.api.Mailboxes;
 import ha.api.StatusProblem;
-import ha.api.alert.Alert;
-import ha.api.alert.Mailbox;
-import ha.api.alert.Mailboxes;
 import ha.daemon.call.ApiReply;
 import ha.model.Incarnation;
 import ha.model.OperationKey;

@@ -6,7 +6,7 @@ import ha.api.ConsoleLogin;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.ProgressPage;
-import ha.api.tls.ServerCertificate;
+import ha.api.ServerCertificate;
 import ha.daemon.api.Rights;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ha.api.ConsoleClosed;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
-import ha.api.tls.ServerCertificate;
+import ha.api.ServerCertificate;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.definition.AccessRole;

@@ -1,6 +1,6 @@
 package ha.setup.door;
 
-import ha.api.tls.ServerCertificate;
+import ha.api.ServerCertificate;
 import ha.setup.SetupFailure;
 import ha.setup.door.JoinMessage.Knock;
 import ha.setup.door.JoinMessage.Refused;

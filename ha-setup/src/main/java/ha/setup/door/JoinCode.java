@@ -1,6 +1,6 @@
 package ha.setup.door;
 
-import ha.api.tls.ServerCertificate;
+import ha.api.ServerCertificate;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

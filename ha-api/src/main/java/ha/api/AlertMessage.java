@@ -1,4 +1,4 @@
-package ha.api.alert;
+package ha.api;
 
 import ha.model.NodeName;
 import java.util.List;

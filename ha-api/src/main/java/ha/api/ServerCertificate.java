@@ -1,4 +1,4 @@
-package ha.api.tls;
+package ha.api;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package ha.api.alert;
+package ha.api;
 
 /** A message that a node could not deliver, for another one to try. */
 public record AlertRelay(String recipient, AlertMessage message) {}

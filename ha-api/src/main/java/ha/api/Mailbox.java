@@ -1,4 +1,4 @@
-package ha.api.alert;
+package ha.api;
 
 import ha.model.FixedMap;
 import ha.model.NodeName;
