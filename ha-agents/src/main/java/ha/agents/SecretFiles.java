@@ -1,7 +1,7 @@
 package ha.agents;
 
 import ha.model.SecretNames;
-import ha.model.file.SecretFile;
+import ha.model.system.SecretFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

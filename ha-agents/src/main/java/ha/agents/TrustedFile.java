@@ -1,6 +1,6 @@
 package ha.agents;
 
-import ha.model.file.FileOwner;
+import ha.model.system.FileOwner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

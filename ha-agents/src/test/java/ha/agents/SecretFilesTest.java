@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.agents.dummy.DummyProvider;
 import ha.model.definition.AgentRef;
-import ha.model.file.SecretFile;
+import ha.model.system.SecretFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -72,7 +72,7 @@ class AnswersTest extends CommandTest {
         List.of(
             new Answer(
                 "web",
-                Answer.Mood.FINE,
+                Answer.Assessment.FINE,
                 "web runs on alice",
                 List.of(),
                 List.of(

@@ -8,7 +8,7 @@ import ha.api.Explanation;
 import ha.api.SituationAnswer;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
-import ha.model.plan.Answer.Mood;
+import ha.model.plan.Answer.Assessment;
 import ha.model.plan.Answer.Place;
 import ha.model.plan.Answer.Verdict;
 import ha.model.snapshot.Snapshot;
@@ -78,7 +78,7 @@ class ExplainTest {
 
     assertThat(found.subject()).isEqualTo("web");
     assertThat(found.answers()).hasSize(1);
-    assertThat(found.answers().getFirst().mood()).isEqualTo(Mood.WRONG);
+    assertThat(found.answers().getFirst().mood()).isEqualTo(Assessment.WRONG);
     assertThat(found.answers().getFirst().places())
         .extracting(Place::verdict)
         .containsExactlyInAnyOrder(Verdict.HERE, Verdict.NO);

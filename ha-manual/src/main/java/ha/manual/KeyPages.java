@@ -6,7 +6,7 @@ import ha.model.definition.DefinitionKeys;
 import ha.model.key.Key;
 import ha.model.key.Keys;
 import ha.model.key.Kind;
-import ha.model.node.NodeConfigReader;
+import ha.model.yaml.NodeConfigReader;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

@@ -2,7 +2,7 @@ package ha.agents.dlm;
 
 import ha.agents.command.ProcFs;
 import ha.agents.command.ProcessView;
-import ha.model.file.TextFile;
+import ha.model.system.TextFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

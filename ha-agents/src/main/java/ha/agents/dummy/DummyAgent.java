@@ -11,7 +11,7 @@ import ha.agents.AgentTable;
 import ha.agents.ResourceAgent;
 import ha.model.Durations;
 import ha.model.Role;
-import ha.model.file.PrivateFiles;
+import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

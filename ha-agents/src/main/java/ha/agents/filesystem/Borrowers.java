@@ -2,7 +2,7 @@ package ha.agents.filesystem;
 
 import ha.agents.AgentCall;
 import ha.agents.tool.ToolRun;
-import ha.model.file.TextFile;
+import ha.model.system.TextFile;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import ha.agents.AgentResult.Failed;
 import ha.agents.AgentResult.Kind;
 import ha.agents.command.Pause;
 import ha.model.Durations;
-import ha.model.file.TextFile;
+import ha.model.system.TextFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -19,7 +19,7 @@ import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.model.Shell;
 import ha.model.definition.AgentRef;
-import ha.model.file.TextFile;
+import ha.model.system.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

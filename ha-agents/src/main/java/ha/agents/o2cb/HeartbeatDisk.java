@@ -4,7 +4,7 @@ import ha.agents.AgentCall;
 import ha.agents.tool.ToolRun;
 import ha.agents.tool.ToolRun.Answer;
 import ha.model.MonoTime;
-import ha.model.file.PrivateFiles;
+import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package ha.agents.o2cb;
 
-import ha.model.file.TextFile;
+import ha.model.system.TextFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

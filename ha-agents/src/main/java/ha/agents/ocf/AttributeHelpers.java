@@ -3,7 +3,7 @@ package ha.agents.ocf;
 import ha.agents.AgentCall;
 import ha.agents.AgentSettings;
 import ha.agents.ClusterView;
-import ha.model.file.PrivateFiles;
+import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import ha.agents.ClusterView;
 import ha.agents.command.Pause;
 import ha.model.NodeName;
 import ha.model.Score;
-import ha.model.file.PrivateFiles;
+import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.charset.StandardCharsets;

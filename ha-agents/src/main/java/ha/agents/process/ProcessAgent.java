@@ -21,7 +21,7 @@ import ha.agents.command.Signals;
 import ha.agents.process.Programs.Standing;
 import ha.model.Durations;
 import ha.model.ResourceId;
-import ha.model.file.PrivateFiles;
+import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package ha.agents.tool;
 
 import ha.model.ResourceId;
-import ha.model.file.PrivateFiles;
+import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

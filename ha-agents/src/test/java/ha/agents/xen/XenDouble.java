@@ -4,7 +4,7 @@ import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.Commands;
 import ha.model.MonoTime;
-import ha.model.file.TextFile;
+import ha.model.system.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -23,7 +23,6 @@ final class CodeRules {
     "ha.daemon.controller..",
     "ha.model.definition..",
     "ha.model.detection..",
-    "ha.model.foundation..",
     "ha.model.history..",
     "ha.model.snapshot..",
     "ha.model.plan..",

@@ -8,7 +8,7 @@ import ha.model.definition.DefinitionKeys;
 import ha.model.key.Key;
 import ha.model.key.Keys;
 import ha.model.key.Kind;
-import ha.model.node.NodeConfigReader;
+import ha.model.yaml.NodeConfigReader;
 import ha.model.yaml.YamlReader;
 import ha.setup.guide.SetupQuestions;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import ha.agents.AgentMetadata;
 import ha.agents.AgentTable;
 import ha.fencing.device.DeviceParameters;
 import ha.model.definition.DefinitionKeys;
-import ha.model.node.NodeConfigReader;
+import ha.model.yaml.NodeConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

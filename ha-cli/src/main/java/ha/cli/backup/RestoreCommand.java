@@ -8,7 +8,7 @@ import ha.cli.ExitCode;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Tone;
-import ha.model.file.PrivateFiles;
+import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

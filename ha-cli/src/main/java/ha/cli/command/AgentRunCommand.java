@@ -28,7 +28,7 @@ import ha.model.Shell;
 import ha.model.Term;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
-import ha.model.file.SecretFile;
+import ha.model.system.SecretFile;
 import ha.model.yaml.YamlReader;
 import java.nio.file.Path;
 import java.time.Duration;

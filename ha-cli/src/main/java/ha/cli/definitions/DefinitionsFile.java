@@ -6,9 +6,9 @@ import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.input.InputFile;
 import ha.model.definition.SourcePosition;
-import ha.model.file.TextFile;
-import ha.model.file.TextFile.NotText;
-import ha.pacemaker.formats.FileFormat;
+import ha.model.system.TextFile;
+import ha.model.system.TextFile.NotText;
+import ha.pacemaker.cib.FileFormat;
 
 /**
  * A file of definitions as the user named it.

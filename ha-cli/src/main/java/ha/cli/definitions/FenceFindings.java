@@ -13,7 +13,7 @@ import ha.model.Shell;
 import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.NodeDefinition;
-import ha.model.definition.Unproven;
+import ha.model.definition.UnreliableFenceAgent;
 import ha.model.detection.TimesInForce;
 import ha.model.yaml.Finding;
 import ha.model.yaml.Finding.Severity;
@@ -90,7 +90,7 @@ final class FenceFindings {
     boolean known =
         FenceDeviceDefinition.BUILT_IN.contains(device.agent())
             || (AgentPrograms.isAgent(device.agent())
-                && Unproven.refused(device.agent())
+                && UnreliableFenceAgent.refused(device.agent())
                     .isEmpty() // Said already, wherever it is installed.
                 && programs.find(device.agent()).isPresent());
     if (known && factories.build(device, directory) instanceof DeviceBuild.Rejected rejected) {

@@ -1,13 +1,13 @@
 package ha.cli.definitions;
 
 import ha.model.definition.Definitions;
-import ha.model.node.MachineName;
-import ha.model.node.NodeConfigReader;
 import ha.model.yaml.AgentCatalog;
 import ha.model.yaml.Finding;
+import ha.model.yaml.MachineName;
+import ha.model.yaml.NodeConfigReader;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
-import ha.pacemaker.formats.FileFormat;
+import ha.pacemaker.cib.FileFormat;
 import ha.policy.options.QuartzCron;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -9,8 +9,8 @@ import ha.cli.text.Tone;
 import ha.model.Score;
 import ha.model.definition.SourcePosition;
 import ha.model.plan.Answer;
+import ha.model.plan.Answer.Assessment;
 import ha.model.plan.Answer.Cause;
-import ha.model.plan.Answer.Mood;
 import ha.model.plan.Answer.Place;
 import ha.model.plan.Answer.Remedy;
 import ha.model.plan.Answer.Verdict;
@@ -73,7 +73,7 @@ final class ExplanationView {
     places(page, answer);
   }
 
-  private static Line mark(Mood mood) {
+  private static Line mark(Assessment mood) {
     return switch (mood) {
       case FINE -> Line.of(Tone.GOOD, " ✔");
       case WAITING -> Line.of(Tone.WARNING, " …");

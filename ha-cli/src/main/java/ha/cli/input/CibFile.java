@@ -1,7 +1,7 @@
 package ha.cli.input;
 
 import ha.cli.Context;
-import ha.pacemaker.formats.FileFormat;
+import ha.pacemaker.cib.FileFormat;
 
 /** A file that holds a configuration of Pacemaker, however it is written. */
 public final class CibFile {

@@ -2,7 +2,7 @@ package ha.cli.setup;
 
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
-import ha.model.file.TextFile;
+import ha.model.system.TextFile;
 import ha.setup.SetupFailure;
 import ha.setup.guide.Dialogue;
 import ha.setup.guide.FutureNode;

@@ -19,7 +19,7 @@ import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
 import ha.pacemaker.cib.Cib;
 import ha.pacemaker.cib.CibReader;
-import ha.pacemaker.formats.FileFormat;
+import ha.pacemaker.cib.FileFormat;
 import ha.policy.whatif.WhatIf;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;

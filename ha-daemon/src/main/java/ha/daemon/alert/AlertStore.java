@@ -1,8 +1,8 @@
 package ha.daemon.alert;
 
 import ha.api.Mailboxes;
-import ha.model.file.PrivateFiles;
 import ha.model.json.Json;
+import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -24,7 +24,7 @@ import ha.model.definition.AlertDefinition;
 import ha.model.definition.AlertKind;
 import ha.model.definition.Definitions;
 import ha.model.key.Spelling;
-import ha.model.node.NodeConfig;
+import ha.model.yaml.NodeConfig;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -7,7 +7,7 @@ import ha.model.NodeName;
 import ha.model.OperationKey;
 import ha.model.definition.AlertKind;
 import ha.model.key.Spelling;
-import ha.model.ledger.Lasting;
+import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.Position;
@@ -190,7 +190,7 @@ final class Happenings {
     if (e.attribute().startsWith("#") && !e.attribute().startsWith("#health")) {
       return; // What daemons tell each other.
     }
-    String name = Lasting.plain(Map.of(e.attribute(), "")).firstKey();
+    String name = LastingAttributes.plain(Map.of(e.attribute(), "")).firstKey();
     add(
         AlertKind.ATTRIBUTE,
         e.node(),

@@ -3,7 +3,7 @@ package ha.daemon.alert;
 import ha.agents.command.Commands;
 import ha.api.AlertMessage;
 import ha.model.definition.AlertDefinition;
-import ha.model.file.SecretFile;
+import ha.model.system.SecretFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

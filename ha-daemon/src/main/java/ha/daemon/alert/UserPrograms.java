@@ -8,7 +8,7 @@ import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
 import ha.model.Durations;
 import ha.model.SecretNames;
-import ha.model.file.FileOwner;
+import ha.model.system.FileOwner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

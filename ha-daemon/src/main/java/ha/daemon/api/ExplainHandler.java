@@ -17,8 +17,8 @@ import ha.model.definition.Definitions;
 import ha.model.ledger.HistoryEvent;
 import ha.model.ledger.Revision;
 import ha.model.plan.Answer;
+import ha.model.plan.Answer.Assessment;
 import ha.model.plan.Answer.Cause;
-import ha.model.plan.Answer.Mood;
 import ha.model.plan.Answer.Place;
 import ha.model.plan.Answer.Remedy;
 import ha.model.plan.Answer.Verdict;
@@ -114,7 +114,7 @@ final class ExplainHandler {
             .toList();
     return new Answer(
         answer.subject(),
-        Mood.WAITING,
+        Assessment.WAITING,
         answer.subject() + " goes on running on " + node + ", whose daemon is away",
         List.of(cause),
         places);

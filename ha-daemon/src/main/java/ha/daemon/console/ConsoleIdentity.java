@@ -2,11 +2,11 @@ package ha.daemon.console;
 
 import ha.api.ServerCertificate;
 import ha.model.NodeName;
-import ha.model.file.PrivateFiles;
-import ha.model.file.SecretFile;
-import ha.model.file.TextFile;
-import ha.model.node.MachineName;
-import ha.model.node.NodeConfig;
+import ha.model.system.PrivateFiles;
+import ha.model.system.SecretFile;
+import ha.model.system.TextFile;
+import ha.model.yaml.MachineName;
+import ha.model.yaml.NodeConfig;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;

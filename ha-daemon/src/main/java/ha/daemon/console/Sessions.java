@@ -1,7 +1,7 @@
 package ha.daemon.console;
 
-import ha.model.file.PrivateFiles;
 import ha.model.json.Json;
+import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -11,7 +11,7 @@ import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.door.Gate;
 import ha.model.definition.AccessRole;
-import ha.model.node.NodeConfig;
+import ha.model.yaml.NodeConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

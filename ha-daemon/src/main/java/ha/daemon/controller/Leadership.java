@@ -10,7 +10,7 @@ import ha.model.Term;
 import ha.model.history.OperationOutcome;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
-import ha.model.ledger.Lasting;
+import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OwedPower;
 import ha.model.plan.Plan;
@@ -188,7 +188,8 @@ final class Leadership {
 
   /** What lasts may be said of a node that is away. */
   private static boolean isKnown(Change.AttributeOrdered order, View view) {
-    return Lasting.is(order.attribute()) && view.definitions().nodes().containsKey(order.node());
+    return LastingAttributes.is(order.attribute())
+        && view.definitions().nodes().containsKey(order.node());
   }
 
   private void remarked(NodeName node, OperationRemark remark, Now now, Step step) {

@@ -8,7 +8,7 @@ import ha.model.NodeName;
 import ha.model.OperationKey;
 import ha.model.ResourceId;
 import ha.model.Term;
-import ha.model.ledger.Lasting;
+import ha.model.ledger.LastingAttributes;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OperationRecord;
 import java.time.Duration;
@@ -270,7 +270,7 @@ final class LocalNode {
   /** Not kept here: whoever leads knows it, or it was not taken, which the agent sees. */
   void order(CoreEvent.AttributeOrdered order, Now now, Step step) {
     version++;
-    if (order.node().equals(self) && !Lasting.is(order.attribute())) {
+    if (order.node().equals(self) && !LastingAttributes.is(order.attribute())) {
       attributes.say(order.attribute(), order.value(), version);
     }
     changed(

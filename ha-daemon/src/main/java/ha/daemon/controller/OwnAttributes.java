@@ -1,6 +1,6 @@
 package ha.daemon.controller;
 
-import ha.model.ledger.Lasting;
+import ha.model.ledger.LastingAttributes;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -50,7 +50,7 @@ final class OwnAttributes {
     if (value.equals(said(name))) {
       onTheWay.remove(name);
       changedByOthers.remove(name);
-    } else if (!onTheWay.containsKey(name) && !Lasting.is(name)) {
+    } else if (!onTheWay.containsKey(name) && !LastingAttributes.is(name)) {
       changedByOthers.put(name, value);
     }
   }

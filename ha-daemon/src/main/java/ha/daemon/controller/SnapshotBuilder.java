@@ -4,7 +4,7 @@ import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.FailureFact;
-import ha.model.ledger.Lasting;
+import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.OperatorOverride;
 import ha.model.snapshot.NodeState;
 import ha.model.snapshot.NodeState.FailureCount;
@@ -98,7 +98,7 @@ final class SnapshotBuilder {
   SortedMap<String, String> attributes(NodeName name) {
     TreeMap<String, String> all = new TreeMap<>();
     if (record.attributes().containsKey(name)) {
-      all.putAll(Lasting.plain(record.attributes().get(name)));
+      all.putAll(LastingAttributes.plain(record.attributes().get(name)));
     }
     for (ClusterRecord.OverrideFact fact : record.overrides()) {
       if (fact.override().isInForce(at)) {

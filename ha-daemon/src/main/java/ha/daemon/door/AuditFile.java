@@ -2,8 +2,8 @@ package ha.daemon.door;
 
 import ha.api.ApiJson;
 import ha.api.AuditEntry;
-import ha.model.file.PrivateFiles;
 import ha.model.json.Json;
+import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -20,14 +20,14 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.definition.Definitions;
-import ha.model.ledger.Lasting;
-import ha.model.node.NodeConfig;
+import ha.model.ledger.LastingAttributes;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.PromotionScore;
 import ha.model.snapshot.Snapshot;
 import ha.model.yaml.AgentCatalog;
+import ha.model.yaml.NodeConfig;
 import ha.policy.whatif.LookAhead;
 import java.io.IOException;
 import java.time.Duration;
@@ -181,7 +181,8 @@ final class AgentEdge implements AutoCloseable {
     @Override
     public void order(NodeName node, String name, Optional<String> value, boolean lasting) {
       loop.accept(
-          new CoreEvent.AttributeOrdered(node, lasting ? Lasting.named(name) : name, value));
+          new CoreEvent.AttributeOrdered(
+              node, lasting ? LastingAttributes.named(name) : name, value));
     }
 
     @Override

@@ -11,7 +11,7 @@ import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
 import ha.daemon.core.NodeCore;
 import ha.model.definition.Definitions;
-import ha.model.node.NodeConfig;
+import ha.model.yaml.NodeConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -17,7 +17,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord.OverrideFact;
-import ha.model.ledger.Lasting;
+import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
@@ -80,7 +80,9 @@ record ClusterFacts(NodeName self, Function<ApiCall, CompletableFuture<ApiReply>
     // Scripts know only Pacemaker's words, and take who is gone and not unclean for off.
     SortedMap<NodeName, Standing> nodes = nodes(status, Standing.LOST);
     TreeMap<NodeName, SortedMap<String, String>> plain = new TreeMap<>();
-    attributes.nodes().forEach((node, recorded) -> plain.put(node, Lasting.plain(recorded)));
+    attributes
+        .nodes()
+        .forEach((node, recorded) -> plain.put(node, LastingAttributes.plain(recorded)));
     List<ClusterPicture.Copy> copies = new ArrayList<>();
     for (ResourceStatus resource : status.allResources()) {
       for (ResourceStatus.Instance instance : resource.instances()) {

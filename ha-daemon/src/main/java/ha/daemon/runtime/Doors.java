@@ -13,7 +13,7 @@ import ha.daemon.door.Audit;
 import ha.daemon.door.Callers;
 import ha.daemon.door.Gate;
 import ha.model.definition.Definitions;
-import ha.model.node.NodeConfig;
+import ha.model.yaml.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.InstantSource;

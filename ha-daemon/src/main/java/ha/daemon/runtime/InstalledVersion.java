@@ -2,7 +2,7 @@ package ha.daemon.runtime;
 
 import ha.api.Product;
 import ha.daemon.api.ApiView;
-import ha.model.file.TextFile;
+import ha.model.system.TextFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

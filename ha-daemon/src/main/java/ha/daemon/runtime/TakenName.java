@@ -2,8 +2,8 @@ package ha.daemon.runtime;
 
 import ha.api.WhyEnded;
 import ha.model.NodeName;
-import ha.model.node.MachineName;
-import ha.model.node.NodeConfig;
+import ha.model.yaml.MachineName;
+import ha.model.yaml.NodeConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -4,7 +4,7 @@ import ha.api.ApiError.Kind;
 import ha.membership.links.KeyRing;
 import ha.membership.links.KeyStore;
 import ha.membership.links.LinksException;
-import ha.model.node.NodeConfig;
+import ha.model.yaml.NodeConfig;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;

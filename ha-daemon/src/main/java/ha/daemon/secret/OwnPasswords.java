@@ -14,7 +14,7 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
-import ha.model.file.SecretFile;
+import ha.model.system.SecretFile;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package ha.daemon.secret;
 
 import ha.model.definition.FenceDeviceDefinition;
-import ha.model.file.PrivateFiles;
-import ha.model.file.SecretFile;
+import ha.model.system.PrivateFiles;
+import ha.model.system.SecretFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

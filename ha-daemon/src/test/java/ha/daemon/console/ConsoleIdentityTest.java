@@ -3,7 +3,7 @@ package ha.daemon.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.NodeName;
-import ha.model.node.NodeConfig;
+import ha.model.yaml.NodeConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import ha.membership.agreement.AgreementEffect;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Term;
-import ha.model.ledger.Lasting;
+import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.LedgerEntry;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +25,7 @@ final class OrderedAttributesTest {
       resources:
         web: {agent: dummy}
       """;
-  private static final String STATUS = Lasting.named("data-status");
+  private static final String STATUS = LastingAttributes.named("data-status");
 
   private final Together two =
       new Together(Samples.yaml(List.of(ALICE, BOB), RESOURCES), List.of(ALICE, BOB));
@@ -85,7 +85,7 @@ final class OrderedAttributesTest {
     assertThat(of(BOB))
         .as("what it said in its former life does not come back")
         .containsEntry(STATUS, "DISCONNECT");
-    assertThat(Lasting.plain(of(BOB))).containsEntry("data-status", "DISCONNECT");
+    assertThat(LastingAttributes.plain(of(BOB))).containsEntry("data-status", "DISCONNECT");
   }
 
   private void says(NodeName node, String name, String value) {

@@ -25,7 +25,7 @@ import ha.model.Role;
 import ha.model.Term;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord.OverrideFact;
-import ha.model.ledger.Lasting;
+import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
@@ -73,7 +73,11 @@ final class ClusterFactsTest {
                     Map.of(
                         BOB,
                         new TreeMap<>(
-                            Map.of("pingd", "200", Lasting.named("data-status"), "LATEST")))));
+                            Map.of(
+                                "pingd",
+                                "200",
+                                LastingAttributes.named("data-status"),
+                                "LATEST")))));
     return CompletableFuture.completedFuture(ApiReply.ok(body));
   }
 

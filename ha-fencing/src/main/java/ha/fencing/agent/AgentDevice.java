@@ -8,7 +8,7 @@ import ha.fencing.device.PowerState;
 import ha.fencing.device.Secret;
 import ha.fencing.device.Target;
 import ha.model.DeviceId;
-import ha.model.file.SecretFile;
+import ha.model.system.SecretFile;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

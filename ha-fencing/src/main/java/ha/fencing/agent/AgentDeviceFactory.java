@@ -4,8 +4,8 @@ import ha.fencing.device.DeviceBuild;
 import ha.fencing.device.DeviceFactory;
 import ha.fencing.device.DeviceParameters;
 import ha.model.definition.FenceDeviceDefinition;
-import ha.model.definition.Unproven;
-import ha.model.file.SecretFile;
+import ha.model.definition.UnreliableFenceAgent;
+import ha.model.system.SecretFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ public final class AgentDeviceFactory implements DeviceFactory {
   @Override
   public DeviceBuild build(FenceDeviceDefinition definition, Path directory) {
     DeviceParameters in = new DeviceParameters(definition, directory);
-    Optional<Unproven> unproven = Unproven.refused(definition.agent());
+    Optional<UnreliableFenceAgent> unproven = UnreliableFenceAgent.refused(definition.agent());
     if (unproven.isPresent()) {
       in.takeRest();
       in.problem(definition.agent() + " " + unproven.get().why() + "; " + unproven.get().instead());

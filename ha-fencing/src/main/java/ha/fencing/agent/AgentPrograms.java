@@ -1,7 +1,7 @@
 package ha.fencing.agent;
 
 import ha.fencing.device.Deadline;
-import ha.model.file.FileOwner;
+import ha.model.system.FileOwner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

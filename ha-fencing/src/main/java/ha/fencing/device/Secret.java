@@ -1,6 +1,6 @@
 package ha.fencing.device;
 
-import ha.model.file.SecretFile;
+import ha.model.system.SecretFile;
 import java.nio.file.Path;
 import java.util.Arrays;
 

@@ -9,7 +9,7 @@ import ha.fencing.device.Secret;
 import ha.fencing.device.Target;
 import ha.fencing.ipmi.wire.Privilege;
 import ha.model.DeviceId;
-import ha.model.file.SecretFile;
+import ha.model.system.SecretFile;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import ha.fencing.device.DeviceFactory;
 import ha.fencing.device.DeviceParameters;
 import ha.fencing.ipmi.wire.Privilege;
 import ha.model.definition.FenceDeviceDefinition;
-import ha.model.file.SecretFile;
+import ha.model.system.SecretFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package ha.membership.links;
 
 import ha.model.Shell;
-import ha.model.file.FileOwner;
+import ha.model.system.FileOwner;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

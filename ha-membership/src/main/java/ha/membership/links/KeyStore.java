@@ -1,6 +1,6 @@
 package ha.membership.links;
 
-import ha.model.file.PrivateFiles;
+import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package ha.membership.links;
 
 import ha.model.FixedMap;
 import ha.model.NodeName;
-import ha.model.file.PrivateFiles;
 import ha.model.json.Json;
+import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package ha.membership.links;
 
-import ha.model.file.PrivateFiles;
+import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;

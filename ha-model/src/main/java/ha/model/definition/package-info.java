@@ -1,5 +1,6 @@
 /**
- * What the operator wrote: nodes, resources, constraints, fence devices, as records.
+ * What the operator wrote: nodes, resources, constraints, fence devices, as records; and what their
+ * parameters say that resources stand on.
  *
  * <p>These are the meaning of the YAML file (and of an imported Pacemaker CIB), already free of
  * syntax. Every definition carries the position it was read from, so that reasons can name it.

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * @param members of that term
  * @param revisions applied definitions, oldest first, the newest {@value #REVISIONS_KEPT} of them,
  *     fewer if they are long
- * @param attributes transient attributes by node, and {@link Lasting} ones
+ * @param attributes transient attributes by node, and {@link LastingAttributes} ones
  * @param fences newest last
  * @param history newest last
  * @param experience of silences; empty until one mattered or the detection fell
@@ -101,7 +101,7 @@ public record ClusterRecord(
 
   /** The record after {@code entry}, which stands at {@code at} in the ledger. */
   public ClusterRecord apply(Position at, LedgerEntry entry) {
-    return new Fold(this).apply(at, entry);
+    return new RecordUpdate(this).apply(at, entry);
   }
 
   /**

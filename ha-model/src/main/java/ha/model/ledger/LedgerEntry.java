@@ -75,7 +75,7 @@ public sealed interface LedgerEntry {
       Instant at, NodeName node, Incarnation incarnation, String device, String cause)
       implements LedgerEntry {}
 
-  /** Sets or (absent value) removes an attribute of a node; see {@link Lasting}. */
+  /** Sets or (absent value) removes an attribute of a node; see {@link LastingAttributes}. */
   record AttributeChanged(
       Instant at, NodeName node, String attribute, Optional<String> value, String author)
       implements LedgerEntry {}

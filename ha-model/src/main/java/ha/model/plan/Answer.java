@@ -12,14 +12,14 @@ import java.util.List;
  * @param places of a resource: each node; of a node: the resources that are there or kept away
  */
 public record Answer(
-    String subject, Mood mood, String headline, List<Cause> causes, List<Place> places) {
+    String subject, Assessment mood, String headline, List<Cause> causes, List<Place> places) {
   public Answer {
     causes = List.copyOf(causes);
     places = List.copyOf(places);
   }
 
   /** Whether anybody has to do anything. */
-  public enum Mood {
+  public enum Assessment {
     /** It is as it was wanted. */
     FINE,
     /** It is not, and the cluster works on it. */

@@ -61,11 +61,11 @@ public sealed interface Meaning {
    * How another resource bears on whether this one may be on a node.
    *
    * @param by the colocation or group that ties them
-   * @param detail of {@link Bond#ELSEWHERE} the node, of {@link Bond#NOT_IN_ROLE} the role
+   * @param detail of {@link Relation#ELSEWHERE} the node, of {@link Relation#NOT_IN_ROLE} the role
    */
-  record Together(String by, ResourceId other, Bond bond, String detail) implements Meaning {
+  record Together(String by, ResourceId other, Relation bond, String detail) implements Meaning {
     /** How the other is. */
-    public enum Bond {
+    public enum Relation {
       /** It depends on this one, and has a wish. */
       WISHES,
       THERE,
@@ -78,7 +78,7 @@ public sealed interface Meaning {
     }
 
     /** With nothing more to say about it. */
-    public Together(String by, ResourceId other, Bond bond) {
+    public Together(String by, ResourceId other, Relation bond) {
       this(by, other, bond, "");
     }
 

@@ -1,4 +1,7 @@
-/** What Java has not and the system below it has. Called from the edges only. */
+/**
+ * What is asked of the operating system: people's files and our own, programs, and calls that Java
+ * has not. Called from the edges only.
+ */
 @NullMarked
 package ha.model.system;
 

@@ -1,8 +1,8 @@
 package ha.model.yaml;
 
 import ha.model.definition.Definitions;
-import ha.model.foundation.Foundation;
-import ha.model.foundation.Foundations;
+import ha.model.definition.Foundation;
+import ha.model.definition.Foundations;
 import java.util.List;
 
 /** What can only be said of the definitions as a whole. Each check tells of its findings once. */

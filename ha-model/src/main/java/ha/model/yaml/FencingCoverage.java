@@ -12,8 +12,8 @@ import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.definition.ResourceDefinition.Group;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
-import ha.model.definition.Unproven;
-import ha.model.definition.Unproven.Use;
+import ha.model.definition.UnreliableFenceAgent;
+import ha.model.definition.UnreliableFenceAgent.Use;
 import ha.model.key.Spelling;
 import java.util.List;
 import java.util.Map;
@@ -146,7 +146,7 @@ final class FencingCoverage {
   /** Whoever believed such a device would take over from a node that may be alive. */
   private void unproven() {
     for (FenceDeviceDefinition device : definitions.fenceDevices().values()) {
-      Optional<Unproven> known = Unproven.of(device.agent());
+      Optional<UnreliableFenceAgent> known = UnreliableFenceAgent.of(device.agent());
       if (known.isEmpty() || (known.get().use() == Use.BESIDE_OTHERS && !alone(device))) {
         continue;
       }
@@ -172,7 +172,7 @@ final class FencingCoverage {
         .anyMatch(level ->
             level.stream()
                 .flatMap(id -> Optional.ofNullable(definitions.fenceDevices().get(id)).stream())
-                .allMatch(d -> Unproven.of(d.agent()).isPresent()));
+                .allMatch(d -> UnreliableFenceAgent.of(d.agent()).isPresent()));
   }
 
   private void devices(Set<String> used) {

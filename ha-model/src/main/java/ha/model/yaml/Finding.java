@@ -1,7 +1,7 @@
 package ha.model.yaml;
 
 import ha.model.definition.SourcePosition;
-import ha.model.file.TextFile.NotText;
+import ha.model.system.TextFile.NotText;
 import java.util.Comparator;
 import java.util.Locale;
 

@@ -3,7 +3,7 @@ package ha.model.yaml;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.definition.Constraint.Reference;
-import ha.model.foundation.Foundation;
+import ha.model.definition.Foundation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

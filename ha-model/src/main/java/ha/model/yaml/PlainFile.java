@@ -15,7 +15,7 @@ public final class PlainFile {
    * @param label what findings call the file
    * @param keys that it may have
    */
-  public PlainFile(String label, String text, Keys keys, Repeated repeated) {
+  public PlainFile(String label, String text, Keys keys, DuplicateKeys repeated) {
     fields =
         YamlParser.parse(label, text, findings, repeated)
             .flatMap(root ->

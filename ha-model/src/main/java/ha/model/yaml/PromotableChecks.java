@@ -2,13 +2,13 @@ package ha.model.yaml;
 
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
+import ha.model.definition.DrbdVolumes;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Bundle;
 import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.definition.ResourceDefinition.Group;
 import ha.model.definition.ResourceDefinition.Primitive;
-import ha.model.foundation.DrbdVolumes;
 import java.util.Optional;
 
 /** Whether what is to be promoted has agents that can do that, and what has to be is. */

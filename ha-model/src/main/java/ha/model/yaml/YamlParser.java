@@ -30,11 +30,11 @@ final class YamlParser {
 
   private final String file;
   private final Findings findings;
-  private final Repeated repeated;
+  private final DuplicateKeys repeated;
   private final IdentityHashMap<Node, Yaml> done = new IdentityHashMap<>();
   private final IdentityHashMap<Node, Boolean> open = new IdentityHashMap<>();
 
-  private YamlParser(String file, Findings findings, Repeated repeated) {
+  private YamlParser(String file, Findings findings, DuplicateKeys repeated) {
     this.file = file;
     this.findings = findings;
     this.repeated = repeated;
@@ -42,11 +42,11 @@ final class YamlParser {
 
   /** The document's root, or empty after a finding that says why there is none. */
   static Optional<Yaml> parse(String file, String text, Findings findings) {
-    return parse(file, text, findings, Repeated.AN_ERROR);
+    return parse(file, text, findings, DuplicateKeys.AN_ERROR);
   }
 
   /** As {@link #parse(String, String, Findings)}. */
-  static Optional<Yaml> parse(String file, String text, Findings findings, Repeated repeated) {
+  static Optional<Yaml> parse(String file, String text, Findings findings, DuplicateKeys repeated) {
     return new YamlParser(file, findings, repeated).root(text);
   }
 
@@ -177,12 +177,12 @@ final class YamlParser {
       return;
     }
     findings.add(
-        repeated == Repeated.AN_ERROR,
+        repeated == DuplicateKeys.AN_ERROR,
         entry.position(),
         "key '" + entry.key() + "' is there twice, first on line " + earlier.position().line(),
         "each key once",
         "remove one of them or join their values");
-    if (repeated == Repeated.THE_LAST_COUNTS) {
+    if (repeated == DuplicateKeys.THE_LAST_COUNTS) {
       entries.put(entry.key(), entry);
     }
   }

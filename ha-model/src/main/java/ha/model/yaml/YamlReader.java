@@ -1,8 +1,8 @@
 package ha.model.yaml;
 
 import ha.model.definition.SourcePosition;
-import ha.model.file.TextFile;
-import ha.model.file.TextFile.NotText;
+import ha.model.system.TextFile;
+import ha.model.system.TextFile.NotText;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,7 @@
 package ha.pacemaker.cib;
 
 import ha.model.definition.SourcePosition;
-import ha.model.file.TextFile;
-import ha.pacemaker.formats.FileFormat;
+import ha.model.system.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;

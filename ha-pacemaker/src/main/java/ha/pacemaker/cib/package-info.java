@@ -1,4 +1,4 @@
-/** Reads Pacemaker's cluster information base. */
+/** Reads Pacemaker's cluster information base, and tells it from the other files of a cluster. */
 @NullMarked
 package ha.pacemaker.cib;
 

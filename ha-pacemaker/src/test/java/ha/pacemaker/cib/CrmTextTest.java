@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.model.yaml.YamlWriter;
-import ha.pacemaker.conversion.PacemakerImport;
 import ha.pacemaker.importing.Imported;
+import ha.pacemaker.importing.PacemakerImport;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Optional;

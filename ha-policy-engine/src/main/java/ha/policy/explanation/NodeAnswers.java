@@ -3,8 +3,8 @@ package ha.policy.explanation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.plan.Answer;
+import ha.model.plan.Answer.Assessment;
 import ha.model.plan.Answer.Cause;
-import ha.model.plan.Answer.Mood;
 import ha.model.plan.Answer.Place;
 import ha.model.plan.Answer.Verdict;
 import ha.model.plan.Decision;
@@ -83,9 +83,9 @@ final class NodeAnswers {
     };
   }
 
-  private Mood mood(NodeName node, boolean obstacle) {
+  private Assessment mood(NodeName node, boolean obstacle) {
     boolean works = known.fence(node).isPresent() || known.standing(node) == Standing.JOINING;
-    return works ? Mood.WAITING : obstacle ? Mood.WRONG : Mood.FINE;
+    return works ? Assessment.WAITING : obstacle ? Assessment.WRONG : Assessment.FINE;
   }
 
   private List<Place> places(NodeName node, boolean unavailable) {

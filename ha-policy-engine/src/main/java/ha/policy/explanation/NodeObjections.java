@@ -12,7 +12,7 @@ import ha.model.plan.Answer.Remedy;
 import ha.model.plan.Decision;
 import ha.model.plan.Meaning.TicketMissing;
 import ha.model.plan.Meaning.Together;
-import ha.model.plan.Meaning.Together.Bond;
+import ha.model.plan.Meaning.Together.Relation;
 import ha.model.plan.Meaning.Unavailable;
 import ha.model.plan.Reason;
 import java.util.ArrayList;
@@ -257,7 +257,7 @@ final class NodeObjections {
   /** One that the engine made, between the parts of a bundle. */
   private Cause unwritten(Reason reason) {
     if (reason.meaning() instanceof Together together
-        && (together.bond() == Bond.NOWHERE || together.bond() == Bond.WISHES)
+        && (together.bond() == Relation.NOWHERE || together.bond() == Relation.WISHES)
         && !known.decisions(together.other().value()).isEmpty()) {
       String other = together.other().value();
       return plain(
@@ -298,7 +298,7 @@ final class NodeObjections {
     if (!(reason.meaning() instanceof Together together)) {
       return plain(reason, reason.text());
     }
-    if (together.bond() == Bond.WISHES) {
+    if (together.bond() == Relation.WISHES) {
       return wish(reason, together.other(), resource, node);
     }
     String group = known.top(resource).value();
@@ -306,7 +306,7 @@ final class NodeObjections {
         reason,
         "it runs where the members of " + group + " before it run: " + together.state(),
         Remedy.command(
-            together.bond() == Bond.NOWHERE
+            together.bond() == Relation.NOWHERE
                 ? "hactl explain " + group
                 : "hactl migrate " + group + " --to " + node));
   }
@@ -335,7 +335,7 @@ final class NodeObjections {
   }
 
   private static boolean isWish(Reason reason) {
-    return reason.meaning() instanceof Together together && together.bond() == Bond.WISHES;
+    return reason.meaning() instanceof Together together && together.bond() == Relation.WISHES;
   }
 
   private static boolean speaksOf(Reason reason, ResourceId resource) {

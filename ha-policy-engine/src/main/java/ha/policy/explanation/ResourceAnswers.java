@@ -4,8 +4,8 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.plan.Answer;
+import ha.model.plan.Answer.Assessment;
 import ha.model.plan.Answer.Cause;
-import ha.model.plan.Answer.Mood;
 import ha.model.plan.Answer.Place;
 import ha.model.plan.Decision;
 import ha.model.plan.Placement;
@@ -121,21 +121,22 @@ final class ResourceAnswers {
     return (known.isPromoted(d) ? "is promoted on " : "runs on ") + here;
   }
 
-  private static Mood mood(Decision d) {
+  private static Assessment mood(Decision d) {
     if (d.blocked()) {
-      return PlaceAnswers.isJoining(d) ? Mood.WAITING : Mood.WRONG;
+      return PlaceAnswers.isJoining(d) ? Assessment.WAITING : Assessment.WRONG;
     }
     if (d.reasons().stream().anyMatch(r -> r.rule().equals("no-fence-device"))) {
-      return Mood.WRONG;
+      return Assessment.WRONG;
     }
     boolean wanted =
         d.reasons().stream()
             .anyMatch(r -> r.rule().equals("target-role") || r.rule().equals("stop-all-resources"));
     return switch (d.kind()) {
-      case STAY -> Mood.FINE;
-      case REMAIN_STOPPED, STOP -> wanted || (isSpare(d) && !isShort(d)) ? Mood.FINE : Mood.WRONG;
+      case STAY -> Assessment.FINE;
+      case REMAIN_STOPPED, STOP ->
+          wanted || (isSpare(d) && !isShort(d)) ? Assessment.FINE : Assessment.WRONG;
       case START, RESTART, RECOVER, MOVE, MIGRATE, PROMOTE, DEMOTE, RE_PROMOTE, RELOAD ->
-          Mood.WAITING;
+          Assessment.WAITING;
     };
   }
 
@@ -163,8 +164,10 @@ final class ResourceAnswers {
             : name + " is to run on " + where;
     List<Cause> causes =
         changing.stream().flatMap(d -> causes(d).stream()).distinct().limit(MOST_CAUSES).toList();
-    Mood mood =
-        blocked || nodes.isEmpty() ? Mood.WRONG : changing.isEmpty() ? Mood.FINE : Mood.WAITING;
+    Assessment mood =
+        blocked || nodes.isEmpty()
+            ? Assessment.WRONG
+            : changing.isEmpty() ? Assessment.FINE : Assessment.WAITING;
     return new Answer(top.value(), mood, headline, causes, places.of(all));
   }
 

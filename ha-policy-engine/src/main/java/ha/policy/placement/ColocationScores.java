@@ -3,7 +3,7 @@ package ha.policy.placement;
 import ha.model.Role;
 import ha.model.Score;
 import ha.model.plan.Meaning.Together;
-import ha.model.plan.Meaning.Together.Bond;
+import ha.model.plan.Meaning.Together.Relation;
 import ha.model.plan.Reason;
 import ha.policy.facts.BundleReplica;
 import ha.policy.facts.Node;
@@ -78,7 +78,7 @@ final class ColocationScores {
       if (partner != null) {
         followAny(dependent, partner, c);
       } else if (c.score() >= Scores.INFINITY) {
-        Reason none = reason(c, clone, Bond.NO_COPY_TO_PAIR_WITH, -Scores.INFINITY);
+        Reason none = reason(c, clone, Relation.NO_COPY_TO_PAIR_WITH, -Scores.INFINITY);
         keepOnly(dependent, new boolean[places.facts.nodes.size()], none);
       }
       return;
@@ -91,7 +91,7 @@ final class ColocationScores {
           there[node.index] = true;
         }
       }
-      keepOnly(dependent, there, reason(c, clone, Bond.NO_COPY_THERE, -Scores.INFINITY));
+      keepOnly(dependent, there, reason(c, clone, Relation.NO_COPY_THERE, -Scores.INFINITY));
       return;
     }
     followEach(dependent, clone, c);
@@ -120,7 +120,7 @@ final class ColocationScores {
             && pairs(dependent, clone, c)
             && Pairing.onNode(places, clone, place) == null;
     return alone
-        ? Optional.of(reason(c, clone, Bond.NO_COPY_TO_PAIR_WITH, -Scores.INFINITY))
+        ? Optional.of(reason(c, clone, Relation.NO_COPY_TO_PAIR_WITH, -Scores.INFINITY))
         : Optional.empty();
   }
 
@@ -185,9 +185,9 @@ final class ColocationScores {
   private static Reason notInRole(Resource clone, Colocation c) {
     Role role = c.primaryRole().orElse(Role.STARTED);
     return role == Role.PROMOTED
-        ? reason(c, clone, Bond.NOT_PROMOTED, -Scores.INFINITY)
+        ? reason(c, clone, Relation.NOT_PROMOTED, -Scores.INFINITY)
         : reason(
-            c, clone, Bond.NOT_IN_ROLE, role.name().toLowerCase(Locale.ROOT), -Scores.INFINITY);
+            c, clone, Relation.NOT_IN_ROLE, role.name().toLowerCase(Locale.ROOT), -Scores.INFINITY);
   }
 
   /** Nodes that share the attribute's value with one of those marked. */
@@ -207,7 +207,7 @@ final class ColocationScores {
   }
 
   private void addWhereAlike(Resource dependent, Node place, Colocation c) {
-    Reason reason = reason(c, c.primary(), Bond.THERE, c.score());
+    Reason reason = reason(c, c.primary(), Relation.THERE, c.score());
     for (Node node : places.facts.nodes) {
       if (places.allows(dependent, node) && sameValue(node, place, c.attribute())) {
         places.scores(dependent).add(node.index, c.score(), reason);
@@ -253,7 +253,7 @@ final class ColocationScores {
     }
     boolean strict = c.score() >= Scores.INFINITY || c.score() <= -Scores.INFINITY;
     if (strict || anyAvailable(places, work)) {
-      Bond bond = place == null ? Bond.NOWHERE : Bond.ELSEWHERE;
+      Relation bond = place == null ? Relation.NOWHERE : Relation.ELSEWHERE;
       String where = place == null ? "" : place.name.value();
       Reason ban = reason(c, primary, bond, where, -Scores.INFINITY); // what most nodes get
       places
@@ -262,7 +262,7 @@ final class ColocationScores {
               work,
               (node, difference) ->
                   place != null && node == place.index
-                      ? reason(c, primary, Bond.THERE, difference.value())
+                      ? reason(c, primary, Relation.THERE, difference.value())
                       : difference.value() == -Scores.INFINITY
                           ? ban
                           : reason(c, primary, bond, where, difference.value()));
@@ -321,11 +321,12 @@ final class ColocationScores {
             && Objects.equals(a.attributes.get(attribute), b.attributes.get(attribute)));
   }
 
-  static Reason reason(Colocation c, Resource other, Bond bond, int score) {
+  static Reason reason(Colocation c, Resource other, Relation bond, int score) {
     return reason(c, other, bond, "", score);
   }
 
-  private static Reason reason(Colocation c, Resource other, Bond bond, String detail, int score) {
+  private static Reason reason(
+      Colocation c, Resource other, Relation bond, String detail, int score) {
     String rule = c.kind().equals("group") ? "group" : "colocation";
     return Reason.of(rule, new Together(rule + " " + c.id(), other.id, bond, detail))
         .by(c.id(), c.position())

@@ -1,6 +1,6 @@
 package ha.policy.placement;
 
-import ha.model.plan.Meaning.Together.Bond;
+import ha.model.plan.Meaning.Together.Relation;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
@@ -45,7 +45,7 @@ final class Wishes {
         .adopt(
             work,
             (node, difference) ->
-                ColocationScores.reason(c, dependent, Bond.WISHES, difference.value()));
+                ColocationScores.reason(c, dependent, Relation.WISHES, difference.value()));
   }
 
   /**

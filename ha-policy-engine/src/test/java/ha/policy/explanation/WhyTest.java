@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.plan.Answer;
+import ha.model.plan.Answer.Assessment;
 import ha.model.plan.Answer.Cause;
-import ha.model.plan.Answer.Mood;
 import ha.model.plan.Answer.Remedy;
 import ha.model.plan.Plan;
 import ha.model.snapshot.Snapshot;
@@ -59,7 +59,7 @@ class WhyTest {
     assertThat(answer.headline()).isNotBlank().doesNotContain("  ", "null", "Optional");
     assertThat(causes)
         .allSatisfy(c -> assertThat(c.text()).isNotBlank().doesNotContain("null", "Optional"));
-    if (answer.mood() == Mood.WRONG) {
+    if (answer.mood() == Assessment.WRONG) {
       assertThat(causes).as(answer.headline()).isNotEmpty();
     }
   }

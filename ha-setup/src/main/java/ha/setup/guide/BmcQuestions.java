@@ -1,6 +1,6 @@
 package ha.setup.guide;
 
-import ha.model.file.SecretFile;
+import ha.model.system.SecretFile;
 import ha.model.yaml.YamlReader;
 import ha.setup.SetupFailure;
 import ha.setup.door.BmcAccess;

@@ -2,9 +2,9 @@ package ha.setup.guide;
 
 import ha.model.key.Key;
 import ha.model.key.Keys;
+import ha.model.yaml.DuplicateKeys;
 import ha.model.yaml.Finding;
 import ha.model.yaml.PlainFile;
-import ha.model.yaml.Repeated;
 import ha.setup.SetupFailure;
 import ha.setup.survey.Concern;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class SetupQuestions {
    */
   public static SetupQuestions answered(String table, Dialogue dialogue, String file, String text)
       throws SetupFailure {
-    PlainFile answers = new PlainFile(file, text, table(table), Repeated.AN_ERROR);
+    PlainFile answers = new PlainFile(file, text, table(table), DuplicateKeys.AN_ERROR);
     List<Finding> findings = answers.findings();
     if (!findings.isEmpty()) {
       throw new SetupFailure(findings.getFirst().toString(), "mend it and repeat the command");

@@ -1,8 +1,8 @@
 package ha.setup.survey;
 
+import ha.model.definition.DeviceName;
+import ha.model.definition.MountedFileSystem;
 import ha.model.definition.ResourceDefinition.Primitive;
-import ha.model.foundation.DeviceName;
-import ha.model.foundation.MountedFileSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

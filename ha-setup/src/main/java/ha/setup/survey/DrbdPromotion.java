@@ -1,7 +1,7 @@
 package ha.setup.survey;
 
+import ha.model.definition.DrbdVolumes;
 import ha.model.definition.ResourceDefinition.Primitive;
-import ha.model.foundation.DrbdVolumes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

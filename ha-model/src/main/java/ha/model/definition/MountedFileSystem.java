@@ -1,0 +1,54 @@
+package ha.model.definition;
+
+import ha.model.definition.ResourceDefinition.Primitive;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A file system that a resource mounts, as its parameters say.
+ *
+ * @param device as written: a device, {@code HOST:PATH}, or the directory that a bind mount shows
+ * @param directory where it is mounted; empty if that is not said
+ * @param type {@code auto} where none is said
+ */
+public record MountedFileSystem(
+    Primitive resource, String device, String directory, String type, List<String> options) {
+  private static final Set<String> AGENTS = Set.of("filesystem", "ocf:heartbeat:Filesystem");
+  private static final Set<String> OF_CLUSTERS = Set.of("ocfs2", "gfs2");
+
+  public MountedFileSystem {
+    options = List.copyOf(options);
+  }
+
+  /** What the resource mounts; empty if its agent mounts nothing. */
+  public static Optional<MountedFileSystem> of(Primitive resource) {
+    if (!AGENTS.contains(resource.agent().toString())) {
+      return Optional.empty();
+    }
+    Map<String, String> given = AttributeSet.withoutRule(resource.parameters());
+    return Optional.of(
+        new MountedFileSystem(
+            resource,
+            given.getOrDefault("device", ""),
+            DeviceName.clean(given.getOrDefault("directory", "")),
+            given.getOrDefault("fstype", given.getOrDefault("type", "auto")),
+            List.of(given.getOrDefault("options", "").split(",", -1))));
+  }
+
+  /** The disk, partition or image that it is on; none of a bind mount or one over the network. */
+  public Optional<DeviceName> disk() {
+    return showsDirectory() ? Optional.empty() : DeviceName.of(device);
+  }
+
+  /** Whether it is a bind mount: files that are mounted already, in a second place. */
+  public boolean showsDirectory() {
+    return options.contains("bind") || options.contains("rbind");
+  }
+
+  /** Whether several nodes may write it at once. */
+  public boolean ofCluster() {
+    return OF_CLUSTERS.contains(type);
+  }
+}

@@ -1,0 +1,315 @@
+package ha.model.ledger;
+
+import ha.model.FixedMap;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.Score;
+import ha.model.Term;
+import ha.model.detection.Experience;
+import ha.model.ledger.ClusterRecord.FailureFact;
+import ha.model.ledger.ClusterRecord.FenceFact;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.ClusterRecord.TimeoutFact;
+import ha.model.snapshot.Standing;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/** What the cluster remembers, while one more entry of the ledger is put into it. */
+final class RecordUpdate {
+  private static final int FENCES_KEPT = 200;
+  private static final int HISTORY_KEPT = 1000;
+
+  /** Characters of all revisions: a daemon has little memory, and its snapshot is one message. */
+  private static final long REVISIONS_LENGTH = 2L << 20;
+
+  /** As it was. */
+  private final ClusterRecord former;
+
+  private Term term;
+  private Optional<NodeName> leader;
+  private SortedMap<NodeName, Incarnation> members;
+  private SortedMap<NodeName, NodeFact> nodes;
+  private List<Revision> revisions;
+  private SortedMap<NodeName, SortedMap<String, String>> attributes;
+  private List<FailureFact> failures;
+  private List<TimeoutFact> timeouts;
+  private List<OverrideFact> overrides;
+  private List<FenceFact> fences;
+  private List<HistoryEvent> history;
+  private Optional<Experience> experience;
+
+  RecordUpdate(ClusterRecord before) {
+    former = before;
+    term = before.term();
+    leader = before.leader();
+    members = before.members();
+    nodes = before.nodes();
+    revisions = before.revisions();
+    attributes = before.attributes();
+    failures = before.failures();
+    timeouts = before.timeouts();
+    overrides = before.overrides();
+    fences = before.fences();
+    history = before.history();
+    experience = before.experience();
+  }
+
+  ClusterRecord apply(Position at, LedgerEntry entry) {
+    switch (entry) {
+      case LedgerEntry.TermBegan e -> termBegan(e);
+      case LedgerEntry.DefinitionsApplied e -> definitionsApplied(e);
+      case LedgerEntry.NodeLeft e -> nodeIs(e.node(), e.incarnation(), Standing.LEFT, e.at(), "");
+      case LedgerEntry.NodeKeeps e ->
+          sameLife(e.node(), e.incarnation(), fact -> fact.keeping(e.resources()));
+      case LedgerEntry.NodeWatched e ->
+          sameLife(e.node(), e.incarnation(), fact -> fact.watched(e.resetWithin()));
+      case LedgerEntry.NodeLost e ->
+          nodeIs(e.node(), e.incarnation(), Standing.LOST, e.at(), e.how());
+      case LedgerEntry.FenceOrdered e -> fenceOrdered(e);
+      case LedgerEntry.FenceConfirmed e -> fenceConfirmed(e);
+      case LedgerEntry.FenceFailed e -> fenceFailed(e);
+      case LedgerEntry.AttributeChanged e -> attributeChanged(e);
+      case LedgerEntry.OperationFailed e -> operationFailed(e);
+      case LedgerEntry.MonitorTimedOut e -> monitorTimedOut(e);
+      case LedgerEntry.FailuresCleared e -> failuresCleared(e);
+      case LedgerEntry.OverrideSet e -> overrideSet(e);
+      case LedgerEntry.OverrideLifted e ->
+          overrides = without(overrides, o -> o.override().key().equals(e.key()));
+      case LedgerEntry.DetectionReviewed e -> experience = Optional.of(e.experience());
+      case LedgerEntry.FormatRaised ignored -> {
+        // For those who write entries, not for who reads the record.
+      }
+      case LedgerEntry.Noted ignored -> {
+        // Only its text is kept.
+      }
+    }
+    HistoryText.of(former, at, entry).ifPresent(e -> history = appended(history, e, HISTORY_KEPT));
+    return new ClusterRecord(
+        at,
+        term,
+        leader,
+        members,
+        nodes,
+        revisions,
+        attributes,
+        failures,
+        timeouts,
+        overrides,
+        fences,
+        history,
+        experience);
+  }
+
+  private void termBegan(LedgerEntry.TermBegan e) {
+    if (e.term().wasOrderedAfter(term)) {
+      // Who leads by a person's word may not know that a newcomer has been with the others.
+      nodes = new TreeMap<>(nodes);
+      nodes.values().removeIf(NodeFact::isNewcomer);
+    }
+    term = e.term();
+    leader = Optional.of(e.leader());
+    members = e.members();
+    members.forEach((node, incarnation) -> {
+      NodeFact known = known(node);
+      boolean same = known.standing() == Standing.MEMBER && known.incarnation().equals(incarnation);
+      if (!same) {
+        nodes = with(nodes, node, new NodeFact(incarnation, Standing.MEMBER, e.at(), ""));
+        keepLasting(node);
+      }
+    });
+  }
+
+  private NodeFact known(NodeName node) {
+    return nodes.getOrDefault(node, NodeFact.UNSEEN);
+  }
+
+  private void keepLasting(NodeName node) {
+    SortedMap<String, String> all = attributes.get(node);
+    if (all == null) {
+      return;
+    }
+    SortedMap<String, String> lasting = LastingAttributes.of(all);
+    TreeMap<NodeName, SortedMap<String, String>> kept = new TreeMap<>(attributes);
+    if (lasting.isEmpty()) {
+      kept.remove(node);
+    } else {
+      kept.put(node, FixedMap.copyOf(lasting));
+    }
+    attributes = kept;
+  }
+
+  private void definitionsApplied(LedgerEntry.DefinitionsApplied e) {
+    long number = revisions.isEmpty() ? 1 : revisions.getLast().number() + 1;
+    Revision next = new Revision(number, e.at(), e.yaml(), e.author(), e.reason());
+    revisions = shortened(appended(revisions, next, ClusterRecord.REVISIONS_KEPT));
+  }
+
+  /** The oldest go while all together are too long; the newest and the one before it stay. */
+  private static List<Revision> shortened(List<Revision> all) {
+    long length = all.stream().mapToLong(revision -> revision.yaml().length()).sum();
+    int gone = 0;
+    while (length > REVISIONS_LENGTH && gone < all.size() - 2) {
+      length -= all.get(gone).yaml().length();
+      gone++;
+    }
+    return all.subList(gone, all.size());
+  }
+
+  /** A late word about an earlier life changes nothing. */
+  private void nodeIs(
+      NodeName node, Incarnation incarnation, Standing standing, Instant at, String detail) {
+    NodeFact known = known(node);
+    if (known.incarnation().newerThan(incarnation)) {
+      return;
+    }
+    boolean sameLife = known.incarnation().equals(incarnation);
+    NodeFact fact = new NodeFact(incarnation, standing, at, detail);
+    if (sameLife) {
+      fact = fact.watched(known.resetWithin());
+    }
+    if (sameLife && standing == Standing.LEFT) {
+      fact = fact.keeping(known.keeps());
+    }
+    nodes = with(nodes, node, fact);
+    keepLasting(node);
+    if (standing != Standing.LOST) {
+      failures = without(failures, f -> f.node().equals(node));
+      timeouts = without(timeouts, t -> t.node().equals(node));
+    }
+  }
+
+  /** What is said of one life of a node; late words of an earlier one change nothing. */
+  private void sameLife(NodeName node, Incarnation incarnation, UnaryOperator<NodeFact> said) {
+    NodeFact known = known(node);
+    if (known.incarnation().equals(incarnation)) {
+      nodes = with(nodes, node, said.apply(known));
+    }
+  }
+
+  private void fenceOrdered(LedgerEntry.FenceOrdered e) {
+    fenceIs(ordered(e.node(), e.incarnation(), e.at(), e.reason()));
+  }
+
+  private void fenceConfirmed(LedgerEntry.FenceConfirmed e) {
+    nodeIs(e.node(), e.incarnation(), Standing.FENCED, e.at(), e.how());
+    FenceFact before = openFence(e.node(), e.incarnation(), e.at(), e.how());
+    String by = e.device().isEmpty() ? e.author() : e.device();
+    fenceTried(before, FenceFact.State.CONFIRMED, e.at(), by, e.how());
+  }
+
+  private void fenceFailed(LedgerEntry.FenceFailed e) {
+    FenceFact before = openFence(e.node(), e.incarnation(), e.at(), e.cause());
+    fenceTried(before, FenceFact.State.FAILED, e.at(), e.device(), e.cause());
+  }
+
+  private static FenceFact ordered(
+      NodeName node, Incarnation incarnation, Instant at, String reason) {
+    return new FenceFact(node, incarnation, reason, at, FenceFact.State.ORDERED, at, "", "", 0);
+  }
+
+  private FenceFact openFence(NodeName node, Incarnation incarnation, Instant at, String reason) {
+    return fences.reversed().stream()
+        .filter(f -> f.isFor(node, incarnation) && f.state() != FenceFact.State.CONFIRMED)
+        .findFirst()
+        .orElseGet(() -> ordered(node, incarnation, at, reason));
+  }
+
+  /** One more attempt at a fencing that was under way. */
+  private void fenceTried(
+      FenceFact before, FenceFact.State state, Instant at, String by, String how) {
+    fences =
+        without(
+            fences,
+            f ->
+                f.isFor(before.node(), before.incarnation())
+                    && f.orderedAt().equals(before.orderedAt())
+                    && f.state() != FenceFact.State.CONFIRMED);
+    fenceIs(
+        new FenceFact(
+            before.node(),
+            before.incarnation(),
+            before.reason(),
+            before.orderedAt(),
+            state,
+            at,
+            by,
+            how,
+            before.attempts() + 1));
+  }
+
+  private void fenceIs(FenceFact fact) {
+    fences = appended(fences, fact, FENCES_KEPT);
+  }
+
+  private void attributeChanged(LedgerEntry.AttributeChanged e) {
+    TreeMap<String, String> values =
+        new TreeMap<>(attributes.getOrDefault(e.node(), new TreeMap<>()));
+    e.value()
+        .ifPresentOrElse(v -> values.put(e.attribute(), v), () -> values.remove(e.attribute()));
+    attributes = with(attributes, e.node(), FixedMap.copyOf(values));
+  }
+
+  private void operationFailed(LedgerEntry.OperationFailed e) {
+    Predicate<FailureFact> same = f -> f.isOf(e.resource(), e.node(), e.operation(), e.interval());
+    Score before =
+        failures.stream().filter(same).findFirst().map(FailureFact::count).orElse(Score.ZERO);
+    Score one = e.fatal() ? Score.INFINITY : new Score(1);
+    FailureFact fact =
+        new FailureFact(
+            e.resource(),
+            e.node(),
+            e.operation(),
+            e.interval(),
+            before.plus(one),
+            e.at(),
+            e.exitCode(),
+            e.exitReason(),
+            e.retryAt());
+    failures = replaced(failures, same, fact);
+  }
+
+  private void monitorTimedOut(LedgerEntry.MonitorTimedOut e) {
+    Predicate<TimeoutFact> same =
+        t -> t.resource().equals(e.resource()) && t.node().equals(e.node());
+    int before = timeouts.stream().filter(same).mapToInt(TimeoutFact::count).sum();
+    TimeoutFact fact = new TimeoutFact(e.resource(), e.node(), before + 1, e.at(), e.reason());
+    timeouts = replaced(timeouts, same, fact);
+  }
+
+  private void failuresCleared(LedgerEntry.FailuresCleared e) {
+    failures = without(failures, f -> e.concerns(f.resource(), f.node()));
+    timeouts = without(timeouts, t -> e.concerns(t.resource(), t.node()));
+  }
+
+  private void overrideSet(LedgerEntry.OverrideSet e) {
+    OverrideFact fact = new OverrideFact(e.override(), e.at(), e.author(), e.reason());
+    overrides = replaced(overrides, o -> o.override().key().equals(e.override().key()), fact);
+  }
+
+  private static <K, V> SortedMap<K, V> with(SortedMap<K, V> map, K key, V value) {
+    TreeMap<K, V> all = new TreeMap<>(map);
+    all.put(key, value);
+    return all;
+  }
+
+  private static <T> List<T> appended(List<T> list, T item, int keep) {
+    List<T> all = new ArrayList<>(list);
+    all.add(item);
+    return all.size() > keep ? List.copyOf(all.subList(all.size() - keep, all.size())) : all;
+  }
+
+  /** The list with {@code item} at its end, instead of what it replaces. */
+  private static <T> List<T> replaced(List<T> list, Predicate<T> former, T item) {
+    return appended(without(list, former), item, Integer.MAX_VALUE);
+  }
+
+  private static <T> List<T> without(List<T> list, Predicate<T> gone) {
+    return list.stream().filter(gone.negate()).toList();
+  }
+}

@@ -1,0 +1,80 @@
+package ha.model.system;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
+import java.util.Set;
+
+/** Small files of our own: mode 0600 in directories of mode 0700, replaced as a whole. */
+public final class PrivateFiles {
+  private PrivateFiles() {}
+
+  /** Makes a directory, with those above it, readable by its owner alone. */
+  public static void makeDirectory(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectories(
+          directory,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+  }
+
+  /**
+   * Writes {@code text}; at every moment the file holds either all of it or what it held before.
+   */
+  public static void replace(Path file, String text) throws IOException {
+    replace(file, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** The same with bytes. */
+  public static void replace(Path file, byte[] content) throws IOException {
+    Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent(), "a file");
+    makeDirectory(directory);
+    Path fresh = directory.resolve("." + file.getFileName() + ".new");
+    Files.deleteIfExists(fresh);
+    var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+    Set<java.nio.file.OpenOption> options =
+        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+    try (FileChannel channel = FileChannel.open(fresh, options, owner)) {
+      ByteBuffer bytes = ByteBuffer.wrap(content);
+      while (bytes.hasRemaining()) {
+        channel.write(bytes);
+      }
+      channel.force(true);
+    }
+    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** As {@link #replace(Path, byte[])}; when this returns, a loss of power does not undo it. */
+  public static void replaceForGood(Path file, byte[] content) throws IOException {
+    replace(file, content);
+    syncDirectory(file);
+  }
+
+  /** Renames a file over another one, for good. */
+  public static void moveForGood(Path from, Path to) throws IOException {
+    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    syncDirectory(to);
+  }
+
+  /** Deletes a file, if it is there, for good. */
+  public static void deleteForGood(Path file) throws IOException {
+    if (Files.deleteIfExists(file)) {
+      syncDirectory(file);
+    }
+  }
+
+  private static void syncDirectory(Path of) throws IOException {
+    Path directory = Objects.requireNonNull(of.toAbsolutePath().getParent(), "a file");
+    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
+  }
+}

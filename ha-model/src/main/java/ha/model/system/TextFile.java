@@ -1,0 +1,112 @@
+package ha.model.system;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+
+/**
+ * Text files as editors and other systems save them. A byte-order mark is no part of the text, and
+ * each line ends with {@code \n}, whatever ends it in the file.
+ *
+ * <p>Text in UTF-16 is read if it has a byte-order mark. What else is not UTF-8 is refused in our
+ * own files, for a name read wrongly is another name; in files of other programs it is no matter of
+ * ours, and stands in the text as U+FFFD.
+ */
+public final class TextFile {
+  private static final char BYTE_ORDER_MARK = '\uFEFF';
+
+  private TextFile() {}
+
+  /**
+   * The text of one of our own files.
+   *
+   * @throws NotText that names the place, and what to do
+   */
+  public static String read(Path file) throws IOException {
+    return read(Files.readAllBytes(file));
+  }
+
+  /** As {@link #read(Path)}, of a file's bytes. */
+  public static String read(byte[] bytes) throws NotText {
+    CharsetDecoder decoder = charset(bytes).newDecoder(); // It reports what is malformed.
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    CharBuffer out = CharBuffer.allocate(bytes.length + 1);
+    CoderResult result = decoder.decode(in, out, true);
+    String text = plain(out.flip().toString());
+    if (result.isError()) {
+      String found = String.format(Locale.ROOT, "byte 0x%02X is not UTF-8", in.get());
+      throw new NotText(text, found);
+    }
+    int zero = text.indexOf('\0');
+    if (zero >= 0) {
+      throw new NotText(text.substring(0, zero), "a byte 0, as in UTF-16, is no text");
+    }
+    return text;
+  }
+
+  /** The text of a file that belongs to another program. */
+  public static String readAny(Path file) throws IOException {
+    return readAny(Files.readAllBytes(file));
+  }
+
+  /** As {@link #readAny(Path)}, of a file's bytes. */
+  public static String readAny(byte[] bytes) {
+    return plain(new String(bytes, charset(bytes)));
+  }
+
+  /** As the byte-order mark says, if there is one. */
+  static Charset charset(byte[] bytes) {
+    int start = bytes.length < 2 ? 0 : ((bytes[0] & 0xFF) << 8) | (bytes[1] & 0xFF);
+    return switch (start) {
+      case 0xFEFF -> StandardCharsets.UTF_16BE;
+      case 0xFFFE -> StandardCharsets.UTF_16LE;
+      default -> StandardCharsets.UTF_8;
+    };
+  }
+
+  private static String plain(String decoded) {
+    boolean marked = !decoded.isEmpty() && decoded.charAt(0) == BYTE_ORDER_MARK;
+    String text = marked ? decoded.substring(1) : decoded;
+    return text.indexOf('\r') < 0 ? text : text.replace("\r\n", "\n").replace('\r', '\n');
+  }
+
+  /** A file is not what it has to be, at a place that it names. */
+  public static final class NotText extends CharacterCodingException {
+    private static final long serialVersionUID = 1L;
+
+    /** What belongs there. */
+    public static final String EXPECTED = "text in UTF-8";
+
+    /** What to do. */
+    public static final String FIX = "save the file as UTF-8";
+
+    /** Where it is, from 1. */
+    public final int line;
+
+    /** Where in the line it is, in characters from 1. */
+    public final int column;
+
+    /** What is there. */
+    public final String found;
+
+    private NotText(String before, String found) {
+      int start = before.lastIndexOf('\n') + 1;
+      this.line = 1 + (int) before.chars().filter(c -> c == '\n').count();
+      this.column = 1 + before.codePointCount(start, before.length());
+      this.found = found;
+    }
+
+    @Override
+    public String getMessage() {
+      return "line " + line + ", column " + column + ": " + found + "; " + FIX;
+    }
+  }
+}

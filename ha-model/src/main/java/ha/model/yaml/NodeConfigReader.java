@@ -1,0 +1,211 @@
+package ha.model.yaml;
+
+import static java.util.stream.Collectors.joining;
+
+import ha.model.Durations;
+import ha.model.NodeName;
+import ha.model.key.Keys;
+import ha.model.key.Spelling;
+import ha.model.system.TextFile;
+import ha.model.system.TextFile.NotText;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads {@link NodeConfig} as {@code had.keys} declares it. */
+public final class NodeConfigReader {
+  /** What may stand in the file. */
+  public static final Map<String, Keys> TABLES = Keys.read(NodeConfigReader.class, "had.keys");
+
+  private static final Keys KEYS = TABLES.values().iterator().next();
+
+  /** What one writes to switch something on or off. */
+  private static final Pattern SWITCH = Pattern.compile("(?i)yes|no|true|false|on|off");
+
+  private static final Pattern ADDRESS =
+      Pattern.compile("(?<address>[0-9.]+|\\[[0-9a-fA-F:.]+\\]):(?<port>0|[1-9][0-9]{0,4})");
+
+  private final Path file;
+  private final PlainFile written;
+
+  private NodeConfigReader(Path file, PlainFile written) {
+    this.file = file;
+    this.written = written;
+  }
+
+  /**
+   * Reads the file.
+   *
+   * @param warned hears what is wrong with it and does not keep a daemon from starting
+   * @throws InvalidNodeConfig with every mistake, one a line, each with its place
+   */
+  public static NodeConfig read(Path file, Consumer<Finding> warned) throws InvalidNodeConfig {
+    try {
+      PlainFile written =
+          checked(file.toString(), TextFile.read(file), DuplicateKeys.THE_LAST_COUNTS);
+      List<Finding> findings = written.findings();
+      if (findings.stream().anyMatch(f -> f.severity() == Finding.Severity.ERROR)) {
+        throw new InvalidNodeConfig(findings);
+      }
+      findings.forEach(warned);
+      return new NodeConfigReader(file, written).build();
+    } catch (NotText e) {
+      throw new InvalidNodeConfig(List.of(Finding.of(file.toString(), e)));
+    } catch (IOException e) {
+      throw new InvalidNodeConfig(unreadable(file, e));
+    }
+  }
+
+  /** Why not, and what to do. */
+  static String unreadable(Path file, IOException e) {
+    return "cannot read "
+        + file
+        + (e instanceof AccessDeniedException
+            ? " (permission denied); run this as root"
+            : " (" + e.getClass().getSimpleName() + "); give its path with --config");
+  }
+
+  /**
+   * What is wrong with the text of such a file; empty: nothing.
+   *
+   * @param machine whose file it is, where that is known
+   */
+  public static List<Finding> findings(String label, String text, Optional<MachineName> machine) {
+    PlainFile file = checked(label, text, DuplicateKeys.AN_ERROR);
+    Optional<String> node = file.value("node").filter(NodeConfigReader::isName);
+    if (node.isPresent() && machine.isPresent() && !machine.get().isOf(node.get())) {
+      file.doubt(
+          "node",
+          "node is " + node.get() + ", but this machine is called " + machine.get().value(),
+          machine.get().ifCopied());
+    }
+    return file.findings();
+  }
+
+  private static PlainFile checked(String label, String text, DuplicateKeys repeated) {
+    PlainFile file = new PlainFile(label, text, KEYS, repeated);
+    file.value("node")
+        .filter(name -> !isName(name))
+        .ifPresent(_ ->
+            file.refuse(
+                "node", "1 to 63 letters, digits and ._-", "write it as in the definitions"));
+    file.value("watchdog")
+        .filter(device -> SWITCH.matcher(device).matches())
+        .ifPresent(_ ->
+            file.refuse(
+                "watchdog",
+                "the path of a device",
+                "write watchdog: /dev/watchdog, or leave it out to have none"));
+    file.value("metrics")
+        .filter(at -> address(at).filter(known -> known.getPort() != 0).isEmpty())
+        .ifPresent(_ ->
+            file.refuse(
+                "metrics",
+                "an address in figures and a port",
+                "write it as in 10.0.0.1:9664 or \"[fd00::1]:9664\", or leave it out to have"
+                    + " none"));
+    file.value("watchdog-timeout")
+        .ifPresent(time -> {
+          if (Durations.parse(time).toNanosPart() != 0) {
+            file.refuse("watchdog-timeout", "whole seconds", "write it as in 10s");
+          }
+          if (file.value("watchdog").isEmpty()) {
+            file.refuse(
+                "watchdog-timeout", "the key watchdog beside it", "write watchdog: /dev/watchdog");
+          }
+        });
+    checkConsole(file);
+    return file;
+  }
+
+  private static void checkConsole(PlainFile file) {
+    if (file.value("console-address").filter(at -> address(at).isEmpty()).isPresent()) {
+      file.refuse(
+          "console-address",
+          "an address in figures and a port",
+          "write it as in 10.0.0.1:7806 or \"[fd00::1]:7806\"");
+    }
+    if (file.value("console-key").isPresent() && file.value("console-certificate").isEmpty()) {
+      file.refuse(
+          "console-key", "the key console-certificate beside it", "name the certificate's file");
+    }
+  }
+
+  private static boolean isName(String text) {
+    try {
+      return !new NodeName(text).value().isEmpty();
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  /** Nobody is asked for names: that may take long while a machine boots. */
+  private static Optional<InetSocketAddress> address(String text) {
+    Matcher parts = ADDRESS.matcher(text);
+    try {
+      return parts.matches()
+          ? Optional.of(
+              new InetSocketAddress(
+                  InetAddress.ofLiteral(parts.group("address").replaceAll("[\\[\\]]", "")),
+                  Integer.parseInt(parts.group("port"))))
+          : Optional.empty();
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  private NodeConfig build() {
+    Path run = path("run-directory").orElseThrow();
+    return new NodeConfig(
+        new NodeName(value("node").orElseThrow()),
+        path("state-directory").orElseThrow(),
+        run,
+        path("key-file").orElseThrow(),
+        path("previous-key-file"),
+        path("cluster-file").orElseThrow(),
+        path("socket").orElse(run.resolve("api.sock")),
+        path("agent-directory"),
+        path("watchdog").map(device -> new NodeConfig.Watchdog(device, timeout())),
+        value("metrics").flatMap(NodeConfigReader::address),
+        new NodeConfig.Console(
+            Spelling.constant(NodeConfig.Opening.class, value("console").orElseThrow()),
+            value("console-address").flatMap(NodeConfigReader::address).orElseThrow(),
+            path("console-certificate"),
+            path("console-key")));
+  }
+
+  private Duration timeout() {
+    return Durations.parse(value("watchdog-timeout").orElseThrow());
+  }
+
+  /** What is written, or what usually holds. */
+  private Optional<String> value(String key) {
+    return written.value(key).or(KEYS.get(key)::usual);
+  }
+
+  private Optional<Path> path(String key) {
+    return value(key).map(text -> file.toAbsolutePath().resolveSibling(text).normalize());
+  }
+
+  /** The file cannot be used; the message is for people. */
+  public static final class InvalidNodeConfig extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private InvalidNodeConfig(List<Finding> findings) {
+      this(findings.stream().map(Finding::toString).collect(joining("\n")));
+    }
+
+    private InvalidNodeConfig(String message) {
+      super(message);
+    }
+  }
+}

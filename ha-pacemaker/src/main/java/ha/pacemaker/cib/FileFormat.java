@@ -1,0 +1,112 @@
+package ha.pacemaker.cib;
+
+import ha.model.system.TextFile;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** What people have in hand when they move a cluster, recognized by what stands in it. */
+public enum FileFormat {
+  DEFINITIONS(
+      "a file of definitions already",
+      "hactl check FILE",
+      "(cluster|nodes|resources|fence-devices):(\\s|$)"),
+  CIB("a configuration of Pacemaker", "hactl import pacemaker FILE", root("cib")),
+  NODE_CONFIG(
+      "the had.yaml of one node",
+      "hactl check FILE",
+      "(node|watchdog|key-file|cluster-file|state-directory|run-directory):(\\s|$)"),
+  SITUATION(
+      "a situation that hactl simulate saved",
+      "hactl simulate --snapshot FILE",
+      "\\s*\"(definitions|snapshot)\"\\s*:"),
+  ARCHIVE(
+      "an archive, such as crm_report and pcs config backup make",
+      "tar -xf FILE; hactl import pacemaker cib.xml, which is in it",
+      "\\A[\\s\\S]{200,257}ustar"),
+  PART_OF_CIB(
+      "not the whole configuration of a cluster",
+      "cibadmin --query > cib.xml; hactl import pacemaker cib.xml",
+      root("configuration|resources|constraints|crm_mon|pacemaker-result")
+          + "|Cluster Summary:|\\s*(\\* )?Current DC:"),
+  PCS(
+      "what pcs prints of Pacemaker's configuration, which is not all of it",
+      "pcs cluster cib cib.xml; hactl import pacemaker cib.xml",
+      "Cluster Name:|Corosync Nodes:|Cluster Properties:|(\\w+ )+Constraints:"
+          + "|\\s*(Resource|Clone|Group): \\S+( \\(class=.*)?$"
+          + "|pcs (-\\S+ )*(cluster|resource|property|constraint) "
+          + "|\\{\\s*\"(primitives|location|nvsets|instance_attributes)\":"),
+  COROSYNC(
+      "corosync.conf, which knows the nodes but no resources",
+      "hactl import pacemaker cib.xml --corosync FILE",
+      "\\s*(totem|quorum|nodelist)\\s*\\{"),
+  KEEPALIVED(
+      "a configuration of keepalived",
+      "hactl import keepalived FILE",
+      "\\s*(global_defs\\s*\\{|(vrrp_instance|vrrp_sync_group|vrrp_script|virtual_server)\\s+\\S)"),
+  HA_CF(
+      "Heartbeat's ha.cf, which knows the nodes but no resources",
+      "hactl import heartbeat haresources --ha-cf FILE",
+      "(keepalive|deadtime|warntime|initdead|udpport|[bum]cast|auto_failback)\\s+\\S"),
+  CRM_SHELL(
+      "a configuration of Pacemaker as crm configure show prints it",
+      "hactl import pacemaker FILE",
+      "\\s*(primitive|property|rsc_defaults|op_defaults|rsc_template)\\s+\\S"),
+  HARESOURCES(
+      "Heartbeat's haresources",
+      "hactl import heartbeat FILE",
+      "[\\w.-]+[ \\t](.*\\s)?(\\d+(\\.\\d+){3}(/\\S*)?(\\s|$)|[\\w.-]+::\\S)");
+
+  /** So much of a file tells what it is. */
+  private static final int BEGINNING = 1 << 16;
+
+  private final String description;
+  private final String command;
+  private final String line;
+
+  FileFormat(String description, String command, String line) {
+    this.description = description;
+    this.command = command;
+    this.line = "^(" + line + ")";
+  }
+
+  /** An XML document whose element is called so. */
+  private static String root(String names) {
+    return "\\A\\s*((<\\?[^>]*>|<!--[\\s\\S]*?-->)\\s*)*<(" + names + ")[\\s/>]";
+  }
+
+  /** The format of a file with this content; the first whose line is in it, if any. */
+  public static Optional<FileFormat> of(byte[] content) {
+    int length = Math.min(content.length, BEGINNING);
+    return of(TextFile.readAny(Arrays.copyOf(content, length)));
+  }
+
+  /** As {@link #of(byte[])}, of text. */
+  public static Optional<FileFormat> of(String text) {
+    // Nearly all files are one of these, and patterns are slow when they are first used.
+    if (text.startsWith("cluster:") || text.contains("\ncluster:")) {
+      return Optional.of(DEFINITIONS);
+    }
+    if (text.startsWith("<cib ")) {
+      return Optional.of(CIB);
+    }
+    String beginning = text.substring(0, Math.min(text.length(), BEGINNING));
+    return Arrays.stream(values())
+        .filter(format -> Pattern.compile(format.line, Pattern.MULTILINE).matcher(beginning).find())
+        .findFirst();
+  }
+
+  /** What it is, in words that end a sentence. */
+  public String description() {
+    return description;
+  }
+
+  /**
+   * What to type with such a file in hand.
+   *
+   * @param file its name as the shell takes it
+   */
+  public String command(String file) {
+    return command.replace("FILE", file);
+  }
+}

@@ -1,0 +1,102 @@
+package ha.pacemaker.importing;
+
+import ha.model.definition.ClusterSettings;
+import ha.pacemaker.cib.CorosyncConf;
+import ha.pacemaker.cib.CorosyncConf.Setting;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Takes over what a {@code corosync.conf} says besides the nodes' addresses. */
+final class CorosyncSettings {
+  private static final String TOKEN = "totem.token";
+  private static final String DEVICE = "quorum.device.";
+  private static final String ADDRESS = DEVICE + "net.host";
+  private static final String SEALED = "every datagram is encrypted, and goes over all links";
+  private static final String SURVIVOR =
+      "of two nodes that lose each other one goes on, which is last-man";
+
+  /** Why settings have no meaning here. */
+  private static final Map<String, String> REASONS =
+      Map.of(
+          "totem.version", "there is one version",
+          "totem.transport", SEALED,
+          "totem.crypto_cipher", SEALED,
+          "totem.crypto_hash", SEALED,
+          "totem.secauth", SEALED,
+          "quorum.provider", "the nodes' votes are always counted",
+          "quorum.two_node", SURVIVOR,
+          "quorum.wait_for_all", SURVIVOR,
+          "quorum.last_man_standing", SURVIVOR);
+
+  private final Notes notes;
+  private final List<Setting> settings;
+
+  /** How many addresses each node has. */
+  private final int links;
+
+  CorosyncSettings(Notes notes, Optional<CorosyncConf> conf) {
+    this.notes = notes;
+    this.settings = conf.map(CorosyncConf::others).orElse(List.of());
+    this.links =
+        conf.stream()
+            .flatMap(c -> c.links().values().stream())
+            .mapToInt(List::size)
+            .max()
+            .orElse(1);
+  }
+
+  /** Settings of the cluster with this name. */
+  ClusterSettings take(String name) {
+    settings.forEach(this::note);
+    settings.stream().filter(CorosyncSettings::isOfDevice).findFirst().ifPresent(this::witness);
+    Optional<String> detection = detection();
+    return ClusterSettings.of(name, key -> detection.filter(_ -> key.equals("detection")));
+  }
+
+  private static boolean isOfDevice(Setting setting) {
+    return setting.name().startsWith(DEVICE);
+  }
+
+  private void note(Setting setting) {
+    String text = setting.name() + ": " + setting.value();
+    if (!isOfDevice(setting) && !setting.name().equals(TOKEN)) {
+      String why = REASONS.get(setting.name());
+      notes.leftOut(setting.position(), why == null ? text : text + ": " + why, "");
+    }
+  }
+
+  /** A third vote, which somebody has to set up anew. */
+  private void witness(Setting device) {
+    String at =
+        settings.stream()
+            .filter(setting -> setting.name().equals(ADDRESS))
+            .map(setting -> " at " + setting.value())
+            .findFirst()
+            .orElse("");
+    notes.toDo(
+        device.position(),
+        "the vote of the quorum device" + at + " is lost; here a witness has it, a third machine",
+        "install had there and write it under nodes, with an address on each of their networks:"
+            + " NAME: {links: ["
+            + String.join(", ", Collections.nCopies(links, "ADDRESS"))
+            + "], kind: witness}; see docs/FENCING.md");
+  }
+
+  private Optional<String> detection() {
+    return settings.stream()
+        .filter(setting -> setting.name().equals(TOKEN))
+        .findFirst()
+        .flatMap(token ->
+            TakenDetection.of(
+                notes,
+                token.position(),
+                TOKEN + ": " + token.value(),
+                Optional.of(token.value())
+                    .filter(value -> value.matches("\\d{1,9}"))
+                    .map(Long::parseLong)
+                    .map(Duration::ofMillis)));
+  }
+}

@@ -1,0 +1,192 @@
+package ha.pacemaker.importing;
+
+import ha.model.DeviceId;
+import ha.model.Durations;
+import ha.model.SecretNames;
+import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.FenceSuccessor;
+import ha.model.definition.SourcePosition;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Takes over the parameters of one fence device. */
+final class FenceParameters {
+  /** What else is for whoever fences, not for the device. */
+  private static final Set<String> OF_PACEMAKER = Set.of("stonith-timeout", "action", "delay");
+
+  private static final String TIMEOUT = "timeout";
+
+  /** Agents that take as long as a watchdog does. */
+  private static final Set<String> WAITING = Set.of("disk", "watchdog");
+
+  private final Notes notes;
+  private final DeviceId device;
+  private final SourcePosition position;
+  private final String agent;
+  private final Optional<FenceSuccessor> successor;
+  private final SortedMap<String, String> taken = new TreeMap<>();
+
+  /**
+   * None as yet.
+   *
+   * @param agent that of the device here
+   * @param successor if it was another one
+   */
+  FenceParameters(
+      Notes notes,
+      DeviceId device,
+      SourcePosition position,
+      String agent,
+      Optional<FenceSuccessor> successor) {
+    this.notes = notes;
+    this.device = device;
+    this.position = position;
+    this.agent = agent;
+    this.successor = successor;
+  }
+
+  /**
+   * Takes all of them.
+   *
+   * @param served nodes that the device is for, with what it calls them, or nothing
+   */
+  SortedMap<String, String> take(SortedMap<String, String> given, Map<String, String> served) {
+    boolean inFile = given.getOrDefault("passwd_method", "").equals("file");
+    given.forEach((name, value) -> {
+      if (ImportedDevices.isOfUse(name)) {
+        return; // The levels of the nodes say it, and the map below.
+      }
+      String here =
+          successor.map(former -> former.parameters().getOrDefault(name, "")).orElse(name);
+      if (name.startsWith("pcmk_") || OF_PACEMAKER.contains(name)) {
+        ofPacemaker(name, value);
+      } else if (here.isEmpty()) {
+        leftOut(name, value, "agent " + agent + " has no such parameter", "");
+      } else if (Secrets.isOne(name) && inFile) {
+        taken.put(SecretNames.fileOf(here), value);
+      } else if (Secrets.isOne(name)) {
+        secret(name, here);
+      } else if (!here.matches("[A-Za-z_][A-Za-z0-9_.-]*")) {
+        notes.leftOut(position, "'" + name + "' of fence device " + device + " is no name", "");
+      } else {
+        taken.put(here, here.equals("privilege") ? value.toLowerCase(Locale.ROOT) : value);
+      }
+    });
+    if (agent.equals("disk")) {
+      disk();
+    }
+    if (!FenceDeviceDefinition.BUILT_IN.contains(agent)) {
+      plugs(served);
+    }
+    return taken;
+  }
+
+  private void leftOut(String name, String value, String why, String advice) {
+    String shown = Secrets.isOne(name) ? name : name + "=" + value;
+    notes.leftOut(position, shown + " of fence device " + device + ": " + why, advice);
+  }
+
+  /** What tells Pacemaker, not the agent, how to fence. */
+  private void ofPacemaker(String name, String value) {
+    switch (name) {
+      case "action", "pcmk_host_argument" -> leftOut(name, value, "the cluster sets it", "");
+      case "pcmk_delay_base", "delay" ->
+          notes.changed(
+              position,
+              name
+                  + "="
+                  + value
+                  + " of fence device "
+                  + device
+                  + ": of two nodes that lose each other, one always fences first here",
+              "preference at the nodes says which, where what runs there is of equal priority");
+      case "pcmk_delay_max" ->
+          leftOut(name, value, "two nodes that lose each other never fence at once here", "");
+      case "pcmk_off_timeout", "pcmk_reboot_timeout" -> timeout(name, value);
+      case "pcmk_reboot_action" -> {
+        if (value.equals("off")) {
+          notes.toDo(
+              position,
+              "nodes stay off after fence device " + device + " fenced them (" + name + "=off)",
+              "write fence-action: off under cluster, if that is to be so for all devices");
+        } else {
+          leftOut(name, value, "nodes are switched off, and on again", "");
+        }
+      }
+      default ->
+          leftOut(
+              name,
+              value,
+              "it tells Pacemaker how to fence",
+              "timeout of the device and fence-delay under cluster are what there is here");
+    }
+  }
+
+  /** How long a device may take; that for off counts first, since nodes are switched off. */
+  private void timeout(String name, String value) {
+    Optional<String> time = Durations.readAny(value).flatMap(Spellings::duration);
+    if (time.isEmpty() || taken.containsKey(TIMEOUT) || WAITING.contains(agent)) {
+      leftOut(name, value, "nodes are switched off, and on again, each with timeout", "");
+    } else {
+      taken.put(TIMEOUT, time.get());
+    }
+  }
+
+  private void secret(String name, String here) {
+    String usual = "secrets/" + device;
+    String file = taken.containsValue(usual) ? usual + "-" + name.replace('_', '-') : usual;
+    taken.put(SecretNames.fileOf(here), file);
+    notes.toDo(
+        position,
+        "the secret " + name + " of fence device " + device + " is not taken over",
+        "write it into the file " + file + " (mode 0600) beside the definitions");
+  }
+
+  /** One device is for one disk; Pacemaker's may be for several, or for that of sbd itself. */
+  private void disk() {
+    List<String> disks = ImportedDevices.words(taken.getOrDefault("device", ""));
+    if (disks.isEmpty()) {
+      notes.toDo(
+          position,
+          "the disk of fence device " + device + " is not in the CIB",
+          "write device: what SBD_DEVICE names in /etc/sysconfig/sbd or /etc/default/sbd");
+      return;
+    }
+    taken.put("device", disks.getFirst());
+    if (disks.size() > 1) {
+      notes.toDo(
+          position,
+          "fence device " + device + " had several disks; " + disks.getFirst() + " is taken over",
+          "write a device for each of the others, at a further level of the nodes: "
+              + String.join(", ", disks.subList(1, disks.size())));
+    }
+  }
+
+  /** What the device calls the nodes, if not by their names. */
+  private void plugs(Map<String, String> served) {
+    if (served.values().stream().allMatch(String::isEmpty)) {
+      return;
+    }
+    served.forEach((node, plug) -> {
+      if (plug.matches(".*[;\\s].*")) {
+        notes.toDo(
+            position,
+            "fence device " + device + " calls node " + node + " '" + plug + "', with a blank",
+            "write a device for this node alone, with plug: \"" + plug + "\"");
+      }
+    });
+    taken.put(
+        "host-map",
+        served.entrySet().stream()
+            .filter(node -> !node.getValue().matches(".*[;\\s].*"))
+            .map(node ->
+                node.getKey() + ":" + (node.getValue().isEmpty() ? node.getKey() : node.getValue()))
+            .collect(Collectors.joining(";")));
+  }
+}

@@ -1,0 +1,229 @@
+package ha.pacemaker.importing;
+
+import ha.model.DeviceId;
+import ha.model.Durations;
+import ha.model.NodeName;
+import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.FenceSuccessor;
+import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.definition.SourcePosition;
+import ha.model.definition.UnreliableFenceAgent;
+import ha.policy.options.AttributeSets;
+import ha.policy.options.OptionValues;
+import ha.policy.options.RuleContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Takes over fence devices, which Pacemaker has among its resources. */
+final class ImportedDevices {
+  private static final String MAP = "pcmk_host_map";
+  private static final String LIST = "pcmk_host_list";
+  private static final String PRIORITY = "priority";
+
+  /** What a device waits before it fences: Pacemaker for it, or a fence agent itself. */
+  private static final List<String> DELAYS = List.of("pcmk_delay_base", "delay");
+
+  /** Parameters that name the nodes of a device in agents that are no fence agents of today. */
+  private static final List<String> OLD_LISTS =
+      List.of("hostlist", "HOSTLIST", "nodelist", "hostname", "nodename");
+
+  private static final DeviceId WATCHDOG = new DeviceId("watchdog");
+
+  private final Notes notes;
+
+  /** Names of nodes as they are defined, however they are spelled where devices name them. */
+  private final SortedMap<String, String> nodes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+  private final SortedMap<DeviceId, FenceDeviceDefinition> devices = new TreeMap<>();
+  private final List<Use> uses = new ArrayList<>();
+
+  ImportedDevices(Notes notes, Collection<NodeName> nodes) {
+    this.notes = notes;
+    nodes.forEach(node -> this.nodes.put(node.value(), node.value()));
+  }
+
+  /**
+   * How a device is used where no topology says it.
+   *
+   * @param nodes which it can fence, with what it calls them, or nothing; none: whichever it is
+   *     asked to
+   * @param delay what it waits before it fences, for all nodes or by node
+   */
+  record Use(DeviceId device, Map<String, String> nodes, int priority, String delay) {
+    boolean isFor(NodeName node) {
+      return nodes.isEmpty() || nodes.containsKey(node.value());
+    }
+
+    /** How long a node has before this device fences it. */
+    Duration delayOf(NodeName node) {
+      SortedMap<String, String> each = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+      each.putAll(NodeValues.read(delay));
+      return Durations.readAny(each.getOrDefault(node.value(), delay)).orElse(Duration.ZERO);
+    }
+  }
+
+  SortedMap<DeviceId, FenceDeviceDefinition> devices() {
+    return devices;
+  }
+
+  List<Use> uses() {
+    return uses;
+  }
+
+  /** Whether the resource is a fence device. */
+  static boolean isOne(Primitive resource) {
+    return resource.agent().standard().equals("fence");
+  }
+
+  /** Takes a resource that is a fence device. */
+  void add(Primitive resource) {
+    RuleContext always = RuleContext.at(Instant.EPOCH);
+    Map<String, String> options = AttributeSets.values(resource.options(), always);
+    SourcePosition position = resource.position();
+    String named = "fence device " + resource.id();
+    if ("stopped".equalsIgnoreCase(options.get(OptionNames.Resource.TARGET_ROLE))) {
+      notes.leftOut(position, named + ": it was switched off (target-role=Stopped)", "");
+      return;
+    }
+    SortedMap<String, String> given = AttributeSets.values(resource.parameters(), always);
+    DeviceId id = new DeviceId(resource.id().value());
+    notes.changed(
+        position,
+        named + " was a resource; it is one of fence-devices now",
+        resource.operations().isEmpty()
+            ? ""
+            : "devices are looked after by themselves, so its operations are gone");
+    if (options.containsKey("provides")) {
+      notes.toDo(
+          position,
+          named + " is for unfencing, by which nodes are let at a disk",
+          "write unfence: true at the device");
+    }
+    Map<String, String> served = served(given, named, position);
+    String priority = options.getOrDefault(PRIORITY, given.getOrDefault(PRIORITY, "0"));
+    String delay =
+        DELAYS.stream().flatMap(name -> Stream.ofNullable(given.get(name))).findFirst().orElse("");
+    uses.add(new Use(id, served, OptionValues.score(priority, 0), delay.strip()));
+    devices.put(id, device(resource, given, served));
+  }
+
+  /**
+   * Takes the watchdogs that reset nodes which nobody can reach, without a resource. Two nodes
+   * cannot rely on them, so there they count only where nothing else does.
+   */
+  void addWatchdogs(SourcePosition position, Collection<NodeName> members) {
+    if (devices.containsKey(WATCHDOG) || (members.size() < 3 && !devices.isEmpty())) {
+      return;
+    }
+    notes.toDo(
+        position,
+        "nodes are taken for off once their watchdogs have run out; that is fence device "
+            + WATCHDOG
+            + " now",
+        FenceSuccessor.of("fence_watchdog").orElseThrow().advice());
+    uses.add(new Use(WATCHDOG, Map.of(), Integer.MIN_VALUE, ""));
+    devices.put(
+        WATCHDOG, new FenceDeviceDefinition(WATCHDOG, "watchdog", new TreeMap<>(), position));
+  }
+
+  private Map<String, String> served(
+      SortedMap<String, String> given, String named, SourcePosition position) {
+    Map<String, String> served = new LinkedHashMap<>();
+    NodeValues.read(given.getOrDefault(MAP, ""))
+        .forEach((node, plug) -> served.put(defined(node), plug));
+    words(given.getOrDefault(LIST, "")).forEach(node -> served.putIfAbsent(defined(node), ""));
+    if (served.isEmpty()) {
+      OLD_LISTS.stream()
+          .flatMap(name -> words(given.getOrDefault(name, "")).stream())
+          .filter(word -> !word.equals("AUTO"))
+          .map(word -> word.split("[:=]", 2))
+          .forEach(word -> served.put(defined(word[0]), word.length > 1 ? word[1] : ""));
+    }
+    if (served.isEmpty()) {
+      notes.changed(
+          position,
+          named + " does not say which nodes it can fence; it is used for all of them",
+          "remove it from nodes that are not behind it");
+    }
+    return served;
+  }
+
+  private String defined(String node) {
+    return nodes.getOrDefault(node, node);
+  }
+
+  /** Whether a parameter only says which nodes a device is for, and in which order it is used. */
+  static boolean isOfUse(String parameter) {
+    return Set.of(MAP, LIST, "pcmk_host_check", PRIORITY).contains(parameter)
+        || OLD_LISTS.contains(parameter);
+  }
+
+  static List<String> words(String text) {
+    return Arrays.stream(text.split("[,;\\s]+")).filter(w -> !w.isEmpty()).toList();
+  }
+
+  private FenceDeviceDefinition device(
+      Primitive resource, SortedMap<String, String> given, Map<String, String> served) {
+    DeviceId id = new DeviceId(resource.id().value());
+    String type = resource.agent().type();
+    SourcePosition position = resource.position();
+    Optional<FenceSuccessor> successor = FenceSuccessor.of(type);
+    Optional<UnreliableFenceAgent> unproven =
+        UnreliableFenceAgent.of(type).filter(u -> successor.isEmpty());
+    String agent =
+        successor.map(FenceSuccessor::agent).orElse(type.replaceAll("[^A-Za-z0-9_.-]", "-"));
+    if (successor.isPresent()) {
+      String text = type + " of fence device " + id + " is agent " + agent + " now";
+      String advice = successor.get().advice();
+      if (advice.isEmpty()) {
+        notes.changed(position, text, "");
+      } else {
+        notes.toDo(position, text, advice);
+      }
+    } else if (unproven.isPresent()) {
+      notes.toDo(
+          position,
+          "fence device " + id + " is of '" + type + "', which " + unproven.get().why(),
+          unproven.get().instead());
+    } else if (!type.startsWith("fence_")) {
+      notes.toDo(
+          position,
+          "fence device " + id + " is of '" + type + "', which cannot be used here",
+          "take the built-in agent ipmi, or a fence agent (fence_…)");
+    }
+    FenceParameters parameters = new FenceParameters(notes, id, position, agent, successor);
+    return new FenceDeviceDefinition(id, agent, parameters.take(given, served), position);
+  }
+
+  /**
+   * Which of the nodes are to go on when they lose each other: those that devices fence later, with
+   * how many seconds.
+   */
+  SortedMap<NodeName, Integer> preferences(Collection<NodeName> members) {
+    SortedMap<NodeName, Integer> seconds = new TreeMap<>();
+    for (NodeName node : members) {
+      long most =
+          uses.stream()
+              .filter(use -> use.isFor(node))
+              .mapToLong(use -> use.delayOf(node).toSeconds())
+              .max()
+              .orElse(0);
+      seconds.put(node, Math.clamp(most, 0, 1000));
+    }
+    int least = seconds.values().stream().mapToInt(n -> n).min().orElse(0);
+    seconds.replaceAll((node, delay) -> delay - least);
+    return seconds;
+  }
+}

@@ -1,0 +1,106 @@
+package ha.pacemaker.importing;
+
+import ha.model.DeviceId;
+import ha.model.NodeName;
+import ha.model.definition.FencingLevel;
+import ha.model.definition.FencingLevel.Target;
+import ha.model.definition.SourcePosition;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The levels in which fence devices are used. */
+final class ImportedLevels {
+  private static final int MOST_LEVELS = 9;
+
+  private final Notes notes;
+  private final ImportedDevices devices;
+
+  ImportedLevels(Notes notes, ImportedDevices devices) {
+    this.notes = notes;
+    this.devices = devices;
+  }
+
+  /** The levels of all nodes: as the topology says, else each device by itself. */
+  List<FencingLevel> of(List<FencingLevel> topology, Collection<NodeName> nodes) {
+    List<FencingLevel> others = new ArrayList<>();
+    SortedMap<NodeName, SortedMap<Integer, List<DeviceId>>> ofNodes = new TreeMap<>();
+    SortedMap<NodeName, SourcePosition> places = new TreeMap<>();
+    for (FencingLevel level : topology) {
+      List<DeviceId> known = known(level);
+      if (known.isEmpty()) {
+        continue;
+      }
+      if (level.target() instanceof Target.Node of && nodes.contains(of.name())) {
+        ofNodes
+            .computeIfAbsent(of.name(), n -> new TreeMap<>())
+            .computeIfAbsent(level.index(), i -> new ArrayList<>())
+            .addAll(known);
+        places.putIfAbsent(of.name(), level.position());
+      } else if (level.target() instanceof Target.Node of) {
+        notes.leftOut(
+            level.position(), "fencing level for node " + of.name() + ", which is not defined", "");
+      } else if (level.index() < 1 || level.index() > MOST_LEVELS) {
+        notes.leftOut(level.position(), "fencing level " + level.index(), "levels are 1 to 9");
+      } else {
+        others.add(new FencingLevel(level.target(), level.index(), known, level.position()));
+      }
+    }
+    if (others.isEmpty()) {
+      missing(nodes, ofNodes.keySet()).forEach(node -> ofNodes.put(node, usual(node)));
+    }
+    List<FencingLevel> levels = new ArrayList<>();
+    ofNodes.forEach((node, byIndex) ->
+        levels.addAll(numbered(node, byIndex, places.getOrDefault(node, SourcePosition.NONE))));
+    levels.addAll(others);
+    return levels;
+  }
+
+  private List<DeviceId> known(FencingLevel level) {
+    List<DeviceId> known = new ArrayList<>();
+    for (DeviceId device : level.devices()) {
+      if (devices.devices().containsKey(device)) {
+        known.add(device);
+      } else {
+        notes.leftOut(
+            level.position(), "device " + device + " in a fencing level: there is none", "");
+      }
+    }
+    return known;
+  }
+
+  private static SortedSet<NodeName> missing(Collection<NodeName> all, Set<NodeName> found) {
+    SortedSet<NodeName> missing = new TreeSet<>(all);
+    missing.removeAll(found);
+    return missing;
+  }
+
+  /** Each device that can fence the node, the one with the greatest priority first. */
+  private SortedMap<Integer, List<DeviceId>> usual(NodeName node) {
+    SortedMap<Integer, List<DeviceId>> levels = new TreeMap<>();
+    devices.uses().stream()
+        .filter(use -> use.isFor(node))
+        .sorted(Comparator.comparingInt(ImportedDevices.Use::priority).reversed())
+        .forEach(use -> levels.put(levels.size() + 1, List.of(use.device())));
+    return levels;
+  }
+
+  private List<FencingLevel> numbered(
+      NodeName node, SortedMap<Integer, List<DeviceId>> byIndex, SourcePosition place) {
+    List<FencingLevel> levels = new ArrayList<>();
+    for (List<DeviceId> devices : byIndex.values()) {
+      if (levels.size() == MOST_LEVELS) {
+        notes.leftOut(place, "further fence devices of node " + node, "at most 9 levels are tried");
+        break;
+      }
+      levels.add(new FencingLevel(new Target.Node(node), levels.size() + 1, devices, place));
+    }
+    return levels;
+  }
+}

@@ -1,0 +1,69 @@
+package ha.pacemaker.importing;
+
+import ha.model.definition.Constraint;
+import ha.model.definition.Constraint.Location;
+import ha.model.definition.Rule;
+import ha.model.definition.Rule.Expression;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Constraints that are left where somebody moved a resource by hand: {@code crm_resource}, which
+ * pcs and crmsh call too, makes one for each move and ban, and most are forgotten.
+ */
+final class ManualMoves {
+  private static final Pattern ID = Pattern.compile("cli-(ban|prefer|standby)-.*");
+
+  private ManualMoves() {}
+
+  /** Those constraints that are to be taken over, with a note of each that was left by hand. */
+  static List<Constraint> told(List<Constraint> constraints, Instant now, Notes notes) {
+    List<Constraint> kept = new ArrayList<>();
+    for (Constraint constraint : constraints) {
+      if (!(constraint instanceof Location move) || !ID.matcher(move.id()).matches()) {
+        kept.add(constraint);
+        continue;
+      }
+      Optional<Instant> end = end(move);
+      String text = "constraint " + move.id() + " was left by a manual move or ban";
+      if (end.filter(e -> !e.isAfter(now)).isPresent()) {
+        notes.leftOut(move.position(), text + ", and ended at " + end.get(), "");
+        continue;
+      }
+      kept.add(move);
+      notes.toDo(
+          move.position(),
+          text + ", and holds " + end.map(e -> "until " + e).orElse("for good"),
+          "take it out unless it is still meant; hactl migrate leaves none behind");
+    }
+    return kept;
+  }
+
+  /** When the last of its rules ends, if all do. */
+  private static Optional<Instant> end(Location move) {
+
+    List<Optional<Instant>> ends = move.rules().stream().map(rule -> end(rule.rule())).toList();
+    return ends.stream().allMatch(Optional::isPresent)
+        ? ends.stream().flatMap(Optional::stream).max(Instant::compareTo)
+        : Optional.empty();
+  }
+
+  /** When a rule ends that holds only before some moment. */
+  private static Optional<Instant> end(Rule rule) {
+    return rule.combine() == Rule.Combine.AND
+        ? rule.expressions().stream().flatMap(ManualMoves::ends).min(Instant::compareTo)
+        : Optional.empty();
+  }
+
+  private static Stream<Instant> ends(Expression condition) {
+    return condition instanceof Expression.DateRange range
+        ? range.end().stream()
+        : condition instanceof Expression.Nested nested
+            ? end(nested.rule()).stream()
+            : Stream.empty();
+  }
+}

@@ -1,0 +1,33 @@
+package ha.pacemaker.importing;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a fence device is told of each node, as Pacemaker reads it: {@code alice:1;bob:2,3}. Entries
+ * end at a semicolon or blank, a value begins after the first colon or equals sign, and before
+ * 3.0.2 a backslash took any character as it is. What is none of that is passed over.
+ */
+final class NodeValues {
+  private static final Pattern ENTRY =
+      Pattern.compile("(?<![^;\\s])((?:\\\\.|[^\\\\;\\s:=])+)[:=]((?:\\\\.|[^\\\\;\\s])+)");
+  private static final Pattern ESCAPED = Pattern.compile("\\\\(.)");
+
+  private NodeValues() {}
+
+  /** The values by node, in the order written. */
+  static Map<String, String> read(String text) {
+    Map<String, String> values = new LinkedHashMap<>();
+    Matcher entries = ENTRY.matcher(text);
+    while (entries.find()) {
+      values.put(plain(entries.group(1)), plain(entries.group(2)));
+    }
+    return values;
+  }
+
+  private static String plain(String written) {
+    return ESCAPED.matcher(written).replaceAll("$1");
+  }
+}

@@ -1,0 +1,68 @@
+package ha.pacemaker.importing;
+
+import ha.model.definition.Constraint;
+import ha.model.definition.Definitions;
+import ha.model.definition.NodeDefinition;
+import ha.model.definition.ResourceDefinition.Primitive;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What outside of the file still asks Pacemaker, or was left in it by such a program, and would
+ * keep a cluster of ours from failing over.
+ */
+final class PacemakerLeftovers {
+  private static final String BY_HANDLER = "drbd-fence-by-handler";
+
+  /** By agent: what has to be told to ask this cluster, and how. */
+  private static final Map<String, String[]> ASKERS =
+      Map.of(
+          "ocf:linbit:drbd",
+          new String[] {
+            "DRBD's fence-peer handler must ask this cluster, not Pacemaker, when a connection is"
+                + " lost",
+            "in drbd.conf: fence-peer \"/usr/share/ha/drbd/had-fence-peer\"; see docs/STORAGE.md"
+          },
+          "ocf:pacemaker:controld",
+          new String[] {
+            "the lock manager asks Pacemaker which node is off",
+            "use the agent dlm, with Corosync before it and had-fence-node in dlm.conf; see"
+                + " docs/STORAGE.md"
+          });
+
+  private PacemakerLeftovers() {}
+
+  static void note(Definitions written, Notes notes) {
+    for (Primitive primitive : written.primitives()) {
+      String[] words = ASKERS.get(primitive.agent().toString());
+      if (words != null) {
+        notes.toDo(primitive.position(), words[0], words[1]);
+      }
+    }
+    for (Constraint constraint : written.constraints()) {
+      if (constraint instanceof Constraint.Location l && l.id().startsWith(BY_HANDLER)) {
+        notes.toDo(
+            l.position(),
+            "Pacemaker's DRBD handler has left " + l.id() + ", which bars promotions for good",
+            "take it out once the replicas are in sync");
+      }
+    }
+    written.nodes().values().forEach(node -> held(node, notes));
+  }
+
+  private static void held(NodeDefinition node, Notes notes) {
+    for (Map.Entry<String, String> held :
+        List.of(Map.entry("standby", "on"), Map.entry("maintenance", "true"))) {
+      boolean said =
+          node.attributes().stream()
+              .map(set -> set.values().getOrDefault(held.getKey(), ""))
+              .anyMatch(value -> value.equals(held.getValue()) || value.equals("true"));
+      if (said) {
+        notes.toDo(
+            node.position(),
+            node.name() + " is in " + held.getKey() + " by its definition, so no command ends that",
+            "take the attribute out, and use hactl " + held.getKey());
+      }
+    }
+  }
+}

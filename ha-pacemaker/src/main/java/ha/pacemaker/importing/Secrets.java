@@ -1,0 +1,19 @@
+package ha.pacemaker.importing;
+
+import ha.model.SecretNames;
+import java.util.Locale;
+import java.util.Set;
+
+/** Which parameters of agents hold secrets. */
+final class Secrets {
+  /** Keys that fence agents take, and that are called like other keys. */
+  private static final Set<String> KEYS = Set.of("auth_key", "hexadecimal_kg");
+
+  private Secrets() {}
+
+  /** Whether the value of this parameter is one. */
+  static boolean isOne(String parameter) {
+    return SecretNames.isSecret(parameter)
+        || KEYS.contains(parameter.toLowerCase(Locale.ROOT).replace('-', '_'));
+  }
+}

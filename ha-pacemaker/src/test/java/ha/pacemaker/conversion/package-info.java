@@ -1,5 +1,0 @@
-/** Moving over from Pacemaker. */
-@NullMarked
-package ha.pacemaker.conversion;
-
-import org.jspecify.annotations.NullMarked;
