@@ -2,8 +2,8 @@ package ha.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.agents.contract.Bench;
 import ha.agents.contract.ContractKit;
+import ha.agents.contract.TestBench;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
@@ -70,7 +70,7 @@ public abstract class AgentContract {
 
   @TestFactory
   Stream<DynamicTest> contract() {
-    Bench bench = calls.bench(agent, withoutConfiguration());
+    TestBench bench = calls.bench(agent, withoutConfiguration());
     return ContractKit.checks(bench, directory).stream()
         .filter(check -> !faultsOfOthers().contains(check.name()))
         .map(check ->

@@ -5,7 +5,7 @@ import ha.agents.command.CommandRunner;
 import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
 import ha.agents.command.ProcFs;
-import ha.agents.contract.Bench;
+import ha.agents.contract.TestBench;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
@@ -77,8 +77,8 @@ public final class Calls implements AttributeSink {
   }
 
   /** The same agent and resource, for the contract's checks. */
-  public Bench bench(ResourceAgent tested, Map<String, String> bare) {
-    return new Bench(
+  public TestBench bench(ResourceAgent tested, Map<String, String> bare) {
+    return new TestBench(
         tested,
         agent,
         resource,

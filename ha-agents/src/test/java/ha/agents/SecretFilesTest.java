@@ -3,7 +3,7 @@ package ha.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ha.agents.dummy.DummyProvider;
+import ha.agents.builtin.BuiltInProvider;
 import ha.model.definition.AgentRef;
 import ha.model.system.SecretFile;
 import java.io.IOException;
@@ -23,7 +23,7 @@ class SecretFilesTest {
   private AgentCall read(Operation operation, Map<String, String> parameters)
       throws SecretFile.Unusable {
     ResourceAgent dummy =
-        Agents.of(List.of(new DummyProvider()), AgentSettings.nowhere())
+        Agents.of(List.of(new BuiltInProvider()), AgentSettings.nowhere())
             .find(AgentRef.parse("dummy"))
             .orElseThrow();
     return SecretFiles.read(calls.with(parameters).of(operation), dummy, directory);

@@ -37,10 +37,10 @@ public final class ContractKit {
   /** For an agent that ends by its own deadline to say so, on a busy machine. */
   private static final Duration GRACE = Duration.ofSeconds(10);
 
-  private final Bench bench;
+  private final TestBench bench;
   private final Path canary;
 
-  private ContractKit(Bench bench, Path canary) {
+  private ContractKit(TestBench bench, Path canary) {
     this.bench = bench;
     this.canary = canary;
   }
@@ -50,7 +50,7 @@ public final class ContractKit {
    *
    * @param scratch a directory of the check's own
    */
-  public static List<ContractCheck> checks(Bench bench, Path scratch) {
+  public static List<ContractCheck> checks(TestBench bench, Path scratch) {
     ContractKit kit = new ContractKit(bench, scratch.resolve("canary"));
     return List.of(
         kit.check("describes itself", kit::describesItself),
@@ -128,7 +128,7 @@ public final class ContractKit {
 
   private void stopsWithoutConfiguration() throws InterruptedException, Violation {
     expectOk(bench, Operation.START, "start");
-    Bench bare = bench.with(bench.bare());
+    TestBench bare = bench.with(bench.bare());
     expectOk(bare, Operation.MONITOR, "monitor without configuration");
     expectOk(bare, Operation.STOP, "stop without configuration");
     expectStopped(bench);
@@ -154,7 +154,7 @@ public final class ContractKit {
   /** Whoever cannot see must not say that nothing is there. */
   private void adverse(CommandOutcome outcome) throws InterruptedException, Violation {
     expectOk(bench, Operation.START, "start");
-    Bench blind = bench.with(new Adverse(outcome, new AtomicInteger()));
+    TestBench blind = bench.with(new Adverse(outcome, new AtomicInteger()));
     AgentResult seen = blind.perform(Operation.MONITOR);
     if (seen instanceof NotRunning) {
       throw new Violation("it runs, and a monitor that sees nothing said " + seen);
@@ -225,7 +225,7 @@ public final class ContractKit {
     }
   }
 
-  private static void expectOk(Bench bench, Operation operation, String what)
+  private static void expectOk(TestBench bench, Operation operation, String what)
       throws InterruptedException, Violation {
     AgentResult result = bench.perform(operation);
     if (!(result instanceof Ok)) {
@@ -233,7 +233,7 @@ public final class ContractKit {
     }
   }
 
-  private static void expectStopped(Bench bench) throws InterruptedException, Violation {
+  private static void expectStopped(TestBench bench) throws InterruptedException, Violation {
     AgentResult result = bench.perform(Operation.MONITOR);
     if (!(result instanceof NotRunning)) {
       throw new Violation("monitor of what is stopped was to say not running, and said " + result);

@@ -28,14 +28,14 @@ import java.util.Optional;
  * were written apart from each other stay apart until a person decides with {@code hactl drbd
  * resolve}.
  */
-final class DrbdAgent implements ResourceAgent {
+public final class DrbdAgent implements ResourceAgent {
   private static final Duration POLL = Duration.ofMillis(250);
 
   private final AgentSettings settings;
   private final Path system;
   private final WritingAlone writingAlone;
 
-  DrbdAgent(AgentSettings settings, Path system) {
+  public DrbdAgent(AgentSettings settings, Path system) {
     this.settings = settings;
     this.system = system;
     this.writingAlone = new WritingAlone(settings.cluster());

@@ -1,7 +1,7 @@
 package ha.agents.filesystem;
 
 import ha.agents.AgentCall;
-import ha.agents.tool.ToolRun;
+import ha.agents.ToolRun;
 import ha.model.system.TextFile;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;

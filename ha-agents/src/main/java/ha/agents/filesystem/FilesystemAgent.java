@@ -11,13 +11,13 @@ import ha.agents.AgentSettings;
 import ha.agents.ClusterView;
 import ha.agents.ParameterValues;
 import ha.agents.ResourceAgent;
+import ha.agents.ResourceNotes;
 import ha.agents.Tools;
 import ha.agents.WrongParameter;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.ProcFs;
 import ha.agents.filesystem.Probe.Finding;
-import ha.agents.tool.Remembered;
 import ha.model.Durations;
 import ha.model.MonoTime;
 import ha.model.ResourceId;
@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Mounts and unmounts. Whether something is mounted is what the kernel's list says. */
-final class FilesystemAgent implements ResourceAgent {
+public final class FilesystemAgent implements ResourceAgent {
   /** For removing what probes left; a dead file system must not take the time of a stop. */
   private static final Duration TIDY_TIME = Duration.ofSeconds(1);
 
@@ -43,7 +43,7 @@ final class FilesystemAgent implements ResourceAgent {
   private final ClusterView cluster;
   private final Path system;
   private final Path proc;
-  private final Remembered notes;
+  private final ResourceNotes notes;
 
   /** Since when those file systems have not answered that do not. */
   private final Map<ResourceId, MonoTime> silentSince = new ConcurrentHashMap<>();
@@ -54,8 +54,8 @@ final class FilesystemAgent implements ResourceAgent {
   /**
    * @param system root of the machine's file systems
    */
-  FilesystemAgent(AgentSettings settings, Path system) {
-    this.notes = new Remembered(settings.runDirectory().resolve("filesystem-detached"));
+  public FilesystemAgent(AgentSettings settings, Path system) {
+    this.notes = new ResourceNotes(settings.runDirectory().resolve("filesystem-detached"));
     this.cluster = settings.cluster();
     this.system = system;
     this.proc = system.resolve("proc");

@@ -2,7 +2,7 @@ package ha.agents.filesystem;
 
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
-import ha.agents.dlm.DlmReady;
+import ha.agents.clusterfs.DlmReady;
 import ha.agents.filesystem.DiskHead.Head;
 import java.io.IOException;
 import java.nio.ByteOrder;

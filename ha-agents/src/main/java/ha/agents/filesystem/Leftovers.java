@@ -1,11 +1,11 @@
 package ha.agents.filesystem;
 
 import ha.agents.AgentCall;
+import ha.agents.ResourceNotes;
+import ha.agents.ToolRun;
+import ha.agents.clusterfs.O2cbOnline;
 import ha.agents.command.ProcFs;
 import ha.agents.command.ProcessView;
-import ha.agents.o2cb.O2cbOnline;
-import ha.agents.tool.Remembered;
-import ha.agents.tool.ToolRun;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +42,7 @@ final class Leftovers {
   private final Path proc;
 
   /** Outlives this stop: who looks later has to know, too, and sees no mount any more. */
-  private final Remembered notes;
+  private final ResourceNotes notes;
 
   /** Of mount(8): the kernel may be about to mount it. */
   private final Survivors mounting;
@@ -56,7 +56,7 @@ final class Leftovers {
   /** Devices of OCFS2: their last names by their numbers. */
   private final Map<String, String> beating = new HashMap<>();
 
-  Leftovers(AgentCall call, Path system, Remembered notes, Survivors mounting) {
+  Leftovers(AgentCall call, Path system, ResourceNotes notes, Survivors mounting) {
     this.call = call;
     this.notes = notes;
     this.mounting = mounting;

@@ -23,7 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Looks at the disks, the load and the memory of its node; runs as a clone. */
-final class HealthAgent implements ResourceAgent {
+public final class HealthAgent implements ResourceAgent {
   private static final String DISK = "#health-disk";
   private static final String LOAD = "#health-load";
   private static final String MEMORY = "#health-memory";
@@ -35,7 +35,7 @@ final class HealthAgent implements ResourceAgent {
   private final ActiveMark mark;
   private final Path proc;
 
-  HealthAgent(AgentSettings settings, Path proc) {
+  public HealthAgent(AgentSettings settings, Path proc) {
     this.mark = new ActiveMark(settings, "health");
     this.proc = proc;
   }

@@ -1,4 +1,7 @@
-/** The agent {@code health}: whether a node is short of something, as attributes of the node. */
+/**
+ * Agents that say how their node is, as attributes of it: {@code health}, whether it is short of
+ * something, and {@code ping}, how many of some hosts answer.
+ */
 @NullMarked
 package ha.agents.health;
 

@@ -1,6 +1,5 @@
 package ha.agents.ip;
 
-import ha.agents.net.PacketSocket;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;

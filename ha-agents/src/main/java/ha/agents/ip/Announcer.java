@@ -1,7 +1,6 @@
 package ha.agents.ip;
 
 import ha.agents.command.Pause;
-import ha.agents.net.PacketSocket;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;

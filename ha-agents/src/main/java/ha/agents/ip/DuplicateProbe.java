@@ -2,7 +2,6 @@ package ha.agents.ip;
 
 import ha.agents.command.MonoClock;
 import ha.agents.command.Pause;
-import ha.agents.net.PacketSocket;
 import ha.model.MonoTime;
 import java.io.IOException;
 import java.net.Inet4Address;

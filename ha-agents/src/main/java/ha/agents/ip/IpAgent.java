@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Takes an address, tells the neighbours, gives it back. */
-final class IpAgent implements ResourceAgent {
+public final class IpAgent implements ResourceAgent {
   private static final Logger LOG = LoggerFactory.getLogger(IpAgent.class);
 
   private final DuplicateProbe probe;
@@ -34,7 +34,7 @@ final class IpAgent implements ResourceAgent {
   /** In which term each address was announced last: after a merge neighbours may know better. */
   private final Map<ResourceId, Term> announced = new ConcurrentHashMap<>();
 
-  IpAgent(MonoClock clock) {
+  public IpAgent(MonoClock clock) {
     this.probe = new DuplicateProbe(clock);
   }
 

@@ -38,7 +38,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Keeps one program running. */
-final class ProcessAgent implements ResourceAgent {
+public final class ProcessAgent implements ResourceAgent {
   private static final Duration FIRST_POLL = Duration.ofMillis(10);
   private static final Duration LONGEST_POLL = Duration.ofMillis(200);
 
@@ -48,7 +48,7 @@ final class ProcessAgent implements ResourceAgent {
   private static final Duration MOST_FOR_KILL = Duration.ofSeconds(10);
 
   private final AgentSettings settings;
-  private final Launcher launcher;
+  private final Launcher launcher = Launcher.system();
   private final RunRecords records;
   private final Programs programs;
   private final ProcFs processes;
@@ -56,10 +56,10 @@ final class ProcessAgent implements ResourceAgent {
   /** Programs that this daemon itself started: their exit codes can be had. */
   private final Map<ResourceId, Process> children = new ConcurrentHashMap<>();
 
-  ProcessAgent(AgentSettings settings, Launcher launcher, ProcFs processes) {
+  public ProcessAgent(AgentSettings settings, ProcFs processes) {
     this.settings = settings;
-    this.launcher = launcher;
     this.processes = processes;
+
     this.records = new RunRecords(settings.runDirectory().resolve("process"));
     this.programs = new Programs(records, processes);
   }

@@ -1,9 +1,11 @@
 /**
- * The agent {@code process}: keeps one program running, without anything between it and the
- * cluster.
+ * Agents for programs of the operator's.
  *
- * <p>The program outlives the daemon; a restarted daemon recognises it by number, start time and
- * boot, and goes on watching it.
+ * <p>{@code process} keeps one program running, without anything between it and the cluster. The
+ * program outlives the daemon; a restarted daemon recognises it by number, start time and boot, and
+ * goes on watching it.
+ *
+ * <p>{@code exec} runs any three commands that start, stop and look.
  */
 @NullMarked
 package ha.agents.process;

@@ -3,7 +3,7 @@ package ha.agents.xen;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.TimedOut;
-import ha.agents.tool.ToolRun;
+import ha.agents.ToolRun;
 import ha.agents.xen.Domain.State;
 import ha.agents.xen.Helpers.Helper;
 import ha.agents.xen.Hypervisor.Seen;

@@ -1,7 +1,7 @@
 package ha.agents.xen;
 
 import ha.agents.AgentCall;
-import ha.agents.tool.Remembered;
+import ha.agents.ResourceNotes;
 import ha.model.ResourceId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,10 +17,10 @@ final class MemoryNeed {
 
   private static final long MEBIBYTE = 1L << 20;
 
-  private final Remembered remembered;
+  private final ResourceNotes remembered;
 
   MemoryNeed(Path directory) {
-    this.remembered = new Remembered(directory);
+    this.remembered = new ResourceNotes(directory);
   }
 
   /** Its configuration was read. */

@@ -4,7 +4,7 @@ import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentResult.Unknown;
-import ha.agents.tool.ToolRun;
+import ha.agents.ToolRun;
 import ha.agents.xen.Domain.State;
 import ha.model.MonoTime;
 import java.time.Duration;

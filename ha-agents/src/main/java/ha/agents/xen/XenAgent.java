@@ -10,9 +10,9 @@ import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentSettings;
 import ha.agents.ResourceAgent;
+import ha.agents.ResourceNotes;
+import ha.agents.ToolRun;
 import ha.agents.WrongParameter;
-import ha.agents.tool.Remembered;
-import ha.agents.tool.ToolRun;
 import ha.agents.xen.Domain.State;
 import ha.agents.xen.Hypervisor.Seen;
 import ha.model.NodeName;
@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates a domain, watches it, shuts it down, and moves it. */
-final class XenAgent implements ResourceAgent {
+public final class XenAgent implements ResourceAgent {
   private static final Logger LOG = LoggerFactory.getLogger(XenAgent.class);
   private static final Duration POLL = Duration.ofMillis(500);
 
@@ -44,18 +44,18 @@ final class XenAgent implements ResourceAgent {
   private final Path written;
 
   /** Who was started: the file that tells the UUID may be changed or away by the time of a stop. */
-  private final Remembered remembered;
+  private final ResourceNotes remembered;
 
   /** UUIDs of the domains that were ours, while the hypervisor has them. */
-  private final Remembered met;
+  private final ResourceNotes met;
 
   private final MemoryNeed memory;
 
-  XenAgent(AgentSettings settings, Path system) {
+  public XenAgent(AgentSettings settings, Path system) {
     this.system = system;
     this.written = settings.runDirectory().resolve("xen-definitions");
-    this.remembered = new Remembered(settings.runDirectory().resolve("xen"));
-    this.met = new Remembered(settings.runDirectory().resolve("xen-met"));
+    this.remembered = new ResourceNotes(settings.runDirectory().resolve("xen"));
+    this.met = new ResourceNotes(settings.runDirectory().resolve("xen-met"));
     this.memory = new MemoryNeed(settings.runDirectory().resolve("xen-memory"));
   }
 

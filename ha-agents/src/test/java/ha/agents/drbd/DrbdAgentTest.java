@@ -16,6 +16,7 @@ import ha.agents.Calls;
 import ha.agents.ClusterView;
 import ha.agents.OcfCodes;
 import ha.agents.Operation;
+import ha.agents.builtin.BuiltInProvider;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.snapshot.OcfExitCode;
@@ -65,7 +66,7 @@ class DrbdAgentTest extends AgentContract {
   protected Agents agents() {
     AgentSettings settings =
         AgentSettings.of(directory.resolve("run"), directory.resolve("log")).with(new Cluster());
-    return Agents.of(List.of(new DrbdProvider(directory.resolve("system"))), settings);
+    return Agents.of(List.of(new BuiltInProvider(directory.resolve("system"))), settings);
   }
 
   @Override

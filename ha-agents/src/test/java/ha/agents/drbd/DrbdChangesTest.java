@@ -7,6 +7,7 @@ import ha.agents.AgentSettings;
 import ha.agents.Agents;
 import ha.agents.Calls;
 import ha.agents.ClusterView.Facts;
+import ha.agents.builtin.BuiltInProvider;
 import ha.agents.command.MonoClock;
 import ha.agents.executor.Executor;
 import ha.agents.executor.ExecutorSettings;
@@ -60,7 +61,7 @@ class DrbdChangesTest {
     Executor executor =
         new Executor(
             new ExecutorSettings(
-                Agents.of(List.of(new DrbdProvider(directory.resolve("system"))), settings),
+                Agents.of(List.of(new BuiltInProvider(directory.resolve("system"))), settings),
                 new NodeName("alice"),
                 attributes,
                 new VirtualThreadSchedule(),

@@ -12,7 +12,7 @@ import ha.agents.AgentResult.Unknown;
 import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.agents.Scripts;
-import ha.agents.net.Namespace;
+import ha.agents.ip.Namespace;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

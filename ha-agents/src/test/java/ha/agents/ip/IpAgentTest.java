@@ -10,8 +10,7 @@ import ha.agents.AgentResult.NotRunning;
 import ha.agents.Agents;
 import ha.agents.Calls;
 import ha.agents.Operation;
-import ha.agents.net.Namespace;
-import ha.agents.net.PacketSocket;
+import ha.agents.builtin.BuiltInProvider;
 import ha.model.Term;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +72,8 @@ class IpAgentTest extends AgentContract {
 
   @Override
   protected Agents agents() {
-    return Agents.of(List.of(here().agents(new IpProvider())), Calls.agents(directory).settings());
+    return Agents.of(
+        List.of(here().agents(new BuiltInProvider())), Calls.agents(directory).settings());
   }
 
   @Override

@@ -14,7 +14,6 @@ import ha.agents.AgentSettings;
 import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.agents.Watch;
-import ha.agents.command.Launcher;
 import ha.agents.command.ProcFs;
 import ha.agents.command.Signals;
 import java.io.IOException;
@@ -48,7 +47,7 @@ class ProcessAgentTest extends AgentContract {
 
   /** An agent as a restarted daemon has it: knows nothing but what is on disk. */
   private ProcessAgent afterRestart() {
-    return new ProcessAgent(settings(), Launcher.system(), ProcFs.system());
+    return new ProcessAgent(settings(), ProcFs.system());
   }
 
   @Test
@@ -105,8 +104,7 @@ class ProcessAgentTest extends AgentContract {
   void damagedRecordAndUnreadableProcAreUnknown() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     String good = Files.readString(record());
-    var blind =
-        new ProcessAgent(settings(), Launcher.system(), new ProcFs(directory.resolve("no-proc")));
+    var blind = new ProcessAgent(settings(), new ProcFs(directory.resolve("no-proc")));
     assertThat(blind.monitor(calls.of(Operation.MONITOR))).isInstanceOf(Unknown.class);
     assertThat(blind.stop(calls.of(Operation.STOP))).isInstanceOf(Unknown.class);
     Files.writeString(record(), good.substring(0, good.length() / 2));

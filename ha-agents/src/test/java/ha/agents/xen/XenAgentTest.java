@@ -14,6 +14,7 @@ import ha.agents.AgentSettings;
 import ha.agents.Agents;
 import ha.agents.Calls;
 import ha.agents.Operation;
+import ha.agents.builtin.BuiltInProvider;
 import ha.agents.xen.XenDouble.Fate;
 import ha.agents.xen.XenDouble.Guest;
 import java.io.IOException;
@@ -57,7 +58,7 @@ class XenAgentTest extends AgentContract {
   @Override
   protected Agents agents() {
     AgentSettings settings = AgentSettings.of(directory.resolve("run"), directory.resolve("log"));
-    return Agents.of(List.of(new XenProvider(directory.resolve("system"))), settings);
+    return Agents.of(List.of(new BuiltInProvider(directory.resolve("system"))), settings);
   }
 
   private AgentResult within(Operation operation, Duration timeout) throws InterruptedException {

@@ -37,7 +37,7 @@ final class CodeRules {
     "ha.demo..",
     "ha.cli..",
     "ha.agents.command..",
-    "ha.agents.dummy..",
+    "ha.agents.builtin..",
     "ha.agents.executor..",
     "ha.agents.process..",
     "ha.daemon.runtime..",

@@ -2,9 +2,9 @@ package ha.cli.command;
 
 import ha.agents.Agents;
 import ha.agents.AttributeSink;
-import ha.agents.contract.Bench;
 import ha.agents.contract.ContractCheck;
 import ha.agents.contract.ContractKit;
+import ha.agents.contract.TestBench;
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -82,8 +82,8 @@ final class AgentsTestCommand implements Callable<Integer> {
     Path scratch = Files.createTempDirectory("hactl-agents-test");
     try {
       Agents agents = local.apart(scratch);
-      Bench bench =
-          new Bench(
+      TestBench bench =
+          new TestBench(
               LocalAgents.find(agents, ref),
               ref,
               new ResourceId("hactl-test"),

@@ -1,6 +1,6 @@
 package ha.cli.situation;
 
-import ha.agents.GoodStarts;
+import ha.agents.StartForecast;
 import ha.cli.situation.Facts.Origin;
 import ha.model.plan.Plan;
 import ha.model.snapshot.PromotionScore;
@@ -25,7 +25,7 @@ final class Assumptions {
 
   Assumptions(Facts facts) {
     this.facts = facts;
-    this.ahead = new LookAhead(facts.definitions(), facts.at(), GoodStarts.usual()::attributes);
+    this.ahead = new LookAhead(facts.definitions(), facts.at(), StartForecast.usual()::attributes);
   }
 
   Outlook with(List<Injection> injections) {

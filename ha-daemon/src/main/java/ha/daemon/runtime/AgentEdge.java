@@ -4,7 +4,7 @@ import ha.agents.AgentSettings;
 import ha.agents.Agents;
 import ha.agents.AgentsCatalog;
 import ha.agents.AttributeSink;
-import ha.agents.GoodStarts;
+import ha.agents.StartForecast;
 import ha.agents.executor.Executor;
 import ha.agents.executor.ExecutorSettings;
 import ha.agents.executor.MonitorSchedule;
@@ -15,7 +15,7 @@ import ha.api.NodeNeeds;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
 import ha.daemon.controller.OperationRemark;
-import ha.fencing.watchdog.Urgency;
+import ha.fencing.watchdog.RealTimePriority;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
@@ -49,7 +49,7 @@ final class AgentEdge implements AutoCloseable {
   private final WorkThread orders;
 
   private final AgentCatalog catalog;
-  private final GoodStarts goodStarts;
+  private final StartForecast goodStarts;
   private final TakenOver takenOver;
   private final StartedWith startedWith;
   private final Consumer<CoreEvent> loop;
@@ -64,7 +64,7 @@ final class AgentEdge implements AutoCloseable {
       throws IOException {
     this.node = config.node();
     this.loop = core::post;
-    this.orders = new WorkThread(Urgency.threads("orders"), fatal);
+    this.orders = new WorkThread(RealTimePriority.threads("orders"), fatal);
     AgentSettings settings =
         AgentSettings.of(
                 config.runDirectory().resolve("agents"), config.stateDirectory().resolve("log"))
@@ -79,7 +79,7 @@ final class AgentEdge implements AutoCloseable {
             .map(directory -> Agents.discover(settings, directory))
             .orElseGet(() -> Agents.discover(settings));
     catalog = AgentsCatalog.withoutScripts(agents);
-    goodStarts = new GoodStarts(agents);
+    goodStarts = new StartForecast(agents);
     takenOver = new TakenOver(agents);
     startedWith = new StartedWith(config.runDirectory().resolve("agents").resolve("started-with"));
     executor =

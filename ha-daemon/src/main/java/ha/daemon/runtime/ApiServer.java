@@ -6,7 +6,7 @@ import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.door.ApiDoor;
 import ha.daemon.door.Callers;
-import ha.fencing.watchdog.Urgency;
+import ha.fencing.watchdog.RealTimePriority;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -78,7 +78,7 @@ public final class ApiServer implements AutoCloseable {
             -1,
             null,
             null,
-            Urgency.preferredThreads("api"));
+            RealTimePriority.preferredThreads("api"));
     Server server = new Server(threads);
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);

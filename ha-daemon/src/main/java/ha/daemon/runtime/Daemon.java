@@ -17,7 +17,7 @@ import ha.daemon.selffence.Disks;
 import ha.daemon.selffence.NodeWatchdog;
 import ha.daemon.selffence.WatchdogFacts;
 import ha.daemon.selffence.WatchdogPromise;
-import ha.fencing.watchdog.Urgency;
+import ha.fencing.watchdog.RealTimePriority;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.ledger.DirectoryDisk;
 import ha.membership.ledger.LedgerStore;
@@ -275,8 +275,8 @@ public final class Daemon implements AutoCloseable {
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, e) -> LOG.error("Bug: {} ended by an exception", thread, e));
     try {
-      Urgency.lockMemory().ifPresent(LOG::info);
-      Urgency.comeFirst().ifPresent(LOG::info);
+      RealTimePriority.lockMemory().ifPresent(LOG::info);
+      RealTimePriority.comeFirst().ifPresent(LOG::info);
       loop.run(core());
     } catch (RuntimeException | Error e) {
       failed(e);

@@ -1,6 +1,6 @@
 package ha.daemon.runtime;
 
-import ha.agents.UsualTimes;
+import ha.agents.DefaultTimeouts;
 import ha.membership.ledger.Electorate;
 import ha.model.definition.Definitions;
 import ha.model.yaml.AgentCatalog;
@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Reads definitions as the daemon does everywhere. */
 final class Definers {
   private static final YamlReader READER = new YamlReader(new QuartzCron());
-  private static final UsualTimes TIMES = new UsualTimes();
+  private static final DefaultTimeouts TIMES = new DefaultTimeouts();
 
   private static final TextCache<Optional<Definitions>> RECORDED =
       new TextCache<>(yaml -> readRecorded("cluster.yaml", yaml).definitions(), 1 << 20);

@@ -1,7 +1,7 @@
 package ha.daemon.runtime;
 
 import ha.daemon.controller.CoreEvent;
-import ha.fencing.watchdog.Urgency;
+import ha.fencing.watchdog.RealTimePriority;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.ledger.LedgerStore;
@@ -29,7 +29,7 @@ final class DiskEdge implements AutoCloseable {
   DiskEdge(LedgerStore store, Consumer<CoreEvent> loop, Consumer<Throwable> fatal) {
     this.store = store;
     this.loop = loop;
-    this.thread = new WorkThread(Urgency.threads("disk"), fatal);
+    this.thread = new WorkThread(RealTimePriority.threads("disk"), fatal);
   }
 
   void persist(AgreementEffect.Persist effect) {

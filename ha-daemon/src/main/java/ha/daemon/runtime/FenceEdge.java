@@ -26,7 +26,7 @@ import ha.fencing.device.FenceDevice;
 import ha.fencing.device.FenceResult;
 import ha.fencing.device.Target;
 import ha.fencing.disk.DiskDeviceFactory;
-import ha.fencing.ipmi.Ipmi;
+import ha.fencing.ipmi.IpmiWarmUp;
 import ha.fencing.watchdog.WatchdogDeviceFactory;
 import ha.model.DeviceId;
 import ha.model.Durations;
@@ -133,7 +133,7 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
   static void warmUp() {
     Thread.ofVirtual()
         .name("warm-up")
-        .start(() -> LOG.debug("warmed up: {}", Ipmi.warmUp(Duration.ofSeconds(30))));
+        .start(() -> LOG.debug("warmed up: {}", IpmiWarmUp.warmUp(Duration.ofSeconds(30))));
   }
 
   /** Which watchdogs of other nodes can be counted on from now on. */

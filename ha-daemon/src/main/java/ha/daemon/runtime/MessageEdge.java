@@ -8,7 +8,7 @@ import ha.api.NodeStatus.OtherKey;
 import ha.daemon.api.Contacts;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
-import ha.fencing.watchdog.Urgency;
+import ha.fencing.watchdog.RealTimePriority;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.Build;
@@ -81,13 +81,13 @@ final class MessageEdge implements LinksListener, AutoCloseable {
       Runnable duplicate,
       Consumer<Throwable> fatal)
       throws LinksException {
-    this.sender = new WorkThread(Urgency.threads("send"), fatal);
+    this.sender = new WorkThread(RealTimePriority.threads("send"), fatal);
     this.self = config.self();
     this.keys = keys;
     this.loop = loop;
     this.duplicate = duplicate;
     this.definitions = new ReadFirst(loop);
-    this.links = Links.open(config, Urgency.threads("links"), this);
+    this.links = Links.open(config, RealTimePriority.threads("links"), this);
     keys.opened(links);
     open.countDown();
   }

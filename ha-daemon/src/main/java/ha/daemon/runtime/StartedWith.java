@@ -1,7 +1,7 @@
 package ha.daemon.runtime;
 
 import ha.agents.AgentResult;
-import ha.agents.tool.Remembered;
+import ha.agents.ResourceNotes;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
 import ha.model.json.Json;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 final class StartedWith {
   private static final Logger LOG = LoggerFactory.getLogger(StartedWith.class);
 
-  private final Remembered remembered;
+  private final ResourceNotes remembered;
 
   /**
    * What was started.
@@ -34,7 +34,7 @@ final class StartedWith {
       AgentRef agent, SortedMap<String, String> common, SortedMap<String, String> own) {}
 
   StartedWith(Path directory) {
-    this.remembered = new Remembered(directory);
+    this.remembered = new ResourceNotes(directory);
     // The first of its kind takes Jackson long, and on a node in reserve a takeover waits for it.
     var _ = Json.text(new Started(AgentRef.parse("dummy"), new TreeMap<>(), new TreeMap<>()));
   }

@@ -3,7 +3,7 @@ package ha.daemon.runtime;
 import ha.daemon.call.Lane;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
-import ha.fencing.watchdog.Urgency;
+import ha.fencing.watchdog.RealTimePriority;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -25,8 +25,8 @@ final class Workers implements AutoCloseable {
       String name = "work-" + lane.name().toLowerCase(Locale.ROOT);
       ThreadFactory factory =
           switch (lane) {
-            case PLAN -> Urgency.threads(name);
-            case URGENT, SHORT -> Urgency.preferredThreads(name);
+            case PLAN -> RealTimePriority.threads(name);
+            case URGENT, SHORT -> RealTimePriority.preferredThreads(name);
             case DEFINITIONS, LONG -> Thread.ofPlatform().daemon().name(name).factory();
           };
       threads.put(lane, new WorkThread(factory, fatal));

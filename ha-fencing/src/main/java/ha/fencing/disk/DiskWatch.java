@@ -1,6 +1,6 @@
 package ha.fencing.disk;
 
-import ha.fencing.watchdog.Urgency;
+import ha.fencing.watchdog.RealTimePriority;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import java.io.IOException;
@@ -47,7 +47,7 @@ public final class DiskWatch implements AutoCloseable {
     this.path = path;
     this.self = self;
     this.first = first;
-    this.thread = Urgency.threads("fence-disk").newThread(this::run);
+    this.thread = RealTimePriority.threads("fence-disk").newThread(this::run);
     thread.start();
   }
 

@@ -51,7 +51,7 @@ final class Figures {
 
   private static void off(Path directory) {
     long from = System.nanoTime();
-    Ipmi.warmUp(LIMIT);
+    IpmiWarmUp.warmUp(LIMIT);
     System.out.printf("warm-up of a cold process: %d ms%n", millis(from));
     for (SuiteChoice suite : List.of(SuiteChoice.ONLY_17, SuiteChoice.ONLY_3)) {
       try (Rig rig = new Rig(directory)) {

@@ -333,6 +333,6 @@ class IpmiDeviceTest {
 
   @Test
   void warmUpRehearsesAnOff() {
-    assertThat(Ipmi.warmUp(Duration.ofSeconds(20)).cause()).isEqualTo(Cause.OFF_CONFIRMED);
+    assertThat(IpmiWarmUp.warmUp(Duration.ofSeconds(20)).cause()).isEqualTo(Cause.OFF_CONFIRMED);
   }
 }

@@ -1,6 +1,6 @@
 package ha.setup.survey;
 
-import ha.agents.systemd.UnitState;
+import ha.agents.service.UnitState;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
 import java.util.ArrayList;

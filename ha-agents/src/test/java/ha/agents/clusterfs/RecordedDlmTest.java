@@ -1,0 +1,24 @@
+package ha.agents.clusterfs;
+
+import ha.agents.AgentResult;
+import ha.agents.recorded.Recording;
+import java.io.IOException;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** What {@code dlm_tool status} really said, with both hosts and with one, and how it is read. */
+class RecordedDlmTest {
+  @Test
+  void everyStateIsReadAsItWas() throws IOException {
+    String read =
+        Recording.all("dlm-status").stream()
+            .map(r -> r.place() + ": " + sentence(DlmAgent.quorate(r.output())))
+            .collect(Collectors.joining("\n", "", "\n"));
+
+    Recording.check("dlm", read);
+  }
+
+  private static String sentence(AgentResult result) {
+    return result.equals(AgentResult.OK) ? "gives locks" : result.reason();
+  }
+}

@@ -1,0 +1,179 @@
+package ha.agents.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.agents.AgentContract;
+import ha.agents.AgentResult;
+import ha.agents.AgentResult.Failed;
+import ha.agents.AgentResult.Kind;
+import ha.agents.AgentResult.NotRunning;
+import ha.agents.AgentResult.TimedOut;
+import ha.agents.AgentResult.Unknown;
+import ha.agents.Agents;
+import ha.agents.Calls;
+import ha.agents.Operation;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Against a double of systemctl. */
+class SystemdAgentTest extends AgentContract {
+  private SystemdDouble systemd() {
+    return new SystemdDouble(directory.resolve("double"));
+  }
+
+  @Override
+  protected Calls prepare() {
+    return new Calls("systemd:web", "web");
+  }
+
+  @Override
+  protected Agents agents() {
+    return Agents.of(
+        List.of(new SystemdProvider(systemd().systemctl())), Calls.agents(directory).settings());
+  }
+
+  private Path dropIn() {
+    return directory.resolve("double/units/web.service.d/zzz-had.conf");
+  }
+
+  @Test
+  void servicesAreListedWithoutTemplates() {
+    assertThat(agents().names()).hasToString("[systemd:web]");
+  }
+
+  @Test
+  void waitsForTheRealState() throws Exception {
+    systemd().say("slow", "yes");
+    assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
+    assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
+  }
+
+  @Test
+  void whileTheClusterRunsItSystemdLeavesItAlone() throws Exception {
+    assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
+    assertThat(dropIn()).content().contains("Restart=no").contains("Before=had.service");
+    assertThat(systemd().calls()).contains("daemon-reload");
+    assertThat(perform(Operation.STOP)).isEqualTo(AgentResult.OK);
+    assertThat(dropIn().getParent()).doesNotExist();
+  }
+
+  /** The daemon waits for the unit then, which systemd would stop after the daemon. */
+  @Test
+  void stopsWhileTheDaemonItselfIsBeingStopped() throws Exception {
+    assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
+    systemd().say("daemon-ends", "deactivating");
+    assertThat(perform(Operation.STOP)).isEqualTo(AgentResult.OK);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"not-found, NOT_INSTALLED", "masked, INVALID_PARAMETER", "error, INVALID_PARAMETER"})
+  void whatCannotBeStartedIsNotTried(String load, Kind kind) throws Exception {
+    systemd().say("load", load);
+    assertThat(perform(Operation.MONITOR)).isInstanceOf(NotRunning.class);
+    assertThat(perform(Operation.START))
+        .isInstanceOfSatisfying(Failed.class, f -> assertThat(f.kind()).isEqualTo(kind));
+    assertThat(systemd().calls()).noneMatch(c -> c.contains(" start "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "enabled, multi-user.target, systemctl disable web.service",
+    "enabled-runtime, web-all.service, systemctl disable web-all.service",
+    "enabled-runtime, multi-user.target, ''",
+    "static, other.service, ''"
+  })
+  void saysWhatElseStartsTheUnit(String enabled, String wanted, String remedy) throws Exception {
+    systemd().say("enabled", enabled);
+    systemd().say("wanted", wanted);
+    AgentResult result = perform(Operation.VALIDATE);
+    assertThat(result).isInstanceOf(AgentResult.Ok.class);
+    assertThat(result.reason()).endsWith(remedy);
+    assertThat(result.reason().isEmpty()).isEqualTo(remedy.isEmpty());
+  }
+
+  /** Its links are made at each boot all the same. */
+  @Test
+  void aServiceThatIsDisabledStartsNothing() throws Exception {
+    systemd().say("enabled", "enabled-runtime");
+    systemd().say("wanted", "web-all.service");
+    systemd().say("all", "disabled");
+    assertThat(perform(Operation.VALIDATE)).isEqualTo(AgentResult.OK);
+  }
+
+  @Test
+  void whatRunsThoughItsFileIsGoneIsActiveAndCanBeStopped() throws Exception {
+    assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
+    systemd().say("load", "not-found");
+    assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
+    assertThat(perform(Operation.STOP)).isEqualTo(AgentResult.OK);
+  }
+
+  @Test
+  void whatDoesNotStopIsKilledByForce() throws Exception {
+    assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
+    systemd().say("stubborn", "yes");
+    assertThat(perform(Operation.STOP)).isInstanceOf(Failed.class);
+    assertThat(perform(Operation.FORCE_STOP)).isEqualTo(AgentResult.OK);
+    assertThat(systemd().calls()).anyMatch(c -> c.contains("kill --signal=SIGKILL"));
+  }
+
+  /** Such as a database in recovery, or a unit that fails and is begun again by systemd. */
+  @Test
+  void whatIsAboutToStartIsStoppedAtOnce() throws Exception {
+    systemd().say("active", "activating");
+    assertThat(agent.perform(calls.of(Operation.STOP, Duration.ofSeconds(20))))
+        .isEqualTo(AgentResult.OK);
+    assertThat(systemd().calls().subList(0, 3)).element(2).asString().contains(" stop ");
+  }
+
+  @Test
+  void failureIsToldWithItsResult() throws Exception {
+    systemd().say("fails", "yes");
+    assertThat(perform(Operation.START)).isInstanceOf(Failed.class);
+    assertThat(perform(Operation.MONITOR))
+        .isEqualTo(new NotRunning("web.service is failed (exit-code)"));
+  }
+
+  /** Of "see systemctl status" nobody learns why. */
+  @Test
+  void theCauseIsInTheUnitsOwnLastLines() throws Exception {
+    systemd().say("fails", "yes");
+    systemd().say("invocation", "17c0ffee");
+    systemd()
+        .say("journal", "reading web.conf\nweb.conf:3: no such user\nweb.conf:3: no such user");
+    assertThat(perform(Operation.START))
+        .isEqualTo(
+            AgentResult.failed(
+                "web.service is failed (exit-code); it last wrote: reading web.conf"
+                    + " | web.conf:3: no such user"));
+  }
+
+  @Test
+  void whatSystemdDoesNotAnswerIsUnknown() throws Exception {
+    assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
+    systemd().say("away", "yes");
+    assertThat(perform(Operation.MONITOR)).isInstanceOf(Unknown.class);
+    systemd().say("away", "yes");
+    assertThat(perform(Operation.RELOAD)).isInstanceOf(Unknown.class);
+  }
+
+  @Test
+  void whatNeverSettlesIsNeitherActiveNorStopped() throws Exception {
+    systemd().say("active", "deactivating");
+    systemd().say("job", "17");
+    assertThat(agent.perform(calls.of(Operation.MONITOR, Duration.ofMillis(200))))
+        .isInstanceOf(TimedOut.class);
+    systemd().say("active", "levitating");
+    assertThat(perform(Operation.MONITOR)).isInstanceOf(Unknown.class);
+    // Between the stop and the start of a restart.
+    systemd().say("active", "inactive");
+    assertThat(agent.perform(calls.of(Operation.MONITOR, Duration.ofMillis(200))))
+        .isInstanceOf(TimedOut.class);
+    systemd().say("job", "");
+    assertThat(perform(Operation.MONITOR)).isInstanceOf(NotRunning.class);
+  }
+}
