@@ -25,7 +25,7 @@ import ha.daemon.call.ApiEffect;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.Decider;
-import ha.daemon.controller.Forecast;
+import ha.daemon.controller.PlanInputs;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AccessRole;
@@ -161,8 +161,7 @@ final class Answers {
     if (s.leading().isEmpty() || s.definitions().isEmpty()) {
       return noLeader(s);
     }
-    Forecast.Inputs inputs =
-        Forecast.inputs(s.definitions().get(), s.record(), s.leading().get(), s.at());
+    PlanInputs inputs = PlanInputs.of(s.definitions().get(), s.record(), s.leading().get(), s.at());
     long revision = s.record().revision().map(Revision::number).orElse(0L);
     return Considered.answered(
         new ClusterSituation(s.at(), revision, inputs.definitions(), inputs.snapshot()));

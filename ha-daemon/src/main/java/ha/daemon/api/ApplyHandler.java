@@ -9,7 +9,7 @@ import ha.api.NodeNeeds;
 import ha.api.PlanSummary;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.Decider;
-import ha.daemon.controller.Forecast;
+import ha.daemon.controller.Redefined;
 import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.Shell;
@@ -157,8 +157,7 @@ public final class ApplyHandler {
   private static PlanSummary planned(Definitions definitions, ApiView s, Decider decider) {
     List<LedgerEntry> follows = new ArrayList<>(Newcomers.entries(s, definitions));
     s.definitions()
-        .ifPresent(
-            now -> follows.addAll(Forecast.followingFrom(now, definitions, s.record(), s.at())));
+        .ifPresent(now -> follows.addAll(Redefined.forgets(now, definitions, s.record(), s.at())));
     return PlanSummaries.after(follows, definitions, s, decider);
   }
 

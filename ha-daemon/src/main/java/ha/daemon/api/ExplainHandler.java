@@ -10,7 +10,7 @@ import ha.daemon.call.Considered;
 import ha.daemon.controller.Absence;
 import ha.daemon.controller.Controller.LeaderView;
 import ha.daemon.controller.Decider;
-import ha.daemon.controller.Forecast;
+import ha.daemon.controller.PlanInputs;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
@@ -49,8 +49,7 @@ final class ExplainHandler {
   }
 
   Considered answer(Queries.OfResource query, List<ProgressEvent> lately, Decider decider) {
-    Forecast.Inputs inputs =
-        Forecast.inputs(definitions, situation.record(), leading, situation.at());
+    PlanInputs inputs = PlanInputs.of(definitions, situation.record(), leading, situation.at());
     Why why =
         new Why(
             inputs.definitions(),
@@ -79,9 +78,9 @@ final class ExplainHandler {
   }
 
   /** The leader keeps a plan that it has carried out; that one tells of how things were before. */
-  private Plan plan(Forecast.Inputs inputs, Decider decider) {
+  private Plan plan(PlanInputs inputs, Decider decider) {
     return leading.settled() && !leading.plan().actions().isEmpty()
-        ? decider.decide(inputs.definitions(), inputs.snapshot(), situation.at())
+        ? inputs.decide(decider)
         : leading.plan();
   }
 

@@ -5,7 +5,7 @@ import ha.api.PlanSummary.Downtime;
 import ha.api.PlanSummary.Step;
 import ha.daemon.controller.Controller.LeaderView;
 import ha.daemon.controller.Decider;
-import ha.daemon.controller.Forecast;
+import ha.daemon.controller.PlanInputs;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
@@ -43,7 +43,7 @@ final class PlanSummaries {
       record = record.apply(record.position(), entry);
     }
     LeaderView leading = situation.leading().orElseThrow();
-    return Forecast.decide(definitions, record, leading, decider, situation.at());
+    return PlanInputs.of(definitions, record, leading, situation.at()).decide(decider);
   }
 
   static PlanSummary of(Plan plan, ApiView situation) {

@@ -9,8 +9,8 @@ import ha.api.StatusProblem;
 import ha.daemon.api.ApiView.Program;
 import ha.daemon.controller.Absence;
 import ha.daemon.controller.Controller.LeaderView;
-import ha.daemon.controller.Forecast;
 import ha.daemon.controller.HeldBack;
+import ha.daemon.controller.Overlay;
 import ha.model.NodeName;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
@@ -81,7 +81,7 @@ final class StatusBuilder {
   private Definitions asOrdered(Definitions definitions) {
     return situation
         .leading()
-        .map(l -> Forecast.ordered(definitions, situation.record(), situation.at()))
+        .map(l -> Overlay.apply(definitions, situation.record(), situation.at()))
         .orElse(definitions);
   }
 

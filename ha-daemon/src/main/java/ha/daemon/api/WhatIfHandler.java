@@ -7,7 +7,7 @@ import ha.api.WhatIfAnswer.ResourceFate;
 import ha.api.WhatIfRequest;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.Decider;
-import ha.daemon.controller.Forecast;
+import ha.daemon.controller.PlanInputs;
 import ha.membership.ledger.Electorate;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -68,18 +68,14 @@ final class WhatIfHandler {
       }
     }
     NodesLeft survivors = NodesLeft.of(s, definitions, request.lost());
-    Forecast.Inputs now =
-        Forecast.inputs(definitions, s.record(), s.leading().orElseThrow(), s.at());
+    PlanInputs now = PlanInputs.of(definitions, s.record(), s.leading().orElseThrow(), s.at());
     List<Injection> injections = new ArrayList<>();
     survivors.dead().forEach(node -> injections.add(new Injection.NodeDown(node)));
     Snapshot then = WhatIf.apply(now.definitions(), now.snapshot(), s.at(), injections).snapshot();
-    Forecast.Inputs led = new Forecast.Inputs(now.definitions(), then);
-    Optional<Forecast.Inputs> acting =
-        survivors.noQuorum().isEmpty()
-            ? Optional.of(led)
-            : Forecast.withoutQuorum(definitions, led);
-    Forecast.Inputs inputs = acting.orElse(led);
-    Plan plan = decider.decide(inputs.definitions(), inputs.snapshot(), s.at());
+    PlanInputs led = new PlanInputs(now.definitions(), then, s.at());
+    Optional<PlanInputs> acting =
+        survivors.noQuorum().isEmpty() ? Optional.of(led) : led.withoutQuorum(definitions);
+    Plan plan = acting.orElse(led).decide(decider);
     return Considered.answered(
         new WhatIfHandler(survivors, plan, acting.isEmpty()).answer(request));
   }

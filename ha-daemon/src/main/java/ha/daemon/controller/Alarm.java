@@ -5,8 +5,9 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.Position;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Asks to be woken when time alone can change a decision: an override expires, a failure may have
@@ -32,13 +33,13 @@ final class Alarm {
     seen = Optional.empty();
   }
 
-  void set(View view, Instant now, Step step) {
+  void set(View view, Step step) {
     Optional<Position> position = Optional.of(view.record().position());
     if (seen.equals(position)) {
       return;
     }
     seen = position;
-    Optional<Instant> next = sooner(next(view.record(), now), rules.flatMap(r -> r.next(now)));
+    Optional<Instant> next = next(view.record(), step.wall());
     boolean earlier = next.isPresent() && set.map(next.get()::isBefore).orElse(true);
     if (earlier) {
       set = next;
@@ -46,22 +47,15 @@ final class Alarm {
     }
   }
 
-  private static Optional<Instant> sooner(Optional<Instant> one, Optional<Instant> other) {
-    return Stream.of(one, other).flatMap(Optional::stream).min(Instant::compareTo);
-  }
-
   /** Soonest of the expiries known exactly, and a regular recheck while failures are remembered. */
-  private static Optional<Instant> next(ClusterRecord record, Instant now) {
-    Optional<Instant> expiry =
-        Stream.concat(
-                record.overrides().stream().flatMap(o -> o.override().expires().stream()),
-                record.failures().stream().flatMap(f -> f.retryAt().stream()))
-            .filter(now::isBefore)
-            .min(Instant::compareTo);
-    if (record.failures().isEmpty()) {
-      return expiry;
+  private Optional<Instant> next(ClusterRecord record, Instant now) {
+    List<Instant> moments = new ArrayList<>();
+    record.overrides().forEach(o -> o.override().expires().ifPresent(moments::add));
+    record.failures().forEach(f -> f.retryAt().ifPresent(moments::add));
+    rules.flatMap(r -> r.next(now)).ifPresent(moments::add);
+    if (!record.failures().isEmpty()) {
+      moments.add(now.plus(RECHECK));
     }
-    Instant recheck = now.plus(RECHECK);
-    return Optional.of(expiry.filter(recheck::isAfter).orElse(recheck));
+    return moments.stream().filter(now::isBefore).min(Instant::compareTo);
   }
 }

@@ -96,7 +96,7 @@ public final class Controller {
       return Optional.empty();
     }
     SortedMap<NodeName, NodeReport> reports = new TreeMap<>();
-    leadership.members().forEach((node, member) -> reports.put(node, report(member)));
+    leadership.members().forEach((node, member) -> reports.put(node, member.report()));
     return Optional.of(
         new LeaderView(
             leadership.term(),
@@ -105,16 +105,6 @@ public final class Controller {
             isSettled(),
             view.isDefined() ? hold.waitingFor(view, reports.keySet(), now.mono()) : Set.of(),
             leadership.heldBack()));
-  }
-
-  private static NodeReport report(MemberState member) {
-    return new NodeReport(
-        member.version(),
-        member.history().reported(),
-        List.copyOf(member.inFlight()),
-        new TreeMap<>(),
-        member.isLeaving(),
-        member.arrivals().list());
   }
 
   /** The newest term this node takes part in. */
@@ -144,34 +134,34 @@ public final class Controller {
 
   /** Takes one event in; returns what is to be done, in order. */
   public List<ControllerEffect> step(ControllerEvent event, Now now) {
-    Step step = new Step();
-    handle(event, now, step);
-    receiveOwn(now, step);
+    Step step = new Step(now);
+    handle(event, step);
+    receiveOwn(step);
     // Whoever is about to lead plans on what this node reported with its promise. What it stopped
     // by itself after that would be missing under what the leader starts here (S7).
     boolean awaitsLeader = leader.isEmpty() && now.pledged();
     if (leadership != null) {
-      leadership.advance(view, now, step);
-      overrideKeeper.keep(leadership, view, questions, now, step);
-      receiveOwn(now, step);
+      leadership.advance(view, step);
+      overrideKeeper.keep(leadership, view, questions, step);
+      receiveOwn(step);
     } else if (leader.isEmpty() && !awaitsLeader) {
-      withoutLeader.consider(local, view, self, questions, now, step);
+      withoutLeader.consider(local, view, self, questions, step);
     }
     if (local.isLeaving() && !awaitsLeader) {
       boolean alone = leadership != null && leadership.members().size() == 1;
       SortedSet<ResourceId> stuck =
           leader.isPresent() ? local.stopFailed() : withoutLeader.keeps(local);
-      exitUnclean.consider(local, stuck, leader.isPresent() && !alone, now, step);
+      exitUnclean.consider(local, stuck, leader.isPresent() && !alone, step);
     }
-    alarm.set(view, now.wall(), step);
+    alarm.set(view, step);
     return step.effects();
   }
 
   /** Messages to ourselves do not travel. */
-  private void receiveOwn(Now now, Step step) {
+  private void receiveOwn(Step step) {
     Deque<ControllerMessage> own = takeOwn(step);
     while (!own.isEmpty()) {
-      received(self, own.remove(), now, step);
+      received(self, own.remove(), step);
       own.addAll(takeOwn(step));
     }
   }
@@ -189,53 +179,53 @@ public final class Controller {
     return own;
   }
 
-  private void handle(ControllerEvent event, Now now, Step step) {
+  private void handle(ControllerEvent event, Step step) {
     switch (event) {
-      case CoreEvent.Tick ignored -> tick(now, step);
-      case ControllerEvent.Agreed e -> agreed(e.news(), now, step);
+      case CoreEvent.Tick ignored -> tick(step);
+      case ControllerEvent.Agreed e -> agreed(e.news(), step);
       case ControllerEvent.AppendEnded e -> appendEnded(e);
-      case CoreEvent.ControllerSaid e -> received(e.from(), e.message(), now, step);
+      case CoreEvent.ControllerSaid e -> received(e.from(), e.message(), step);
       case CoreEvent.OperationEnded e -> {
-        local.ended(e, now, step);
+        local.ended(e, step);
         withAlerts().ifPresent(d -> step.add(new CoreEffect.TellResult(e.result(), d)));
       }
-      case CoreEvent.OperationRemarked e -> local.remarked(e.remark(), now, step);
-      case CoreEvent.StopForced e -> local.forced(e.resource(), e.why(), now, step);
-      case CoreEvent.AttributeSet e -> local.attribute(e, now, step);
-      case CoreEvent.AttributeOrdered e -> local.order(e, now, step);
+      case CoreEvent.OperationRemarked e -> local.remarked(e.remark(), step);
+      case CoreEvent.StopForced e -> local.forced(e.resource(), e.why(), step);
+      case CoreEvent.AttributeSet e -> local.attribute(e, step);
+      case CoreEvent.AttributeOrdered e -> local.order(e, step);
       case CoreEvent.FenceProgressed e -> {
         if (leadership != null) {
-          leadership.fenceProgressed(e, now, step);
+          leadership.fences().progressed(e.request(), e.progress(), step);
         }
       }
       case ControllerEvent.PowerEnded e -> {
         if (leadership == null) {
           power.put(e.node(), e.staysOff());
         } else {
-          leadership.powerEnded(e.node(), e.staysOff(), now, step);
+          leadership.fences().powerEnded(e.node(), e.staysOff(), step);
         }
       }
       case CoreEvent.WokenUp ignored -> {
         alarm.rang();
         somethingChanged();
       }
-      case CoreEvent.LeaveRequested ignored -> local.leave(now, step);
-      case CoreEvent.Decided e -> questions.answered(e, view, now, step);
+      case CoreEvent.LeaveRequested ignored -> local.leave(step);
+      case CoreEvent.Decided e -> questions.answered(e, view, step);
     }
   }
 
-  private void agreed(AgreementEffect.News news, Now now, Step step) {
+  private void agreed(AgreementEffect.News news, Step step) {
     switch (news) {
-      case AgreementEffect.Leading e -> leading(e, now, step);
-      case AgreementEffect.Following e -> following(e, now, step);
-      case AgreementEffect.Suspended e -> suspended(e, now, step);
+      case AgreementEffect.Leading e -> leading(e, step);
+      case AgreementEffect.Following e -> following(e, step);
+      case AgreementEffect.Suspended e -> suspended(e, step);
       case AgreementEffect.Committed e ->
-          committed(new Position(e.term(), e.index()), e.entry(), now, step);
+          committed(new Position(e.term(), e.index()), e.entry(), step);
       case AgreementEffect.Restored e -> restored(e, step);
       case AgreementEffect.Reborn e -> local.reborn(e.incarnation());
       case AgreementEffect.Disowned ignored -> {
         withoutLeader.disowned();
-        local.leave(now, step);
+        local.leave(step);
       }
     }
   }
@@ -246,51 +236,51 @@ public final class Controller {
     }
   }
 
-  private void tick(Now now, Step step) {
-    local.tick(now, step);
+  private void tick(Step step) {
+    local.tick(step);
     claim.changed(local, view.directory()).ifPresent(step::add);
     if (leadership != null) {
-      leadership.tick(now, step);
+      leadership.tick(step);
     }
   }
 
-  private void leading(AgreementEffect.Leading event, Now now, Step step) {
+  private void leading(AgreementEffect.Leading event, Step step) {
     term = event.term();
     leader = Optional.of(self);
     withoutLeader.end();
     hold.saw(event.members().keySet());
     questions.drop();
     leadership = new Leadership(self, event, questions, hold);
-    local.follow(term, self, now, step);
-    leadership.begin(view.record(), event.members(), now, step);
+    local.follow(term, self, step);
+    leadership.begin(view.record(), event.members(), step);
     power.keySet().removeAll(event.members().keySet());
     for (Map.Entry<NodeName, Optional<String>> ended : power.entrySet()) {
-      leadership.powerEnded(ended.getKey(), ended.getValue(), now, step);
+      leadership.fences().powerEnded(ended.getKey(), ended.getValue(), step);
     }
     power.clear();
     step.say("this node leads term " + term + " with " + event.members().keySet());
-    receiveEarly(now, step);
+    receiveEarly(step);
   }
 
-  private void following(AgreementEffect.Following event, Now now, Step step) {
+  private void following(AgreementEffect.Following event, Step step) {
     term = event.term();
     leader = Optional.of(event.leader());
     leadership = null;
     questions.drop();
     withoutLeader.end();
-    local.follow(term, event.leader(), now, step);
+    local.follow(term, event.leader(), step);
     step.say("this node follows " + event.leader() + " in term " + term);
-    receiveEarly(now, step);
+    receiveEarly(step);
   }
 
-  private void receiveEarly(Now now, Step step) {
-    early.begun(term).forEach(said -> received(said.from(), said.message(), now, step));
+  private void receiveEarly(Step step) {
+    early.begun(term).forEach(said -> received(said.from(), said.message(), step));
   }
 
-  private void suspended(AgreementEffect.Suspended event, Now now, Step step) {
+  private void suspended(AgreementEffect.Suspended event, Step step) {
     if (leader.isPresent()) {
       local.suspend(step);
-      withoutLeader.begin(now.mono());
+      withoutLeader.begin(step.mono());
     }
     leadership = null;
     questions.drop();
@@ -298,7 +288,7 @@ public final class Controller {
     step.say("no authority: " + event.reason());
   }
 
-  private void committed(Position position, LedgerEntry entry, Now now, Step step) {
+  private void committed(Position position, LedgerEntry entry, Step step) {
     ClusterRecord was = view.record();
     view = new View(was.apply(position, entry), view.directory());
     withAlerts().ifPresent(d -> step.add(new CoreEffect.TellEntry(entry, was, view.record(), d)));
@@ -306,8 +296,13 @@ public final class Controller {
       case LedgerEntry.DefinitionsApplied ignored -> {
         Optional<Directory> before = view.directory();
         define(view.record(), step);
-        if (leadership != null) {
-          Redefined.forget(before, view, leadership.entries(), now.wall(), step);
+        if (leadership != null && before.isPresent() && view.isDefined()) {
+          leadership
+              .entries()
+              .append(
+                  Redefined.forgets(
+                      before.get(), view.directory().orElseThrow(), view.record(), step.wall()),
+                  step);
         }
       }
       case LedgerEntry.TermBegan e -> {
@@ -322,12 +317,12 @@ public final class Controller {
       case LedgerEntry.FenceConfirmed e -> {
         step.add(new CoreEffect.NodeOff(e.node()));
         if (leadership != null && e.device().isEmpty()) {
-          leadership.vouchedOff(e, now, step);
+          leadership.fences().vouchedOff(e, step);
         }
       }
       case LedgerEntry.FailuresCleared e -> {
         if (leadership != null) {
-          leadership.failuresCleared(e, now, step);
+          leadership.failuresCleared(e, step);
         }
       }
       case LedgerEntry.AttributeChanged e -> {
@@ -365,7 +360,7 @@ public final class Controller {
     }
   }
 
-  private void received(NodeName from, ControllerMessage message, Now now, Step step) {
+  private void received(NodeName from, ControllerMessage message, Step step) {
     if (message.term().newerThan(term)) {
       early.keep(from, message);
       return;
@@ -376,7 +371,7 @@ public final class Controller {
     switch (message) {
       case ControllerMessage.MemberCommand m -> {
         if (fromLeader(from)) {
-          local.take(m, now, step);
+          local.take(m, step);
         }
       }
       case ControllerMessage.ReportReceived m -> {
@@ -384,7 +379,7 @@ public final class Controller {
           local.acknowledged(
               m.version(),
               view.record().attributes().getOrDefault(self, Collections.emptySortedMap()),
-              now);
+              step.now());
         }
       }
       case ControllerMessage.Released ignored -> {
@@ -397,13 +392,14 @@ public final class Controller {
         }
       }
       case ControllerMessage.CommandAccepted m -> {
-        if (leadership != null) {
-          leadership.accepted(from, m.commandId());
+        MemberState member = leadership == null ? null : leadership.members().get(from);
+        if (member != null) {
+          member.accepted(m.commandId());
         }
       }
       case ControllerMessage.Report m -> {
         if (leadership != null) {
-          leadership.reported(from, m, view, now, step);
+          leadership.reported(from, m, view, step);
         }
       }
     }

@@ -2,6 +2,7 @@ package ha.daemon.controller;
 
 import ha.api.ProgressPage.ProgressEvent;
 import ha.membership.agreement.AgreementEvent;
+import java.util.function.Supplier;
 
 /** What a controller wants done: by the node, or by other parts of the core. */
 public sealed interface ControllerEffect
@@ -15,8 +16,15 @@ public sealed interface ControllerEffect
    */
   record ForAgreement(AgreementEvent event) implements ForOtherParts {}
 
-  /** Make a plan, on another thread; {@link CoreEvent.Decided} follows under the number. */
-  record Decide(long number, Question question) implements ForOtherParts {}
+  /**
+   * Make a plan, on another thread, where its inputs are put together, too; {@link
+   * CoreEvent.Decided} follows under the number.
+   */
+  record Decide(long number, Supplier<PlanInputs> inputs) implements ForOtherParts {
+    public PreparedPlan answer(Decider decider) {
+      return new PreparedPlan(inputs.get().decide(decider.withoutWitnesses()));
+    }
+  }
 
   /** Something happened that people who wait would like to see. */
   record Progress(ProgressEvent event) implements ForOtherParts {}

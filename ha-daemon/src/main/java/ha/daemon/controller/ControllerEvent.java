@@ -38,6 +38,16 @@ public sealed interface ControllerEvent
     record Failed(String device, String cause) implements FenceProgress {}
 
     /** Switching on again ended, well or not. */
-    record OnEnded(boolean on, String detail) implements FenceProgress {}
+    record OnEnded(boolean on, String detail) implements FenceProgress {
+      /** Why the node stays off; empty if it is on. */
+      public Optional<String> staysOff() {
+        return on ? Optional.empty() : Optional.of(detail);
+      }
+
+      /** For the log. */
+      public String sentence(NodeName node) {
+        return on ? node + " is switched on again" : node + " stays off: " + detail;
+      }
+    }
   }
 }

@@ -15,11 +15,8 @@ import java.util.List;
 final class EarlyMessages {
   private static final int KEPT = 500;
 
-  private final List<Early> kept = new ArrayList<>();
+  private final List<CoreEvent.ControllerSaid> kept = new ArrayList<>();
   private Term term = Term.NONE;
-
-  /** One message and who said it. */
-  record Early(NodeName from, ControllerMessage message) {}
 
   void keep(NodeName from, ControllerMessage message) {
     if (message.term().newerThan(term)) {
@@ -27,16 +24,16 @@ final class EarlyMessages {
       term = message.term();
     }
     if (message.term().equals(term) && kept.size() < KEPT) {
-      kept.add(new Early(from, message));
+      kept.add(new CoreEvent.ControllerSaid(from, message));
     }
   }
 
   /** A term began here: what was said in it, in its order; older ones are forgotten. */
-  List<Early> begun(Term begun) {
+  List<CoreEvent.ControllerSaid> begun(Term begun) {
     if (term.newerThan(begun)) {
       return List.of();
     }
-    List<Early> said = term.equals(begun) ? List.copyOf(kept) : List.of();
+    List<CoreEvent.ControllerSaid> said = term.equals(begun) ? List.copyOf(kept) : List.of();
     kept.clear();
     return said;
   }

@@ -1,10 +1,14 @@
 package ha.daemon.controller;
 
 import ha.api.ProgressPage.Kind;
+import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
+import ha.membership.agreement.Build;
 import ha.model.Incarnation;
+import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.Term;
 import ha.model.history.OperationOutcome;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
@@ -16,9 +20,11 @@ import ha.model.snapshot.OperationRecord;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -32,7 +38,9 @@ final class Execution {
 
   private final NodeName self;
   private final SortedMap<NodeName, MemberState> members;
-  private final MemberCommands commands;
+  private final Term term;
+  private final boolean withdraws;
+  private final SortedMap<NodeName, MonoTime> released = new TreeMap<>();
   private final LeaderFencings fences;
   private final PendingEntries entries;
   private final Announcements announcements = new Announcements();
@@ -43,13 +51,14 @@ final class Execution {
 
   Execution(
       NodeName self,
+      AgreementEffect.Leading leading,
       SortedMap<NodeName, MemberState> members,
-      MemberCommands commands,
       LeaderFencings fences,
       PendingEntries entries) {
     this.self = self;
     this.members = members;
-    this.commands = commands;
+    this.term = leading.term();
+    this.withdraws = leading.format() >= Build.WITHDRAWN_ORDERS;
     this.fences = fences;
     this.entries = entries;
   }
@@ -80,7 +89,7 @@ final class Execution {
    * unless it is wanted only after something else: then what is in flight is not it. What it does
    * not want is taken back if it has not arrived yet.
    */
-  void replace(PreparedPlan prepared, Now now, Step step) {
+  void replace(PreparedPlan prepared, Step step) {
     announcements.keep(transition);
     transition = new Transition(prepared);
     overtaken = false;
@@ -89,8 +98,20 @@ final class Execution {
     members.forEach((node, member) ->
         member.inFlight().forEach(operation -> findAgain(node, operation, prepared)));
     fences.dropOthers(prepared.fenced());
-    commands.withdraw(
-        (node, key) -> transition.running(node, key, _ -> true).isPresent(), now, step);
+    if (withdraws) {
+      members.forEach(
+          (node, member) -> member.withdraw(key -> transition.isRunning(node, key), step));
+    }
+  }
+
+  /** Says again what was not heard of. */
+  void resend(Step step) {
+    released.entrySet().stream()
+        .filter(e -> step.mono().since(e.getValue()).compareTo(MemberState.RESEND) >= 0)
+        .map(Map.Entry::getKey)
+        .toList()
+        .forEach(node -> release(node, step));
+    members.values().forEach(member -> member.resend(step));
   }
 
   private void findAgain(NodeName node, InFlight operation, PreparedPlan prepared) {
@@ -130,7 +151,7 @@ final class Execution {
   }
 
   /** Begins whatever can begin. */
-  void advance(View view, Now now, Step step) {
+  void advance(View view, Step step) {
     boolean progressed = true;
     while (progressed) {
       progressed = false;
@@ -140,7 +161,7 @@ final class Execution {
       Room room = new Room(transition.prepared(), members);
       BitSet ready = transition.ready();
       for (int index = ready.nextSetBit(0); index >= 0; index = ready.nextSetBit(index + 1)) {
-        if (room.isFor(index) && begin(index, view, preconditions, now, step)) {
+        if (room.isFor(index) && begin(index, view, preconditions, step)) {
           progressed = true;
           room.given(index);
         }
@@ -149,33 +170,31 @@ final class Execution {
   }
 
   /** Returns whether the action began or is done; false leaves it waiting. */
-  private boolean begin(
-      int index, View view, StartPreconditions preconditions, Now now, Step step) {
+  private boolean begin(int index, View view, StartPreconditions preconditions, Step step) {
     switch (transition.action(index)) {
       case PlannedAction.Operation o -> {
-        return operate(index, o, view, preconditions, now, step);
+        return operate(index, o, view, preconditions, step);
       }
       case PlannedAction.Fence f -> {
-        return fence(index, f, view, now, step);
+        return fence(index, f, view, step);
       }
-      case PlannedAction.CancelRecurring c ->
-          member(c.node()).ifPresent(m -> commands.cancel(c, m, now, step));
+      case PlannedAction.CancelRecurring c -> member(c.node()).ifPresent(m -> m.cancel(c, step));
       case PlannedAction.ReleaseNode r -> {
-        if (!isOwnedUp(r.node(), view, now, step)) {
+        if (!isOwnedUp(r.node(), view, step)) {
           return false;
         }
-        commands.release(r.node(), now, step);
+        release(r.node(), step);
       }
       case PlannedAction.ForgetHistory f -> {
         ResourceId name = transition.prepared().nameOnNode(f.resource());
-        member(f.node()).ifPresent(m -> commands.forget(f.node(), m, name, now, step));
+        member(f.node()).ifPresent(m -> m.forget(name, step));
         madeAmidst = true; // what is forgotten, the next plan looks for
       }
       case PlannedAction.ClearFailures c -> {
         ResourceId name = transition.prepared().nameOnNode(c.resource());
         entries.append(
             new LedgerEntry.FailuresCleared(
-                now.wall(), name, Optional.of(c.node()), AUTHOR, c.reason().text()),
+                step.wall(), name, Optional.of(c.node()), AUTHOR, c.reason().text()),
             step);
       }
       case PlannedAction.Milestone ignored -> {}
@@ -195,7 +214,6 @@ final class Execution {
       PlannedAction.Operation action,
       View view,
       StartPreconditions preconditions,
-      Now now,
       Step step) {
     MemberState member = members.get(action.node());
     if (member == null) {
@@ -206,9 +224,9 @@ final class Execution {
     if (member.isAwaited(action.resource())) {
       return false;
     }
-    Optional<HeldBack> objection = notLetIn(action, view).or(() -> notYet(action, preconditions));
+    Optional<HeldBack> objection = notLetIn(action, view).or(() -> preconditions.objection(action));
     objection.ifPresent(held::add);
-    if (objection.isPresent() || !isExpected(action, member, now, step)) {
+    if (objection.isPresent() || !isExpected(action, member, step)) {
       return false;
     }
     if (announcements.use(action)) {
@@ -216,10 +234,9 @@ final class Execution {
       return true;
     }
     transition.running(index);
-    commands.run(action, member, now, step);
+    member.run(action, step);
     if (!action.operation().equals("monitor")) {
       step.progress(
-          now.wall(),
           Kind.BEGAN,
           Optional.of(action.resource()),
           Optional.of(action.node()),
@@ -247,16 +264,8 @@ final class Execution {
                 action, where + " has not been let at its disks", "hactl fence test " + where));
   }
 
-  private static Optional<HeldBack> notYet(
-      PlannedAction.Operation action, StartPreconditions preconditions) {
-    return preconditions
-        .objection(action)
-        .map(why -> new HeldBack(action, why, "hactl cleanup " + action.base().base()));
-  }
-
   /** Whether the target of a migration, if it is one, was told and has forgotten what it knew. */
-  private boolean isExpected(
-      PlannedAction.Operation action, MemberState source, Now now, Step step) {
+  private boolean isExpected(PlannedAction.Operation action, MemberState source, Step step) {
     if (!action.operation().equals("migrate_to") || action.migrationTarget().isEmpty()) {
       return true;
     }
@@ -267,7 +276,7 @@ final class Execution {
     }
     if (!target.isAwaited(action.resource())) {
       Arrival arrival = new Arrival(action.resource(), action.node(), source.incarnation());
-      commands.expect(node, target, arrival, now, step);
+      target.expect(arrival, step);
     }
     return false;
   }
@@ -279,18 +288,23 @@ final class Execution {
    * on record, and left alone by all: a stop failed for good and nothing follows from it (fencing
    * is off, or {@code on-fail} says block), or something needs it that nobody may stop.
    */
-  void letGo(View view, Now now, Step step) {
+  void letGo(View view, Step step) {
     members.forEach((node, member) -> {
-      boolean waits = member.isLeaving() && !commands.isReleased(node);
-      if (waits && !transition.awaits(node) && isOwnedUp(node, view, now, step)) {
+      boolean waits = member.isLeaving() && !released.containsKey(node);
+      if (waits && !transition.awaits(node) && isOwnedUp(node, view, step)) {
         step.say(node + " may leave, and keeps what is not to be stopped there, or could not be");
-        commands.release(node, now, step);
+        release(node, step);
       }
     });
   }
 
+  private void release(NodeName node, Step step) {
+    released.put(node, step.mono());
+    step.send(node, new ControllerMessage.Released(term));
+  }
+
   /** Whether the record knows what goes on running on a node that is about to leave. */
-  private boolean isOwnedUp(NodeName node, View view, Now now, Step step) {
+  private boolean isOwnedUp(NodeName node, View view, Step step) {
     MemberState member = members.get(node);
     if (member == null) {
       return true;
@@ -299,7 +313,7 @@ final class Execution {
     if (overtaken
         || transition.awaitsProbeOn(node)
         || isChanging(node)
-        || mayHaveReceived(node, member, now, step)) {
+        || mayHaveReceived(member, step)) {
       return false;
     }
     TreeSet<ResourceId> keeps = new TreeSet<>();
@@ -310,7 +324,7 @@ final class Execution {
     }
     if (entries.isEmpty()) {
       entries.append(
-          new LedgerEntry.NodeKeeps(now.wall(), node, member.incarnation(), keeps), step);
+          new LedgerEntry.NodeKeeps(step.wall(), node, member.incarnation(), keeps), step);
     }
     return false;
   }
@@ -332,25 +346,25 @@ final class Execution {
    * Whether live migrations have ended of which the node itself has said nothing, as in
    * maintenance. Then it is to forget what it knew, and the next plan has it looked at.
    */
-  private boolean mayHaveReceived(NodeName node, MemberState member, Now now, Step step) {
+  private boolean mayHaveReceived(MemberState member, Step step) {
     List<Arrival> arrivals = member.arrivals().list();
-    arrivals.forEach(a -> commands.forget(node, member, a.resource(), now, step));
+    arrivals.forEach(a -> member.forget(a.resource(), step));
     overtaken |= !arrivals.isEmpty();
     return !arrivals.isEmpty();
   }
 
   // ---- fencing -------------------------------------------------------------------------------
 
-  private boolean fence(int index, PlannedAction.Fence fence, View view, Now now, Step step) {
+  private boolean fence(int index, PlannedAction.Fence fence, View view, Step step) {
     NodeName node = fence.node();
     String reason =
-        Loss.explained(fence.reason().text(), node, view.record(), now.wall()) + price(fence);
+        Loss.explained(fence.reason().text(), node, view.record(), step.wall()) + price(fence);
     if (node.equals(self)) {
-      boolean said = LastWish.of(node, view.record()).isPresent();
-      return condemnSelf(index, reason, said, now, step);
+      boolean said = Loss.askedFor(node, view.record()).isPresent();
+      return condemnSelf(index, reason, said, step);
     }
     Incarnation incarnation = view.record().node(node).incarnation();
-    LedgerEntry order = new LedgerEntry.FenceOrdered(now.wall(), node, incarnation, reason);
+    LedgerEntry order = new LedgerEntry.FenceOrdered(step.wall(), node, incarnation, reason);
     boolean isMember = members.containsKey(node);
     if (isMember && !view.record().isFenceOrdered(node, incarnation)) {
       // A member learns of it by the ledger, and only then lets its watchdog run out. A device that
@@ -361,12 +375,12 @@ final class Execution {
       return false;
     }
     transition.running(index);
-    Optional<FenceMode> ordered = orderedMode(node, view, now);
+    Optional<FenceMode> ordered = orderedMode(node, view, step.now());
     if (ordered.isEmpty() && fences.isOff(node, incarnation)) {
       return true; // This plan was made before the device answered; the next one knows it.
     }
     FenceMode mode = ordered.orElse(fence.mode());
-    if (fences.want(node, incarnation, mode, reason, now, step) && !isMember) {
+    if (fences.want(node, incarnation, mode, reason, step) && !isMember) {
       entries.append(order, step);
     }
     return true;
@@ -395,13 +409,13 @@ final class Execution {
   }
 
   /** The others have to do it, and what this node has to switch on again comes first. */
-  private boolean condemnSelf(int index, String reason, boolean said, Now now, Step step) {
+  private boolean condemnSelf(int index, String reason, boolean said, Step step) {
     if (members.size() > 1 && !fences.isIdle()) {
       return false;
     }
     if (members.size() > 1 && !said) {
       if (entries.isEmpty()) {
-        entries.append(LastWish.note(self, reason, now.wall()), step);
+        entries.append(Loss.asking(self, reason, step.wall()), step);
       }
       return false;
     }

@@ -29,14 +29,13 @@ final class ExitUnclean {
    *     way
    * @param ledByOthers the leader is another node, or there are others to lead
    */
-  void consider(
-      LocalNode local, SortedSet<ResourceId> stuck, boolean ledByOthers, Now now, Step step) {
+  void consider(LocalNode local, SortedSet<ResourceId> stuck, boolean ledByOthers, Step step) {
     if (over || !local.isIdle() || stuck.isEmpty()) {
       since = Optional.empty();
       return;
     }
     if (since.isEmpty()) {
-      since = Optional.of(now.mono());
+      since = Optional.of(step.mono());
       step.say(
           "cannot leave yet: "
               + stuck
@@ -46,7 +45,7 @@ final class ExitUnclean {
               + " min");
     }
     Duration patience = ledByOthers ? LED : ALONE;
-    if (now.mono().since(since.get()).compareTo(patience) >= 0) {
+    if (step.mono().since(since.get()).compareTo(patience) >= 0) {
       over = true;
       step.add(new CoreEffect.StopsFailed(stuck));
       step.add(new CoreEffect.GiveUp());

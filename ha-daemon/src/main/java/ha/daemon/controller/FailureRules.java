@@ -1,17 +1,24 @@
 package ha.daemon.controller;
 
 import ha.model.NodeName;
+import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.history.OperationOutcome;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.OperationRecord.Status;
+import ha.policy.options.AttributeSets;
+import ha.policy.options.RuleContext;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Which results count as failures of an operation, and when the resource is tried again where they
@@ -26,6 +33,9 @@ final class FailureRules {
   /** Reactions that hold until a person has looked. */
   private static final Set<String> LASTING = Set.of("stop", "standby", "block");
 
+  /** Reactions for which the stop that follows from a failure does not make up. */
+  private static final Set<String> OUTLASTING_STOP = Set.of("stop", "standby");
+
   private FailureRules() {}
 
   /**
@@ -37,12 +47,12 @@ final class FailureRules {
   static Optional<LedgerEntry> failure(
       OperationRecord result, boolean asked, NodeName node, View view, Instant at) {
     Directory directory = view.directory().orElseThrow();
-    boolean probe = result.operation().equals("monitor") && result.interval().isZero();
+    boolean probe = result.key().probes();
     boolean neverRan = result.status() == Status.CANCELLED || result.status() == Status.PENDING;
     if ((probe && asked) || OperationOutcome.isAsPlanned(result) || neverRan) {
       return Optional.empty();
     }
-    Optional<String> reaction = new Reactions(directory, at).to(result);
+    Optional<String> reaction = reaction(result, directory, at);
     if (reaction.equals(Optional.of("ignore"))) {
       return Optional.empty();
     }
@@ -64,6 +74,43 @@ final class FailureRules {
             reaction.filter(LASTING::contains).isPresent()
                 ? Optional.empty()
                 : retryAt(result, node, view.record(), at)));
+  }
+
+  /**
+   * Failures that hold although their resource was stopped since, until {@code hactl cleanup} has
+   * taken them from the record; as if they were older than all that the node's history tells.
+   */
+  static List<OperationRecord> lasting(
+      NodeName node, NodeHistory history, Directory directory, ClusterRecord record, Instant at) {
+    return history.failingAtStop().stream()
+        .filter(
+            op -> record.failure(op.resource(), node, op.operation(), op.interval()).isPresent())
+        .filter(op -> reaction(op, directory, at).filter(OUTLASTING_STOP::contains).isPresent())
+        .map(op -> op.numbered(0))
+        .toList();
+  }
+
+  /** What {@code on-fail} says, with rules as of a time; empty if it is written nowhere. */
+  private static Optional<String> reaction(
+      OperationRecord result, Directory directory, Instant at) {
+    Primitive primitive = directory.primitive(result.resource()).orElse(null);
+    if (primitive == null) {
+      return Optional.empty();
+    }
+    List<AttributeSet> own =
+        primitive.operations().stream()
+            .filter(
+                o -> o.name().equals(result.operation()) && o.interval().equals(result.interval()))
+            .flatMap(o -> o.options().stream())
+            .toList();
+    RuleContext context =
+        RuleContext.at(at)
+            .forAgent(primitive.agent())
+            .forOperation(result.operation(), result.interval());
+    Map<String, String> values = new TreeMap<>();
+    AttributeSets.addMissing(values, own, context);
+    AttributeSets.addMissing(values, directory.definitions().operationDefaults(), context);
+    return Optional.ofNullable(values.get(OptionNames.Operation.ON_FAIL));
   }
 
   /**

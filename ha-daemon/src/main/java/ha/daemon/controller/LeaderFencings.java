@@ -1,12 +1,20 @@
 package ha.daemon.controller;
 
+import ha.api.ProgressPage.Kind;
 import ha.daemon.controller.ControllerEvent.FenceProgress;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.Term;
+import ha.model.definition.OptionNames;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OwedPower;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,22 +45,16 @@ final class LeaderFencings {
   /** Lives that were read off in this term. */
   private final TreeMap<NodeName, Incarnation> off = new TreeMap<>();
 
-  private final long firstRequest;
-  private long requests;
+  private final PendingEntries entries;
+  private long lastRequest;
 
-  LeaderFencings(long firstRequest) {
-    this.firstRequest = firstRequest;
-  }
-
-  /** Switches a node on that whoever fenced it has left off, unless this leader is at it. */
-  void switchOn(NodeName node, Incarnation incarnation, Now now, Step step) {
-    if (!open.containsKey(node)) {
-      want(node, incarnation, FenceMode.ON, "whoever fenced it has left it off", now, step);
-    }
+  LeaderFencings(Term term, PendingEntries entries) {
+    this.lastRequest = term.number() << 20;
+    this.entries = entries;
   }
 
   /** One node's fencing. */
-  static final class Fencing {
+  private static final class Fencing {
     private final NodeName node;
     private final Incarnation incarnation;
     private final FenceMode mode;
@@ -69,18 +71,6 @@ final class LeaderFencings {
       this.mode = mode;
       this.reason = reason;
     }
-
-    NodeName node() {
-      return node;
-    }
-
-    Incarnation incarnation() {
-      return incarnation;
-    }
-
-    boolean isToBeOn() {
-      return mode == FenceMode.ON;
-    }
   }
 
   /** Whether this leader knows that life to be off, though the record may not say so yet. */
@@ -89,29 +79,62 @@ final class LeaderFencings {
   }
 
   /** Begins, or goes on with, fencing of this life of a node; whether it begins. */
-  boolean want(
-      NodeName node, Incarnation incarnation, FenceMode mode, String reason, Now now, Step step) {
+  boolean want(NodeName node, Incarnation incarnation, FenceMode mode, String reason, Step step) {
     Fencing present = open.get(node);
     if (present != null && present.incarnation.equals(incarnation) && !present.confirmed) {
       return false;
     }
     Fencing fencing = new Fencing(node, incarnation, mode, reason);
     open.put(node, fencing);
-    attempt(fencing, now, step);
+    attempt(fencing, step);
     return true;
   }
 
   /**
-   * Another proof than that of the devices: no further attempt, and the request of the one that is
-   * under way, if one is.
+   * Has those nodes switched on that whoever fenced them has left off: it may have died in the
+   * midst. Not while somebody may have his hands in one, nor while this leader is at it.
    */
-  Optional<Long> provedOtherwise(NodeName node, Incarnation incarnation) {
+  void restorePower(View view, Set<NodeName> members, Step step) {
+    ClusterRecord record = view.record();
+    if (!entries.isEmpty() || isHandsOff("maintenance", view, step.now())) {
+      return;
+    }
+    for (NodeName node : record.attributes().keySet()) {
+      boolean owed = OwedPower.isOwed(record, node) && !members.contains(node);
+      if (owed && !isHandsOff("maintenance/" + node, view, step.now()) && !open.containsKey(node)) {
+        Incarnation life = record.node(node).incarnation();
+        want(node, life, FenceMode.ON, "whoever fenced it has left it off", step);
+      }
+    }
+  }
+
+  private static boolean isHandsOff(String order, View view, Now now) {
+    return view.record().override(order).filter(o -> o.override().isInForce(now.wall())).isPresent()
+        || view.definitions()
+            .clusterOption(OptionNames.Cluster.MAINTENANCE)
+            .equals(Optional.of("true"));
+  }
+
+  /** A person's word that a node is off ends what the devices are still trying. */
+  void vouchedOff(LedgerEntry.FenceConfirmed word, Step step) {
+    NodeName node = word.node();
     Fencing fencing = open.get(node);
-    if (fencing == null || fencing.confirmed || fencing.incarnation.newerThan(incarnation)) {
-      return Optional.empty();
+    if (fencing == null || fencing.confirmed || fencing.incarnation.newerThan(word.incarnation())) {
+      return;
     }
     open.remove(node);
-    return fencing.running ? Optional.of(fencing.request) : Optional.empty();
+    if (fencing.running) {
+      String text =
+          "the attempt to fence "
+              + node
+              + " is broken off: "
+              + word.author()
+              + " says that it is off";
+      step.add(new CoreEffect.BreakOffFence(fencing.request, text));
+      step.say(text);
+      entries.append(
+          new LedgerEntry.Noted(step.wall(), text, Optional.empty(), Optional.of(node)), step);
+    }
   }
 
   /** Nobody asks for others any more: an order was taken back, or a maintenance prolonged. */
@@ -124,33 +147,68 @@ final class LeaderFencings {
     return open.values().stream().noneMatch(f -> f.running);
   }
 
-  /** The fencing that {@code request} belongs to, if it is still wanted. */
-  Optional<Fencing> progressed(long request, FenceProgress progress, Now now) {
-    boolean off = progress instanceof FenceProgress.OffConfirmed;
-    Optional<Fencing> found =
-        open.values().stream()
-            .filter(f -> f.request == request)
-            .filter(f -> !(off && f.confirmed))
-            .findFirst();
-    found.ifPresent(fencing -> {
-      switch (progress) {
-        case FenceProgress.OffConfirmed ignored -> {
-          fencing.confirmed = true;
-          this.off.put(fencing.node, fencing.incarnation);
-        }
-        case FenceProgress.Failed ignored -> {
-          fencing.running = false;
-          fencing.next = now.mono().plus(pause(fencing.attempts));
-        }
-        case FenceProgress.Withdrawn ignored -> {
-          fencing.running = false;
-          fencing.attempts = 0;
-          fencing.next = now.mono().plus(FIRST_PAUSE);
-        }
-        case FenceProgress.OnEnded ignored -> open.remove(fencing.node);
+  /** News of a request; it counts if the fencing is still wanted. */
+  void progressed(long request, FenceProgress progress, Step step) {
+    boolean isOff = progress instanceof FenceProgress.OffConfirmed;
+    open.values().stream()
+        .filter(f -> f.request == request && !(isOff && f.confirmed))
+        .findFirst()
+        .ifPresent(fencing -> progressed(fencing, progress, step));
+  }
+
+  private void progressed(Fencing fencing, FenceProgress progress, Step step) {
+    NodeName node = fencing.node;
+    switch (progress) {
+      case FenceProgress.OffConfirmed e -> {
+        fencing.confirmed = true;
+        off.put(node, fencing.incarnation);
+        tell(node, Kind.DONE, "off, " + e.how(), step);
+        entries.append(confirmation(fencing, e, step.wall()), step);
       }
-    });
-    return found;
+      case FenceProgress.Failed e -> {
+        fencing.running = false;
+        fencing.next = step.mono().plus(pause(fencing.attempts));
+        tell(node, Kind.FAILED, e.cause(), step);
+        entries.append(
+            new LedgerEntry.FenceFailed(
+                step.wall(), node, fencing.incarnation, e.device(), e.cause()),
+            step);
+        step.say("fencing " + node + " failed: " + e.cause());
+      }
+      case FenceProgress.Withdrawn e -> {
+        fencing.running = false;
+        fencing.attempts = 0;
+        fencing.next = step.mono().plus(FIRST_PAUSE);
+        tell(node, Kind.NOTE, "called off: " + e.why(), step);
+        step.say(e.why());
+      }
+      case FenceProgress.OnEnded e -> {
+        open.remove(node);
+        tell(node, Kind.NOTE, e.on() ? "switched on again" : e.detail(), step);
+        step.say(e.sentence(node));
+        powerEnded(node, e.staysOff(), step);
+      }
+    }
+  }
+
+  /** For people who wait for it. */
+  private static void tell(NodeName node, Kind kind, String detail, Step step) {
+    step.progress(kind, Optional.empty(), Optional.of(node), "fence " + node, detail);
+  }
+
+  /** The entries by which a node is off, and owed its power if it is to come back. */
+  private static List<LedgerEntry> confirmation(
+      Fencing fencing, FenceProgress.OffConfirmed off, Instant at) {
+    LedgerEntry confirmed =
+        new LedgerEntry.FenceConfirmed(
+            at, fencing.node, fencing.incarnation, off.device(), "cluster", off.how());
+    return off.returns()
+        ? List.of(confirmed, OwedPower.begins(at, fencing.node))
+        : List.of(confirmed);
+  }
+
+  void powerEnded(NodeName node, Optional<String> staysOff, Step step) {
+    entries.append(OwedPower.ended(step.wall(), node, staysOff), step);
   }
 
   private static Duration pause(int attempts) {
@@ -158,32 +216,31 @@ final class LeaderFencings {
     return pause.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause;
   }
 
-  void tick(Now now, Step step) {
-    if (!now.mayAct()) {
+  void tick(Step step) {
+    if (!step.mayAct()) {
       return;
     }
     for (Fencing fencing : new ArrayList<>(open.values())) {
-      if (!fencing.running && !fencing.confirmed && !now.mono().before(fencing.next)) {
-        attempt(fencing, now, step);
+      if (!fencing.running && !fencing.confirmed && !step.mono().before(fencing.next)) {
+        attempt(fencing, step);
       }
     }
   }
 
-  private void attempt(Fencing fencing, Now now, Step step) {
-    requests++;
-    fencing.request = firstRequest + requests;
+  private void attempt(Fencing fencing, Step step) {
+    fencing.request = ++lastRequest;
     fencing.attempts++;
     fencing.running = true;
     step.add(
         CoreEffect.Fence.now(
             fencing.request, fencing.node, fencing.incarnation, fencing.mode, fencing.reason));
     step.say(
-        (fencing.isToBeOn() ? "switching on " : "fencing ")
+        (fencing.mode == FenceMode.ON ? "switching on " : "fencing ")
             + fencing.node
             + " (attempt "
             + fencing.attempts
             + "): "
             + fencing.reason
-            + (now.mayAct() ? "" : " (lease is about to end)"));
+            + (step.mayAct() ? "" : " (lease is about to end)"));
   }
 }

@@ -1,9 +1,7 @@
 package ha.daemon.controller;
 
-import ha.daemon.controller.ControllerEvent.FenceProgress;
 import ha.daemon.controller.ControllerMessage.Change;
 import ha.membership.agreement.AgreementEffect;
-import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
@@ -12,17 +10,18 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.LedgerEntry;
-import ha.model.ledger.OwedPower;
 import ha.model.plan.Plan;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.OperationRecord.Status;
 import ha.model.snapshot.Standing;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * The leader in one term: gathers what the members report, decides, and carries the plan out. Made
@@ -35,9 +34,7 @@ final class Leadership {
   private final SortedMap<NodeName, MemberState> members = new TreeMap<>();
   private final PendingEntries entries;
   private final MemberAttributes attributes;
-  private final MemberCommands commands;
   private final LeaderFencings fences;
-  private final PowerKeeper powerKeeper;
   private final Execution execution;
   private final StartupHold hold;
   private final DecisionNotes notes = new DecisionNotes();
@@ -46,6 +43,7 @@ final class Leadership {
   private final Restlessness restlessness = new Restlessness();
   private String saidLast = "";
   private long decisions;
+  private long commands;
 
   /** What members have said while a plan was being made; heard once it is there. */
   private final List<Said> said = new ArrayList<>();
@@ -57,35 +55,35 @@ final class Leadership {
     this.term = leading.term();
     this.questions = questions;
     this.hold = hold;
-    this.fences = new LeaderFencings(term.number() << 20);
+
     leading
         .members()
         .forEach((node, member) ->
-            members.put(
-                node, new MemberState(member.incarnation(), NodeReport.of(member.report()))));
+            members.put(node, new MemberState(node, member, term, this::nextCommandId)));
     this.entries = new PendingEntries(term);
     this.attributes = new MemberAttributes(members, entries);
-    this.commands = new MemberCommands(term, members, leading.format() >= Build.WITHDRAWN_ORDERS);
-    this.powerKeeper = new PowerKeeper(fences);
-    this.execution = new Execution(self, members, commands, fences, entries);
+    this.fences = new LeaderFencings(term, entries);
+    this.execution = new Execution(self, leading, members, fences, entries);
+  }
+
+  private String nextCommandId() {
+    return term + "." + ++commands;
   }
 
   /** What every member reported is taken over into the record where it belongs there. */
-  void begin(
-      ClusterRecord record, Map<NodeName, AgreementEffect.Member> joined, Now now, Step step) {
+  void begin(ClusterRecord record, Map<NodeName, AgreementEffect.Member> joined, Step step) {
     joined.forEach((node, member) -> {
       NodeReport report = NodeReport.of(member.report());
       step.send(node, new ControllerMessage.ReportReceived(term, report.version()));
       report
           .attributes()
-          .forEach((name, value) ->
-              attributes.record(record, node, name, Optional.of(value), now, step));
+          .forEach(
+              (name, value) -> attributes.record(record, node, name, Optional.of(value), step));
       // Also what is not said any more: nobody may count on a watchdog that has been given up.
       attributes.watchdog(
           record,
           node,
           Optional.ofNullable(report.attributes().get(WatchdogReport.ATTRIBUTE)),
-          now,
           step);
     });
   }
@@ -131,6 +129,10 @@ final class Leadership {
     return entries;
   }
 
+  LeaderFencings fences() {
+    return fences;
+  }
+
   void appendEnded(long token) {
     dirty |= entries.ended(token);
   }
@@ -146,8 +148,8 @@ final class Leadership {
    * out as it was meant before it is judged by what came after. So it is used, too, however much
    * happens all the time.
    */
-  void reported(NodeName from, ControllerMessage.Report report, View view, Now now, Step step) {
-    if (isHearingNobody(now)) {
+  void reported(NodeName from, ControllerMessage.Report report, View view, Step step) {
+    if (isHearingNobody(step.now())) {
       said.add(new Said(from, report));
       return;
     }
@@ -158,23 +160,22 @@ final class Leadership {
     for (Change change : report.changes()) {
       if (change.version() == member.version() + 1) {
         member.version(change.version());
-        changed(from, member, change, view, now, step);
+        changed(from, member, change, view, step);
       }
     }
     step.send(from, new ControllerMessage.ReportReceived(term, member.version()));
   }
 
-  private void changed(
-      NodeName from, MemberState member, Change change, View view, Now now, Step step) {
+  private void changed(NodeName from, MemberState member, Change change, View view, Step step) {
     switch (change) {
-      case Change.OperationEnded c -> operationEnded(from, member, c, view, now, step);
-      case Change.Remarked c -> remarked(from, c.remark(), now, step);
+      case Change.OperationEnded c -> operationEnded(from, member, c, view, step);
+      case Change.Remarked c -> remarked(from, c.remark(), step);
       case Change.AttributeSet c when c.attribute().equals(WatchdogReport.ATTRIBUTE) ->
-          attributes.watchdog(view.record(), from, c.value(), now, step);
+          attributes.watchdog(view.record(), from, c.value(), step);
       case Change.AttributeSet c ->
-          attributes.record(view.record(), from, c.attribute(), c.value(), now, step);
+          attributes.record(view.record(), from, c.attribute(), c.value(), step);
       case Change.AttributeOrdered c when members.containsKey(c.node()) || isKnown(c, view) ->
-          attributes.record(view.record(), c.node(), c.attribute(), c.value(), now, step);
+          attributes.record(view.record(), c.node(), c.attribute(), c.value(), step);
       case Change.AttributeOrdered c ->
           step.say(
               "attribute " + c.attribute() + " of " + c.node() + " is not set: it is no member");
@@ -192,14 +193,14 @@ final class Leadership {
         && view.definitions().nodes().containsKey(order.node());
   }
 
-  private void remarked(NodeName node, OperationRemark remark, Now now, Step step) {
+  private void remarked(NodeName node, OperationRemark remark, Step step) {
     entries.append(
         switch (remark) {
           case OperationRemark.TimedOut r ->
-              new LedgerEntry.MonitorTimedOut(now.wall(), r.resource(), node, r.reason());
+              new LedgerEntry.MonitorTimedOut(step.wall(), r.resource(), node, r.reason());
           case OperationRemark.Unusual r ->
               new LedgerEntry.Noted(
-                  now.wall(),
+                  step.wall(),
                   r.operation() + " of " + r.resource() + " on " + node + ": " + r.text(),
                   Optional.of(r.resource()),
                   Optional.of(node));
@@ -208,12 +209,7 @@ final class Leadership {
   }
 
   private void operationEnded(
-      NodeName from,
-      MemberState member,
-      Change.OperationEnded ended,
-      View view,
-      Now now,
-      Step step) {
+      NodeName from, MemberState member, Change.OperationEnded ended, View view, Step step) {
     OperationRecord result = ended.result();
     Optional<InFlight> order = ended.operationId().flatMap(member::inFlight);
     ended.operationId().ifPresent(member::ended);
@@ -221,7 +217,7 @@ final class Leadership {
       member.history().add(result);
       member.arrivals().ended(result);
     }
-    migrationEnded(result, now, step);
+    migrationEnded(result, step);
     step.say(
         result.operation()
             + " of "
@@ -235,7 +231,7 @@ final class Leadership {
     }
     dirty = true;
     if (view.isDefined()) {
-      FailureRules.failure(result, ended.operationId().isPresent(), from, view, now.wall())
+      FailureRules.failure(result, ended.operationId().isPresent(), from, view, step.wall())
           .ifPresent(entry -> entries.append(entry, step));
     }
   }
@@ -244,58 +240,17 @@ final class Leadership {
    * What the target was found to run before that does not say what it runs now: it may have begun a
    * new life in the midst, and been looked at. A migration that failed may have brought half of it.
    */
-  private void migrationEnded(OperationRecord result, Now now, Step step) {
-    NodeName target = result.migrationTarget().orElse(null);
-    MemberState member = target == null ? null : members.get(target);
+  private void migrationEnded(OperationRecord result, Step step) {
+    MemberState member = result.migrationTarget().map(target -> members.get(target)).orElse(null);
     boolean sent = result.operation().equals("migrate_to") && result.status() != Status.CANCELLED;
-    if (!sent || target == null || member == null) {
+    if (!sent || member == null) {
       return;
     }
     if (OperationOutcome.isAsPlanned(result)) {
       member.history().undate(result.resource());
     } else {
-      commands.forget(target, member, result.resource(), now, step);
+      member.forget(result.resource(), step);
     }
-  }
-
-  void accepted(NodeName from, String commandId) {
-    commands.accepted(from, commandId);
-  }
-
-  // ---- fencing -------------------------------------------------------------------------------
-
-  void fenceProgressed(CoreEvent.FenceProgressed event, Now now, Step step) {
-    Optional<LeaderFencings.Fencing> found =
-        fences.progressed(event.request(), event.progress(), now);
-    if (found.isEmpty()) {
-      return;
-    }
-    LeaderFencings.Fencing fencing = found.get();
-    FenceNews.tell(fencing, event.progress(), now, step);
-    switch (event.progress()) {
-      case FenceProgress.OffConfirmed off ->
-          entries.append(PowerKeeper.confirmation(fencing, off, now), step);
-      case FenceProgress.Failed failed -> {
-        entries.append(
-            new LedgerEntry.FenceFailed(
-                now.wall(), fencing.node(), fencing.incarnation(), failed.device(), failed.cause()),
-            step);
-        step.say("fencing " + fencing.node() + " failed: " + failed.cause());
-      }
-      case FenceProgress.Withdrawn withdrawn -> step.say(withdrawn.why());
-      case FenceProgress.OnEnded on -> onEnded(fencing, on, now, step);
-    }
-  }
-
-  private void onEnded(
-      LeaderFencings.Fencing fencing, FenceProgress.OnEnded on, Now now, Step step) {
-    NodeName node = fencing.node();
-    step.say(on.on() ? node + " is switched on again" : node + " stays off: " + on.detail());
-    powerEnded(node, on.on() ? Optional.empty() : Optional.of(on.detail()), now, step);
-  }
-
-  void powerEnded(NodeName node, Optional<String> staysOff, Now now, Step step) {
-    entries.append(OwedPower.ended(now.wall(), node, staysOff), step);
   }
 
   /**
@@ -303,47 +258,29 @@ final class Leadership {
    * against the resource for as long as nothing is done to it, and where it is blocked, or stays
    * because it could not be moved, nothing is.
    */
-  void failuresCleared(LedgerEntry.FailuresCleared cleared, Now now, Step step) {
+  void failuresCleared(LedgerEntry.FailuresCleared cleared, Step step) {
     if (cleared.author().equals(Execution.AUTHOR)) {
       return; // they have expired, which the engine sees by itself
     }
     members.forEach((node, member) -> {
       for (ResourceId failed : member.history().failed()) {
         if (cleared.concerns(failed, node) && !member.isBusyWith(failed)) {
-          commands.forget(node, member, failed, now, step);
+          member.forget(failed, step);
         }
       }
     });
   }
 
-  /** A person's word that a node is off ends what the devices are still trying. */
-  void vouchedOff(LedgerEntry.FenceConfirmed word, Now now, Step step) {
-    Optional<Long> request = fences.provedOtherwise(word.node(), word.incarnation());
-    if (request.isPresent()) {
-      String text =
-          "the attempt to fence "
-              + word.node()
-              + " is broken off: "
-              + word.author()
-              + " says that it is off";
-      step.add(new CoreEffect.BreakOffFence(request.get(), text));
-      step.say(text);
-      entries.append(
-          new LedgerEntry.Noted(now.wall(), text, Optional.empty(), Optional.of(word.node())),
-          step);
-    }
-  }
-
   // ---- deciding and doing --------------------------------------------------------------------
 
   /** Has a plan made if a fact changed, or begins whatever can begin. */
-  void advance(View view, Now now, Step step) {
-    goOn(view, now, step);
-    if (!said.isEmpty() && !isHearingNobody(now)) {
+  void advance(View view, Step step) {
+    goOn(view, step);
+    if (!said.isEmpty() && !isHearingNobody(step.now())) {
       List<Said> waited = List.copyOf(said);
       said.clear();
-      waited.forEach(s -> reported(s.from(), s.report(), view, now, step));
-      goOn(view, now, step);
+      waited.forEach(s -> reported(s.from(), s.report(), view, step));
+      goOn(view, step);
     }
   }
 
@@ -351,67 +288,63 @@ final class Leadership {
     return questions.isWaiting(this) || restlessness.isTooLong(now.mono());
   }
 
-  private void goOn(View view, Now now, Step step) {
+  private void goOn(View view, Step step) {
     if (questions.isWaiting(this)) {
       return;
     }
     // One that leads nowhere from the start would be made again and again, without an end.
     dirty |= !fresh && (execution.isStuck() || execution.isOutgrown());
     // A plan that newer facts may contradict begins nothing more; the next one is a moment away.
-    boolean begins = !dirty || (fresh && restlessness.makesDo(view.record(), now.mono()));
+    boolean begins = !dirty || (fresh && restlessness.makesDo(view.record(), step.mono()));
     if (begins) {
       restlessness.over();
-      begin(view, now, step);
+      begin(view, step);
     }
-    boolean wanted =
-        dirty && view.isDefined() && hold.isOver(view, members.keySet(), now.mono(), step);
+    boolean wanted = dirty && view.isDefined() && hold.isOver(view, members.keySet(), step);
     if (wanted) {
-      restlessness.wanted(now.mono());
+      restlessness.wanted(step.mono());
     }
     // Who waited for the plan to begin is heard before the next one: else it might never be.
     boolean hearsFirst = begins && !said.isEmpty();
     if (wanted && entries.isEmpty() && !hearsFirst) {
-      ask(view, now, step);
+      ask(view, step);
     }
   }
 
-  private void begin(View view, Now now, Step step) {
-    if (now.mayAct()) {
-      powerKeeper.keep(view, members.keySet(), entries, now, step);
-      execution.advance(view, now, step);
-      execution.letGo(view, now, step);
+  private void begin(View view, Step step) {
+    if (step.mayAct()) {
+      fences.restorePower(view, members.keySet(), step);
+      execution.advance(view, step);
+      execution.letGo(view, step);
     }
     if (fresh) {
       fresh = false;
-      List<LedgerEntry> news = notes.of(plan(), now.wall());
-      if (!news.isEmpty()) {
-        entries.note(news, step);
-      }
+      entries.note(notes.of(plan(), step.wall()), step);
     }
   }
 
-  private void ask(View view, Now now, Step step) {
+  private void ask(View view, Step step) {
     dirty = false;
     fresh = false;
     restlessness.asked(view.record());
-    forgetWhatMayHaveArrived(view.record(), now, step);
+    forgetWhatMayHaveArrived(view.record(), step);
     questions.ask(
         this,
-        question(view, Optional.empty(), now),
-        (plan, _, when, then) -> decided(plan, when, then),
+        inputs(view, Optional.empty(), step.wall()),
+        (plan, _, then) -> decided(plan, then),
         step);
   }
 
   /** What is to be decided on now; {@code without} an order, to see what depends on it. */
-  Question question(View view, Optional<OverrideFact> without, Now now) {
+  Supplier<PlanInputs> inputs(View view, Optional<OverrideFact> without, Instant at) {
     TreeMap<NodeName, MemberFacts> facts = new TreeMap<>();
     members.forEach((node, member) -> facts.put(node, member.facts()));
-    return new Question.Led(view.definitions(), view.record(), facts, without, now.wall());
+    return () -> PlanInputs.of(view.definitions(), view.record(), facts, without, at);
   }
 
-  private void decided(PreparedPlan plan, Now now, Step step) {
+  private void decided(PreparedPlan plan, Step step) {
     decisions++;
-    execution.replace(plan, now, step);
+    execution.replace(plan, step);
     if (!plan.plan().actions().isEmpty() && !plan.summary().equals(saidLast)) {
       step.say(plan.summary());
     }
@@ -423,8 +356,8 @@ final class Leadership {
    * Where a migration's source cannot tell any more whether it has sent the resource, what the
    * target knew is worth nothing: from now on a probe tells the truth, and it is asked for.
    */
-  private void forgetWhatMayHaveArrived(ClusterRecord record, Now now, Step step) {
-    if (!now.mayAct()) {
+  private void forgetWhatMayHaveArrived(ClusterRecord record, Step step) {
+    if (!step.mayAct()) {
       return;
     }
     members.forEach((node, member) -> {
@@ -432,7 +365,7 @@ final class Leadership {
         boolean begun = !member.prepared().contains(arrival.resource());
         if (begun && !canSourceTell(arrival, node, record)) {
           step.say(arrival.resource() + " may have come to " + node + ": its source cannot tell");
-          commands.forget(node, member, arrival.resource(), now, step);
+          member.forget(arrival.resource(), step);
         }
       }
     });
@@ -461,11 +394,11 @@ final class Leadership {
     return sending || (remembers && source.incarnation().equals(arrival.incarnation()));
   }
 
-  void tick(Now now, Step step) {
-    fences.tick(now, step);
+  void tick(Step step) {
+    fences.tick(step);
     // Nor is anything repeated that newer facts may contradict.
-    if (now.mayAct() && !dirty && !questions.isWaiting(this)) {
-      commands.tick(now, step);
+    if (step.mayAct() && !dirty && !questions.isWaiting(this)) {
+      execution.resend(step);
     }
   }
 }

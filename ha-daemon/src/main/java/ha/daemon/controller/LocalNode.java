@@ -76,7 +76,7 @@ final class LocalNode {
   }
 
   /** A term began; what was ordered in earlier ones and has not begun is dropped. */
-  void follow(Term newTerm, NodeName newLeader, Now now, Step step) {
+  void follow(Term newTerm, NodeName newLeader, Step step) {
     term = newTerm;
     leader = Optional.of(newLeader);
     step.add(new CoreEffect.CancelQueued());
@@ -86,7 +86,7 @@ final class LocalNode {
           attributes.say(name, value, ++version);
           unacknowledged.add(new Change.AttributeSet(version, name, value));
         });
-    report(now, step);
+    report(step);
   }
 
   void suspend(Step step) {
@@ -167,13 +167,13 @@ final class LocalNode {
   }
 
   /** Carries a command out, once; says each time that it arrived. */
-  void take(ControllerMessage.MemberCommand command, Now now, Step step) {
+  void take(ControllerMessage.MemberCommand command, Step step) {
     if (isNews(command)) {
       switch (command) {
-        case ControllerMessage.RunOperation o -> begin(o.commandId(), o.action(), false, now, step);
+        case ControllerMessage.RunOperation o -> begin(o.commandId(), o.action(), false, step);
         case ControllerMessage.Withdraw o -> {
           if (isNews(o.command())) {
-            refuse(o.command(), now, step);
+            refuse(o.command(), step);
           }
         }
         case ControllerMessage.CancelRecurring o -> cancelRecurring(o, step);
@@ -196,30 +196,25 @@ final class LocalNode {
   }
 
   /** It never begins; the leader hears that as it does of what the executor refused. */
-  private void refuse(ControllerMessage.RunOperation command, Now now, Step step) {
+  private void refuse(ControllerMessage.RunOperation command, Step step) {
     OperationRecord never = OperationRecord.cancelled(command.action(), "").numbered(++calls);
-    changed(
-        new Change.OperationEnded(++version, Optional.of(command.commandId()), never), now, step);
+    changed(new Change.OperationEnded(++version, Optional.of(command.commandId()), never), step);
   }
 
   /** Runs what no leader ordered, because there is none: looks, or stops. */
-  void runWithoutLeader(PlannedAction.Operation action, Now now, Step step) {
+  void runWithoutLeader(PlannedAction.Operation action, Step step) {
     retreats++;
-    begin("retreat." + incarnation + "." + retreats, action, true, now, step);
+    begin("retreat." + incarnation + "." + retreats, action, true, step);
   }
 
   private void begin(
-      String operationId,
-      PlannedAction.Operation action,
-      boolean withoutLeader,
-      Now now,
-      Step step) {
-    inFlight.put(operationId, new InFlight(operationId, term, now.wall(), action));
+      String operationId, PlannedAction.Operation action, boolean withoutLeader, Step step) {
+    inFlight.put(operationId, new InFlight(operationId, term, step.wall(), action));
     step.add(
         new CoreEffect.RunAgent(new OperationRequest(operationId, term, action, withoutLeader)));
   }
 
-  void ended(CoreEvent.OperationEnded event, Now now, Step step) {
+  void ended(CoreEvent.OperationEnded event, Step step) {
     // What a recurring operation says after its first answer is news, and answers no command.
     Optional<String> answered = event.operationId().filter(id -> inFlight.remove(id) != null);
     if (answered.isEmpty() && history.hasOutlivedPromotion(event.result())) {
@@ -232,28 +227,28 @@ final class LocalNode {
       history.add(result);
       former.forget(result.resource());
     }
-    changed(new Change.OperationEnded(++version, answered, result), now, step);
+    changed(new Change.OperationEnded(++version, answered, result), step);
   }
 
-  void remarked(OperationRemark remark, Now now, Step step) {
-    changed(new Change.Remarked(++version, remark), now, step);
+  void remarked(OperationRemark remark, Step step) {
+    changed(new Change.Remarked(++version, remark), step);
   }
 
   /** Says what is at stake while there is time to do something about it. */
-  void forced(ResourceId resource, String why, Now now, Step step) {
+  void forced(ResourceId resource, String why, Step step) {
     List<String> others =
         active().stream().filter(other -> !other.equals(resource)).map(ResourceId::value).toList();
     String text =
         why
             + "; now by force. If that fails too, the node may be fenced"
             + (others.isEmpty() ? "" : ", which takes down " + Results.few(others, ", "));
-    remarked(new OperationRemark.Unusual(resource, "stop", text), now, step);
+    remarked(new OperationRemark.Unusual(resource, "stop", text), step);
   }
 
-  void attribute(CoreEvent.AttributeSet set, Now now, Step step) {
+  void attribute(CoreEvent.AttributeSet set, Step step) {
     if (attributes.isNews(set.attribute(), set.value())) {
       attributes.say(set.attribute(), set.value(), ++version);
-      changed(new Change.AttributeSet(version, set.attribute(), set.value()), now, step);
+      changed(new Change.AttributeSet(version, set.attribute(), set.value()), step);
     }
   }
 
@@ -268,21 +263,19 @@ final class LocalNode {
   }
 
   /** Not kept here: whoever leads knows it, or it was not taken, which the agent sees. */
-  void order(CoreEvent.AttributeOrdered order, Now now, Step step) {
+  void order(CoreEvent.AttributeOrdered order, Step step) {
     version++;
     if (order.node().equals(self) && !LastingAttributes.is(order.attribute())) {
       attributes.say(order.attribute(), order.value(), version);
     }
     changed(
-        new Change.AttributeOrdered(version, order.node(), order.attribute(), order.value()),
-        now,
-        step);
+        new Change.AttributeOrdered(version, order.node(), order.attribute(), order.value()), step);
   }
 
-  void leave(Now now, Step step) {
+  void leave(Step step) {
     if (!leaving) {
       leaving = true;
-      changed(new Change.LeaveAsked(++version), now, step);
+      changed(new Change.LeaveAsked(++version), step);
     }
   }
 
@@ -299,18 +292,18 @@ final class LocalNode {
     arrivals.forget(resource);
   }
 
-  private void changed(Change change, Now now, Step step) {
+  private void changed(Change change, Step step) {
     unacknowledged.add(change);
     if (unacknowledged.size() <= SAID_AGAIN) {
-      report(now, step);
+      report(step);
     } else {
       send(new ControllerMessage.Report(term, incarnation, List.of(change)), step);
     }
   }
 
-  void tick(Now now, Step step) {
-    if (!unacknowledged.isEmpty() && now.mono().since(waitingSince).compareTo(RESEND) >= 0) {
-      report(now, step);
+  void tick(Step step) {
+    if (!unacknowledged.isEmpty() && step.mono().since(waitingSince).compareTo(RESEND) >= 0) {
+      report(step);
     }
   }
 
@@ -325,9 +318,9 @@ final class LocalNode {
     }
   }
 
-  private void report(Now now, Step step) {
+  private void report(Step step) {
     if (!unacknowledged.isEmpty()) {
-      waitingSince = now.mono();
+      waitingSince = step.mono();
       List<Change> first = unacknowledged.stream().limit(LONGEST_REPORT).toList();
       send(new ControllerMessage.Report(term, incarnation, first), step);
     }

@@ -20,13 +20,7 @@ final class MemberAttributes {
     this.entries = entries;
   }
 
-  void record(
-      ClusterRecord record,
-      NodeName node,
-      String name,
-      Optional<String> value,
-      Now now,
-      Step step) {
+  void record(ClusterRecord record, NodeName node, String name, Optional<String> value, Step step) {
     if (name.equals(WatchdogReport.ATTRIBUTE)) {
       return;
     }
@@ -35,7 +29,7 @@ final class MemberAttributes {
     if (Optional.ofNullable(present.get(name)).equals(value)) {
       return;
     }
-    LedgerEntry changed = new LedgerEntry.AttributeChanged(now.wall(), node, name, value, "agent");
+    LedgerEntry changed = new LedgerEntry.AttributeChanged(step.wall(), node, name, value, "agent");
     if (FenceProof.isAttribute(name)) {
       entries.note(List.of(changed), step);
     } else {
@@ -43,12 +37,12 @@ final class MemberAttributes {
     }
   }
 
-  void watchdog(ClusterRecord record, NodeName node, Optional<String> value, Now now, Step step) {
+  void watchdog(ClusterRecord record, NodeName node, Optional<String> value, Step step) {
     MemberState member = members.get(node);
     Optional<Duration> within = value.flatMap(WatchdogReport::read);
     if (member != null && !record.node(node).resetWithin().equals(within)) {
       entries.append(
-          new LedgerEntry.NodeWatched(now.wall(), node, member.incarnation(), within), step);
+          new LedgerEntry.NodeWatched(step.wall(), node, member.incarnation(), within), step);
     }
   }
 }

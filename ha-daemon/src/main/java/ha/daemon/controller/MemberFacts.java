@@ -8,4 +8,8 @@ record MemberFacts(boolean leaving, NodeHistory history, List<InFlight> inFlight
     history = history.copy();
     inFlight = List.copyOf(inFlight);
   }
+
+  static MemberFacts of(NodeReport report) {
+    return new MemberFacts(report.leaving(), new NodeHistory(report.history()), report.inFlight());
+  }
 }

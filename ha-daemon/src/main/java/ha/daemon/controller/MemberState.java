@@ -1,9 +1,13 @@
 package ha.daemon.controller;
 
+import ha.membership.agreement.AgreementEffect;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
+import ha.model.NodeName;
 import ha.model.OperationKey;
 import ha.model.ResourceId;
+import ha.model.Term;
+import ha.model.plan.PlannedAction;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -11,10 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the leader knows of one member of its term. */
+/**
+ * What the leader knows of one member of its term, and what it tells it to do; that is said again
+ * until the member has said that it arrived.
+ */
 final class MemberState {
   /**
    * Commands that a node is given before it has done the first of them: more than it runs at once
@@ -22,6 +32,11 @@ final class MemberState {
    */
   private static final int MOST_AT_ONCE = 200;
 
+  static final Duration RESEND = Duration.ofSeconds(1);
+
+  private final NodeName node;
+  private final Term term;
+  private final Supplier<String> commandIds;
   private final Incarnation incarnation;
   private final NodeHistory history;
   private final Arrivals arrivals;
@@ -35,8 +50,13 @@ final class MemberState {
   /** A command on its way. */
   private record Sent(ControllerMessage.MemberCommand command, MonoTime at) {}
 
-  MemberState(Incarnation incarnation, NodeReport report) {
-    this.incarnation = incarnation;
+  MemberState(
+      NodeName node, AgreementEffect.Member member, Term term, Supplier<String> commandIds) {
+    this.node = node;
+    this.term = term;
+    this.commandIds = commandIds;
+    incarnation = member.incarnation();
+    NodeReport report = NodeReport.of(member.report());
     history = new NodeHistory(report.history());
     arrivals = new Arrivals(report.arrivals());
     report.inFlight().forEach(this::began);
@@ -70,6 +90,16 @@ final class MemberState {
     return new MemberFacts(leaving, history, List.copyOf(inFlight.values()));
   }
 
+  NodeReport report() {
+    return new NodeReport(
+        version,
+        history.reported(),
+        List.copyOf(inFlight.values()),
+        new TreeMap<>(),
+        leaving,
+        arrivals.list());
+  }
+
   long version() {
     return version;
   }
@@ -88,30 +118,71 @@ final class MemberState {
 
   // ---- commands on their way -------------------------------------------------------------------
 
-  void sent(ControllerMessage.MemberCommand command, MonoTime now) {
-    unaccepted.put(command.commandId(), new Sent(command, now));
+  void run(PlannedAction.Operation action, Step step) {
+    String id = commandIds.get();
+    began(new InFlight(id, term, step.wall(), action));
+    send(new ControllerMessage.RunOperation(term, id, action), step);
   }
 
-  /** The command with that number has arrived; empty if that was known. */
-  Optional<ControllerMessage.MemberCommand> accepted(String commandId) {
-    return Optional.ofNullable(unaccepted.remove(commandId)).map(Sent::command);
+  /**
+   * Takes back what is not wanted any more and has not arrived, as far as anybody knows. It counts
+   * as under way until its end is reported, cancelled or not: it may have begun.
+   */
+  void withdraw(Predicate<OperationKey> wanted, Step step) {
+    for (Sent sent : List.copyOf(unaccepted.values())) {
+      if (sent.command() instanceof ControllerMessage.RunOperation run
+          && !wanted.test(run.action().key())) {
+        unaccepted.remove(run.commandId());
+        send(new ControllerMessage.Withdraw(term, commandIds.get(), run), step);
+      }
+    }
   }
 
-  /** Operations that were ordered and not heard of since. */
-  List<ControllerMessage.RunOperation> unacceptedRuns() {
-    return unaccepted.values().stream()
-        .map(Sent::command)
-        .filter(ControllerMessage.RunOperation.class::isInstance)
-        .map(ControllerMessage.RunOperation.class::cast)
-        .toList();
+  void cancel(PlannedAction.CancelRecurring c, Step step) {
+    OperationKey key = new OperationKey(c.resource(), c.operation(), c.interval());
+    history.removeRecurring(key);
+    inFlight.values().stream()
+        .filter(f -> f.key().equals(key))
+        .map(InFlight::operationId)
+        .toList()
+        .forEach(this::ended);
+    send(
+        new ControllerMessage.CancelRecurring(
+            term, commandIds.get(), c.resource(), c.operation(), c.interval()),
+        step);
   }
 
-  /** Commands that were sent that long ago and not heard of since. */
-  List<ControllerMessage.MemberCommand> unheard(Duration since, MonoTime now) {
-    return unaccepted.values().stream()
-        .filter(s -> now.since(s.at()).compareTo(since) >= 0)
-        .map(Sent::command)
-        .toList();
+  void forget(ResourceId resource, Step step) {
+    history.forget(resource);
+    arrivals.forget(resource);
+    send(new ControllerMessage.Forget(term, commandIds.get(), resource), step);
+  }
+
+  void expect(Arrival arrival, Step step) {
+    send(new ControllerMessage.ExpectArrival(term, commandIds.get(), arrival), step);
+  }
+
+  private void send(ControllerMessage.MemberCommand command, Step step) {
+    unaccepted.put(command.commandId(), new Sent(command, step.mono()));
+    step.send(node, command);
+  }
+
+  /** The command with that number has arrived. */
+  void accepted(String commandId) {
+    Sent sent = unaccepted.remove(commandId);
+    if (sent != null && sent.command() instanceof ControllerMessage.ExpectArrival e) {
+      arrivals.expect(e.arrival());
+      history.undate(e.resource());
+      prepared.add(e.resource());
+    }
+  }
+
+  /** Says again what was not heard of. */
+  void resend(Step step) {
+    unaccepted.values().stream()
+        .filter(sent -> step.mono().since(sent.at()).compareTo(RESEND) >= 0)
+        .toList()
+        .forEach(sent -> send(sent.command(), step));
   }
 
   /** Whether something is on its way that must not be overtaken by an operation. */
@@ -123,7 +194,7 @@ final class MemberState {
 
   // ---- operations ----------------------------------------------------------------------------
 
-  void began(InFlight operation) {
+  private void began(InFlight operation) {
     count(operation, 1);
     count(inFlight.put(operation.operationId(), operation), -1);
   }
@@ -157,14 +228,5 @@ final class MemberState {
   void ended(String operationId) {
     count(inFlight.remove(operationId), -1);
     unaccepted.remove(operationId);
-  }
-
-  void cancelled(OperationKey key) {
-    history.removeRecurring(key);
-    inFlight.values().stream()
-        .filter(f -> f.key().equals(key))
-        .map(InFlight::operationId)
-        .toList()
-        .forEach(this::ended);
   }
 }

@@ -1,5 +1,6 @@
 package ha.daemon.controller;
 
+import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Score;
@@ -31,7 +32,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Lays what operators ordered over what they defined. */
-final class Overlay {
+public final class Overlay {
   private final List<AttributeSet> clusterOptions;
   private final Map<ResourceId, ResourceDefinition> resources;
   private final List<Constraint> constraints;
@@ -40,6 +41,11 @@ final class Overlay {
     clusterOptions = new ArrayList<>(definitions.clusterOptions());
     resources = new LinkedHashMap<>(definitions.resources());
     constraints = new ArrayList<>(definitions.constraints());
+  }
+
+  /** The definitions with all that is ordered in the record laid over them. */
+  public static Definitions apply(Definitions definitions, ClusterRecord record, Instant at) {
+    return apply(definitions, overrides(definitions, record), at);
   }
 
   /** {@code definitions} as the overrides in force at {@code at} change them. */
@@ -122,12 +128,7 @@ final class Overlay {
           option(o.resource(), OptionNames.Resource.MANAGED, "false");
       case OperatorOverride.Move o -> move(o);
       case OperatorOverride.ReplicaBehind o ->
-          constraints.add(
-              location(
-                  o.key(),
-                  o.resource(),
-                  Optional.of(Role.PROMOTED),
-                  new Preference.OfNode(o.node(), Score.MINUS_INFINITY)));
+          locate(o.key(), o.resource(), Optional.of(Role.PROMOTED), o.node(), Score.MINUS_INFINITY);
       case OperatorOverride.Restart o -> targetRole(o.resource(), Role.STOPPED);
     }
   }
@@ -145,13 +146,11 @@ final class Overlay {
       ResourceDefinition definition, ResourceId resource, String key, String value) {
     boolean itself = definition.id().equals(resource);
     return switch (definition) {
-      case Primitive p -> itself ? primitiveWith(p, key, value) : p;
+      case Primitive p -> primitiveWith(p, resource, key, value);
       case Group g ->
           new Group(
               g.id(),
-              g.members().stream()
-                  .map(m -> m.id().equals(resource) ? primitiveWith(m, key, value) : m)
-                  .toList(),
+              g.members().stream().map(m -> primitiveWith(m, resource, key, value)).toList(),
               g.parameters(),
               itself ? with(g.options(), key, value) : g.options(),
               g.position());
@@ -172,13 +171,17 @@ final class Overlay {
               b.container(),
               b.network(),
               b.storage(),
-              b.child().map(p -> p.id().equals(resource) ? primitiveWith(p, key, value) : p),
+              b.child().map(p -> primitiveWith(p, resource, key, value)),
               itself ? with(b.options(), key, value) : b.options(),
               b.position());
     };
   }
 
-  private static Primitive primitiveWith(Primitive p, String key, String value) {
+  private static Primitive primitiveWith(
+      Primitive p, ResourceId resource, String key, String value) {
+    if (!p.id().equals(resource)) {
+      return p;
+    }
     return new Primitive(
         p.id(),
         p.agent(),
@@ -204,24 +207,10 @@ final class Overlay {
   private void move(OperatorOverride.Move move) {
     Optional<Role> role =
         isPromotable(move.resource()) ? Optional.of(Role.PROMOTED) : Optional.empty();
+    Score score = move.to().isPresent() ? Score.INFINITY : Score.MINUS_INFINITY;
     move.to()
-        .ifPresentOrElse(
-            to ->
-                constraints.add(
-                    location(
-                        move.key(),
-                        move.resource(),
-                        role,
-                        new Preference.OfNode(to, Score.INFINITY))),
-            () ->
-                move.from()
-                    .ifPresent(from ->
-                        constraints.add(
-                            location(
-                                move.key(),
-                                move.resource(),
-                                role,
-                                new Preference.OfNode(from, Score.MINUS_INFINITY)))));
+        .or(move::from)
+        .ifPresent(node -> locate(move.key(), move.resource(), role, node, score));
   }
 
   private boolean isPromotable(ResourceId resource) {
@@ -232,14 +221,15 @@ final class Overlay {
                 && AttributeSet.says(c.options(), OptionNames.Resource.PROMOTABLE, "true"));
   }
 
-  private static Location location(
-      String id, ResourceId resource, Optional<Role> role, Preference preference) {
-    return new Location(
-        id,
-        new Selector.Ids(List.of(resource)),
-        role,
-        preference,
-        Constraint.Discovery.ALWAYS,
-        SourcePosition.NONE);
+  private void locate(
+      String id, ResourceId resource, Optional<Role> role, NodeName node, Score score) {
+    constraints.add(
+        new Location(
+            id,
+            new Selector.Ids(List.of(resource)),
+            role,
+            new Preference.OfNode(node, score),
+            Constraint.Discovery.ALWAYS,
+            SourcePosition.NONE));
   }
 }

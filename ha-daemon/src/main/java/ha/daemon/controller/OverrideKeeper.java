@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 
 /** Lifts overrides that have done their work or have expired; a move leaves nothing behind. */
 final class OverrideKeeper {
@@ -26,10 +27,10 @@ final class OverrideKeeper {
   /** What a judgement on moves rests on; while it is the same, so is the judgement. */
   private record Seen(Term term, long decisions, Position position) {}
 
-  void keep(Leadership leadership, View view, Questions questions, Now now, Step step) {
+  void keep(Leadership leadership, View view, Questions questions, Step step) {
     if (questions.isWaiting(this)
         || !view.isDefined()
-        || !now.mayAct()
+        || !step.mayAct()
         || !leadership.entries().isEmpty()) {
       return;
     }
@@ -40,8 +41,8 @@ final class OverrideKeeper {
     }
     List<LedgerEntry> entries = new ArrayList<>();
     for (OverrideFact fact : view.record().overrides()) {
-      reasonToLift(fact, news, leadership, view, now)
-          .ifPresent(why -> entries.add(lifted(fact, why, now)));
+      reasonToLift(fact, news, leadership, view, step.now())
+          .ifPresent(why -> entries.add(lifted(fact, why, step.now())));
     }
     if (!entries.isEmpty()) {
       leadership.entries().append(entries, step);
@@ -49,7 +50,7 @@ final class OverrideKeeper {
       for (OverrideFact fact : view.record().overrides()) {
         if (fact.override() instanceof OperatorOverride.Move move
             && !mayBePulledBack(move, leadership, view)) {
-          Question without = leadership.question(view, Optional.of(fact), now);
+          Supplier<PlanInputs> without = leadership.inputs(view, Optional.of(fact), step.wall());
           questions.ask(this, without, judge(fact, move, seen, leadership), step);
         }
       }
@@ -77,10 +78,10 @@ final class OverrideKeeper {
   /** A move has done its work once everything stays where it is without it. */
   private static Questions.Then judge(
       OverrideFact fact, OperatorOverride.Move move, Seen seen, Leadership leadership) {
-    return (without, view, now, step) -> {
-      if (now.mayAct() && seen.equals(seen(leadership, view)) && stays(without.plan())) {
+    return (without, view, step) -> {
+      if (step.mayAct() && seen.equals(seen(leadership, view)) && stays(without.plan())) {
         String why = arrived(move, leadership.plan());
-        leadership.entries().append(lifted(fact, why, now), step);
+        leadership.entries().append(lifted(fact, why, step.now()), step);
       }
     };
   }

@@ -9,11 +9,10 @@ import java.util.TreeSet;
 /** Entries of one leadership that are on their way into the ledger. */
 final class PendingEntries {
   private final TreeSet<Long> tokens = new TreeSet<>();
-  private final Term term;
-  private long count;
+  private long lastToken;
 
   PendingEntries(Term term) {
-    this.term = term;
+    lastToken = term.number() << 20;
   }
 
   void append(LedgerEntry entry, Step step) {
@@ -21,16 +20,17 @@ final class PendingEntries {
   }
 
   void append(List<LedgerEntry> entries, Step step) {
-    long token = (term.number() << 20) + ++count;
-    tokens.add(token);
-    step.add(new ControllerEffect.ForAgreement(new AgreementEvent.Append(token, entries)));
+    if (!entries.isEmpty()) {
+      note(entries, step);
+      tokens.add(lastToken);
+    }
   }
 
   /** Entries for people to read: nothing waits for them, and nothing follows from them. */
   void note(List<LedgerEntry> entries, Step step) {
-    step.add(
-        new ControllerEffect.ForAgreement(
-            new AgreementEvent.Append((term.number() << 20) + ++count, entries)));
+    if (!entries.isEmpty()) {
+      step.add(new ControllerEffect.ForAgreement(new AgreementEvent.Append(++lastToken, entries)));
+    }
   }
 
   /** Whether these were entries of this leadership. */

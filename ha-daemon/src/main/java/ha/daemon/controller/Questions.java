@@ -3,6 +3,7 @@ package ha.daemon.controller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Plans that are being made. That takes as long as there is much to decide on, and whoever beats
@@ -16,14 +17,14 @@ final class Questions {
   /** What to do with a plan. */
   @FunctionalInterface
   interface Then {
-    void decided(PreparedPlan plan, View view, Now now, Step step);
+    void decided(PreparedPlan plan, View view, Step step);
   }
 
   private record Asked(long number, Object by, Then then) {}
 
-  void ask(Object by, Question question, Then then, Step step) {
+  void ask(Object by, Supplier<PlanInputs> inputs, Then then, Step step) {
     open.add(new Asked(++count, by, then));
-    step.add(new ControllerEffect.Decide(count, question));
+    step.add(new ControllerEffect.Decide(count, inputs));
   }
 
   /** Whether {@code by} waits for a plan. */
@@ -36,9 +37,9 @@ final class Questions {
     open.clear();
   }
 
-  void answered(CoreEvent.Decided event, View view, Now now, Step step) {
+  void answered(CoreEvent.Decided event, View view, Step step) {
     Optional<Asked> asked = open.stream().filter(a -> a.number() == event.number()).findFirst();
     open.removeIf(a -> a.number() == event.number());
-    asked.ifPresent(a -> a.then().decided(event.plan(), view, now, step));
+    asked.ifPresent(a -> a.then().decided(event.plan(), view, step));
   }
 }

@@ -2,6 +2,7 @@ package ha.daemon.controller;
 
 import ha.model.definition.AgentRef;
 import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
 import ha.model.definition.OperationDefinition;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.ClusterRecord;
@@ -14,7 +15,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Failures that say nothing any more, because what failed is defined in another way by now. */
-record Redefined(Directory before, Directory now) {
+public final class Redefined {
+  private Redefined() {}
+
   /** What an agent is asked for, and how; where that is written does not matter. */
   private record Asked(
       AgentRef agent, List<AttributeSet> parameters, Map<String, List<AttributeSet>> operations) {
@@ -28,22 +31,17 @@ record Redefined(Directory before, Directory now) {
     }
   }
 
-  /** New definitions are in force: orders such failures out of the record. */
-  static void forget(
-      Optional<Directory> before, View view, PendingEntries entries, Instant at, Step step) {
-    if (before.isPresent() && view.directory().isPresent()) {
-      List<LedgerEntry> forgets =
-          new Redefined(before.get(), view.directory().get()).forgets(view.record(), at);
-      if (!forgets.isEmpty()) {
-        entries.append(forgets, step);
-      }
-    }
+  /** What is recorded by itself once {@code next} takes the place of {@code now}. */
+  public static List<LedgerEntry> forgets(
+      Definitions now, Definitions next, ClusterRecord record, Instant at) {
+    return forgets(new Directory(now), new Directory(next), record, at);
   }
 
   /** A stop that failed is a matter of what may still run. */
-  List<LedgerEntry> forgets(ClusterRecord record, Instant at) {
+  static List<LedgerEntry> forgets(
+      Directory before, Directory now, ClusterRecord record, Instant at) {
     return record.failures().stream()
-        .filter(f -> isAnother(f) && !hasFailedStop(f, record))
+        .filter(f -> isAnother(f, before, now) && !hasFailedStop(f, record))
         .<LedgerEntry>map(f ->
             new LedgerEntry.FailuresCleared(
                 at,
@@ -55,7 +53,7 @@ record Redefined(Directory before, Directory now) {
         .toList();
   }
 
-  private boolean isAnother(FailureFact failure) {
+  private static boolean isAnother(FailureFact failure, Directory before, Directory now) {
     Optional<Asked> then = before.primitive(failure.resource()).map(Asked::by);
     return then.isPresent()
         && (!then.equals(now.primitive(failure.resource()).map(Asked::by))

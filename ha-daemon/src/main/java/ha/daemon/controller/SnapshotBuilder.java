@@ -28,13 +28,13 @@ final class SnapshotBuilder {
   private final Definitions definitions;
   private final ClusterRecord record;
   private final Instant at;
-  private final LastingFailures lasting;
+  private final Directory directory;
 
   SnapshotBuilder(Definitions definitions, ClusterRecord record, Instant at) {
     this.definitions = definitions;
     this.record = record;
     this.at = at;
-    this.lasting = new LastingFailures(new Directory(definitions), record, at);
+    this.directory = new Directory(definitions);
   }
 
   /** For a leader, who has quorum. */
@@ -126,7 +126,8 @@ final class SnapshotBuilder {
   }
 
   private List<OperationRecord> history(NodeName name, MemberFacts member) {
-    List<OperationRecord> all = new ArrayList<>(lasting.of(name, member.history()));
+    List<OperationRecord> all =
+        new ArrayList<>(FailureRules.lasting(name, member.history(), directory, record, at));
     all.addAll(member.history().records());
     all.addAll(pending(member.inFlight()));
     return all;

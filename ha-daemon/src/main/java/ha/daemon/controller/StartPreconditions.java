@@ -30,8 +30,13 @@ final class StartPreconditions {
     this.members = members;
   }
 
-  /** Why it must not begin yet, as a clause for people; empty if it may. */
-  Optional<String> objection(PlannedAction.Operation action) {
+  /** Why it must not begin yet; empty if it may. */
+  Optional<HeldBack> objection(PlannedAction.Operation action) {
+    return why(action)
+        .map(why -> new HeldBack(action, why, "hactl cleanup " + action.base().base()));
+  }
+
+  private Optional<String> why(PlannedAction.Operation action) {
     return switch (action.operation()) {
       case "start" ->
           unplanned().or(() -> isOfCopies(action) ? Optional.empty() : elsewhere(action));
@@ -62,7 +67,7 @@ final class StartPreconditions {
     return members.entrySet().stream()
         .filter(e ->
             e.getValue().inFlight().stream()
-                .anyMatch(f -> changesState(f) && !isOfThisPlan(e.getKey(), f)))
+                .anyMatch(f -> changesState(f) && !transition.isRunning(e.getKey(), f.key())))
         .findFirst()
         .map(e -> "something else is under way on " + e.getKey());
   }
@@ -73,7 +78,7 @@ final class StartPreconditions {
     return member == null
         || member.inFlight().stream()
             .filter(f -> f.resource().equals(action.resource()))
-            .allMatch(f -> !changesState(f) || isOfThisPlan(action.node(), f));
+            .allMatch(f -> !changesState(f) || transition.isRunning(action.node(), f.key()));
   }
 
   private static boolean changesState(InFlight operation) {
@@ -81,10 +86,6 @@ final class StartPreconditions {
       case "start", "stop", "promote", "demote", "migrate_to", "migrate_from" -> true;
       case String ignored -> false;
     };
-  }
-
-  private boolean isOfThisPlan(NodeName node, InFlight operation) {
-    return transition.running(node, operation.key(), _ -> true).isPresent();
   }
 
   // ---- start ---------------------------------------------------------------------------------
@@ -118,8 +119,7 @@ final class StartPreconditions {
     for (int i : transition.prepared().operationsOn(action.base())) {
       boolean probe =
           transition.action(i) instanceof PlannedAction.Operation o
-              && o.operation().equals("monitor")
-              && o.interval().isZero()
+              && o.key().probes()
               && o.base().base().equals(action.base().base())
               && !o.node().equals(action.node());
       if (probe && transition.progress(i) != Progress.DONE) {

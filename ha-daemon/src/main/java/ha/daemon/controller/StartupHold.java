@@ -49,8 +49,8 @@ final class StartupHold {
     return missing;
   }
 
-  boolean isOver(View view, Collection<NodeName> members, MonoTime now, Step step) {
-    Set<NodeName> missing = waitingFor(view, members, now);
+  boolean isOver(View view, Collection<NodeName> members, Step step) {
+    Set<NodeName> missing = waitingFor(view, members, step.mono());
     if (!missing.isEmpty() && !said) {
       said = true;
       step.say(

@@ -2,6 +2,7 @@ package ha.daemon.controller;
 
 import ha.api.ProgressPage.Kind;
 import ha.api.ProgressPage.ProgressEvent;
+import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.time.Instant;
@@ -9,9 +10,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Effects of one step, in the order wanted. */
+/** One step of the controller: its moment, and its effects in the order wanted. */
 final class Step {
   private final List<ControllerEffect> effects = new ArrayList<>();
+  private final Now now;
+
+  Step(Now now) {
+    this.now = now;
+  }
+
+  Now now() {
+    return now;
+  }
+
+  MonoTime mono() {
+    return now.mono();
+  }
+
+  Instant wall() {
+    return now.wall();
+  }
+
+  boolean mayAct() {
+    return now.mayAct();
+  }
 
   List<ControllerEffect> effects() {
     return effects;
@@ -30,12 +52,13 @@ final class Step {
   }
 
   void progress(
-      Instant at,
       Kind kind,
       Optional<ResourceId> resource,
       Optional<NodeName> node,
       String text,
       String detail) {
-    add(new ControllerEffect.Progress(new ProgressEvent(at, kind, resource, node, text, detail)));
+    add(
+        new ControllerEffect.Progress(
+            new ProgressEvent(wall(), kind, resource, node, text, detail)));
   }
 }

@@ -66,32 +66,32 @@ final class StopWithoutLeader {
     return left ? Collections.emptySortedSet() : local.activeOrExpected();
   }
 
-  void consider(
-      LocalNode local, View view, NodeName self, Questions questions, Now now, Step step) {
+  void consider(LocalNode local, View view, NodeName self, Questions questions, Step step) {
     boolean wanted =
-        local.isLeaving() || (isOverdue(view, now.mono()) && givesUp(view.definitions()));
-    if (!wanted || left || !local.isIdle() || now.mono().before(nextLook)) {
+        local.isLeaving() || (isOverdue(view, step.mono()) && givesUp(view.definitions()));
+    if (!wanted || left || !local.isIdle() || step.mono().before(nextLook)) {
       return;
     }
     if (!view.isDefined()) {
-      nothingToDo(local, now, step);
+      nothingToDo(local, step);
     } else if (!questions.isWaiting(this)) {
       long known = local.version();
+      PlanInputs inputs = inputs(local, view, self, step.now());
       questions.ask(
           this,
-          question(local, view, self, now),
-          (plan, _, then, after) -> {
+          () -> inputs,
+          (plan, _, then) -> {
             // What was found out since may say something else: it is asked anew.
-            if (known == local.version() && local.isIdle() && !then.pledged()) {
-              goOn(local, self, plan, then, after);
+            if (known == local.version() && local.isIdle() && !then.now().pledged()) {
+              goOn(local, self, plan, then);
             }
           },
           step);
     }
   }
 
-  private void nothingToDo(LocalNode local, Now now, Step step) {
-    nextLook = now.mono().plus(PAUSE);
+  private void nothingToDo(LocalNode local, Step step) {
+    nextLook = step.mono().plus(PAUSE);
     if (keeps(local).isEmpty() && local.isLeaving()) {
       left = true;
       step.say("nothing runs here and there is no quorum to say goodbye to: leaving");
@@ -135,7 +135,7 @@ final class StopWithoutLeader {
    * What is next is to be found out. A daemon that has just begun has not looked yet, and must not
    * say that nothing runs here (S3).
    */
-  private Question question(LocalNode local, View view, NodeName self, Now now) {
+  private PlanInputs inputs(LocalNode local, View view, NodeName self, Now now) {
     Definitions definitions = view.definitions();
     SortedMap<String, String> attributes = new TreeMap<>();
     if (!disowned) {
@@ -146,17 +146,17 @@ final class StopWithoutLeader {
     // The policy says itself what is demoted; for all else everything is to be stopped.
     Definitions meant = retreating(definitions, !onlyDemotes);
     Snapshot alone = alone(local, self, attributes, !onlyDemotes);
-    return new Question.Unled(meant, alone, now.wall());
+    return new PlanInputs(meant, alone, now.wall());
   }
 
-  private void goOn(LocalNode local, NodeName self, PreparedPlan plan, Now now, Step step) {
+  private void goOn(LocalNode local, NodeName self, PreparedPlan plan, Step step) {
     List<PlannedAction.Operation> next = firstSteps(plan, self);
     next.forEach(action -> {
       step.say("without quorum: " + action.operation() + " " + action.resource());
-      local.runWithoutLeader(action, now, step);
+      local.runWithoutLeader(action, step);
     });
     if (next.isEmpty()) {
-      nothingToDo(local, now, step);
+      nothingToDo(local, step);
     }
   }
 

@@ -75,14 +75,17 @@ final class Transition {
     return OptionalInt.empty();
   }
 
+  boolean isRunning(NodeName node, OperationKey key) {
+    return running(node, key, _ -> true).isPresent();
+  }
+
   /** Whether a node is still to be asked what runs there. */
   boolean awaitsProbeOn(NodeName node) {
     for (int i = 0; i < progress.length; i++) {
       boolean probe =
           action(i) instanceof PlannedAction.Operation o
               && o.node().equals(node)
-              && o.operation().equals("monitor")
-              && o.interval().isZero();
+              && o.key().probes();
       if (probe && progress[i] != Progress.DONE && progress[i] != Progress.FAILED) {
         return true;
       }

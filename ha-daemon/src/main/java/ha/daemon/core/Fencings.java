@@ -10,9 +10,7 @@ import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.Incarnation;
 import ha.model.NodeName;
-import ha.model.Turns;
 import ha.model.plan.PlannedAction.FenceMode;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -114,13 +112,11 @@ final class Fencings {
     long request = - ++requests;
     open.put(request, new Fenced(e.node(), e.incarnation(), true, true, true));
     out.add(
-        new CoreEffect.Fence(
+        CoreEffect.Fence.now(
             request,
             e.node(),
             e.incarnation(),
             FenceMode.ON,
-            Duration.ZERO,
-            Turns.ANY_TIME,
             "this node may have switched it off before it ended itself"));
     return Optional.empty();
   }
@@ -166,11 +162,7 @@ final class Fencings {
               new AgreementEvent.FenceFailed(
                   fenced.node(), fenced.incarnation(), "", withdrawn.why()));
       case OnEnded on -> {
-        out.add(
-            new CoreEffect.Say(
-                on.on()
-                    ? fenced.node() + " is switched on again"
-                    : fenced.node() + " stays off: " + on.detail()));
+        out.add(new CoreEffect.Say(on.sentence(fenced.node())));
         boolean later = isOpen(fenced.node()) || (fenced.restores() && !on.on());
         yield Optional.of(new AgreementEvent.PowerRestored(fenced.node(), later));
       }
@@ -186,9 +178,7 @@ final class Fencings {
   Optional<ControllerEvent> powerEnded(CoreEvent.FenceProgressed e) {
     Fenced fenced = open.get(e.request());
     return fenced != null && !isOfLeader(e.request()) && e.progress() instanceof OnEnded on
-        ? Optional.of(
-            new ControllerEvent.PowerEnded(
-                fenced.node(), on.on() ? Optional.empty() : Optional.of(on.detail())))
+        ? Optional.of(new ControllerEvent.PowerEnded(fenced.node(), on.staysOff()))
         : Optional.empty();
   }
 

@@ -357,7 +357,7 @@ public final class NodeCore {
         tally.asked(e.number(), now);
         out.add(
             new CoreEffect.Elsewhere(
-                Lane.PLAN, () -> new CoreEvent.Decided(e.number(), e.question().answer(decider))));
+                Lane.PLAN, () -> new CoreEvent.Decided(e.number(), e.answer(decider))));
       }
       case ControllerEffect.Leave ignored -> {
         mayLeave = true;

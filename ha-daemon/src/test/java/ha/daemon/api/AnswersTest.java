@@ -18,7 +18,7 @@ import ha.api.ResourceStatus.Instance;
 import ha.api.ResourceStatus.State;
 import ha.api.SituationAnswer;
 import ha.daemon.controller.Controller.LeaderView;
-import ha.daemon.controller.Forecast;
+import ha.daemon.controller.PlanInputs;
 import ha.daemon.proof.FenceProof;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
@@ -81,8 +81,7 @@ final class AnswersTest extends HandlerScene {
                 "start web on alice",
                 "0.2 s"));
     ApiView s = leading();
-    var inputs =
-        Forecast.inputs(definitions().orElseThrow(), record, s.leading().orElseThrow(), AT);
+    var inputs = PlanInputs.of(definitions().orElseThrow(), record, s.leading().orElseThrow(), AT);
     plan = Scheduler.decide(inputs.definitions(), inputs.snapshot(), AT);
 
     Explanation web =
@@ -142,7 +141,7 @@ final class AnswersTest extends HandlerScene {
   /** What is said first of it, by the plan that follows from the situation. */
   private Answer explained(String name) {
     LeaderView leading = leading().leading().orElseThrow();
-    var inputs = Forecast.inputs(inForce.orElseThrow(), record, leading, AT);
+    var inputs = PlanInputs.of(inForce.orElseThrow(), record, leading, AT);
     plan = Scheduler.decide(inputs.definitions(), inputs.snapshot(), AT);
     return answer(call(Endpoints.EXPLAIN, "resource=" + name, "", leading()), Explanation.class)
         .answers()

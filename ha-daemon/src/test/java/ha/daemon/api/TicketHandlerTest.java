@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.Order;
 import ha.api.Order.TicketOrder.State;
 import ha.daemon.call.Considered;
-import ha.daemon.controller.Forecast;
+import ha.daemon.controller.PlanInputs;
 import ha.model.definition.Definitions;
 import ha.model.ledger.LedgerEntry;
 import ha.model.plan.Decision;
@@ -48,8 +48,7 @@ final class TicketHandlerTest extends HandlerScene {
 
   /** What becomes of web, which runs on alice. */
   private Decision.Kind fate(Instant at) {
-    Forecast.Inputs inputs =
-        Forecast.inputs(definitions, record, leading().leading().orElseThrow(), at);
+    PlanInputs inputs = PlanInputs.of(definitions, record, leading().leading().orElseThrow(), at);
     Plan decided = Scheduler.decide(inputs.definitions(), inputs.snapshot(), at);
     return decided.decisions().stream()
         .filter(d -> d.resource().equals(WEB))

@@ -64,7 +64,7 @@ final class LastingFailuresTest {
             false);
     ClusterRecord record = ClusterRecord.EMPTY.apply(new Position(Term.NONE, 1), failure);
     Directory directory = new Directory(Samples.read(YAML).orElseThrow());
-    return new LastingFailures(directory, record, EPOCH).of(ALICE, known);
+    return FailureRules.lasting(ALICE, known, directory, record, EPOCH);
   }
 
   @Test

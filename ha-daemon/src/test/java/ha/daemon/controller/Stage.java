@@ -147,7 +147,7 @@ final class Stage {
     List<ControllerEffect.Decide> now = List.copyOf(asked);
     asked.clear();
     for (ControllerEffect.Decide decide : now) {
-      PreparedPlan prepared = decide.question().answer(decider);
+      PreparedPlan prepared = decide.answer(decider);
       effects.addAll(step(new CoreEvent.Decided(decide.number(), prepared)));
     }
     return effects;

@@ -189,7 +189,7 @@ final class Together {
           });
       case CoreEffect.RunAgent e -> waiting.add(() -> run(name, e.request()));
       case ControllerEffect.Decide e -> {
-        PreparedPlan plan = e.question().answer(Scheduler::decide);
+        PreparedPlan plan = e.answer(Scheduler::decide);
         step(name, new CoreEvent.Decided(e.number(), plan));
       }
       case CoreEffect.WakeAt e -> wakes.put(name, e.moment());
