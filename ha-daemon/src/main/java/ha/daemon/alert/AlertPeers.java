@@ -2,21 +2,16 @@ package ha.daemon.alert;
 
 import ha.api.AlertRelay;
 import ha.api.ApiError;
-import ha.api.ApiJson;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.Mailbox;
 import ha.api.Mailboxes;
-import ha.api.Queries;
-import ha.api.QueryString;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.definition.Definitions;
-import ha.model.json.Json;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +27,6 @@ import org.slf4j.LoggerFactory;
 /** What this node asks of the others about alerts. */
 final class AlertPeers {
   private static final Logger LOG = LoggerFactory.getLogger("had");
-  private static final int OK = 200;
   private static final Duration SHARING = Duration.ofSeconds(2);
 
   /** For one delivery that somebody waits for: a call that is passed on is given up after 45 s. */
@@ -76,7 +70,7 @@ final class AlertPeers {
     }
     asked.forEach((node, answer) -> {
       ApiReply reply = answer.join();
-      if (reply.status() == OK) {
+      if (reply.succeeded()) {
         Mailboxes theirs = read(node, reply);
         for (String name : mine.byName().keySet()) {
           Mailbox said = theirs.of(name);
@@ -84,7 +78,7 @@ final class AlertPeers {
           store.changeShared(boxes -> boxes.with(name, box -> box.merged(believed)));
         }
       }
-      Duration pause = reply.status() == OK ? Speaker.SIGN_OF_LIFE : SHARING.multipliedBy(2);
+      Duration pause = reply.succeeded() ? Speaker.SIGN_OF_LIFE : SHARING.multipliedBy(2);
       exchanges.put(node, new Exchange(sight.term(), mine, sight.now().plus(pause)));
     });
   }
@@ -92,7 +86,7 @@ final class AlertPeers {
   /** What one node answers must not keep this one from sending. */
   private static Mailboxes read(NodeName node, ApiReply reply) {
     try {
-      return ApiJson.read(reply.body().getBytes(StandardCharsets.UTF_8), Mailboxes.class);
+      return reply.read(Mailboxes.class);
     } catch (IllegalArgumentException e) {
       LOG.warn("what {} knows of alerts cannot be read; some may be told twice", node);
       return Mailboxes.NONE;
@@ -106,19 +100,12 @@ final class AlertPeers {
       return false;
     }
     NodeName node = able.get(Math.floorMod(turn, able.size()));
-    return ask(Endpoints.RELAY_ALERTS, node, relay, LONGEST.plus(SHARING)).join().status() == OK;
+    return ask(Endpoints.RELAY_ALERTS, node, relay, LONGEST.plus(SHARING)).join().succeeded();
   }
 
   private <Q extends Record> CompletableFuture<ApiReply> ask(
       Endpoint<Q, ?> endpoint, NodeName node, Q request, Duration patience) {
-    String query = QueryString.of(new Queries.OfNode(node));
-    return api.apply(
-            new ApiCall(
-                endpoint.method().name(),
-                endpoint.path(),
-                query,
-                Json.text(request),
-                "had@" + self))
+    return api.apply(ApiCall.toNode(node, endpoint, request, "had@" + self))
         .completeOnTimeout(SILENT, patience.toMillis(), TimeUnit.MILLISECONDS);
   }
 }

@@ -9,7 +9,6 @@ import ha.api.AlertMessage;
 import ha.api.AlertRelay;
 import ha.api.AlertTest;
 import ha.api.ApiError;
-import ha.api.ApiJson;
 import ha.api.Endpoints;
 import ha.api.Here;
 import ha.api.Mailboxes;
@@ -25,7 +24,6 @@ import ha.model.definition.AlertKind;
 import ha.model.definition.Definitions;
 import ha.model.key.Spelling;
 import ha.model.yaml.NodeConfig;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -246,23 +244,22 @@ public final class Alerting {
 
   /** Answers a call to one of the endpoints of alerts. */
   public ApiReply answer(ApiCall call) throws InterruptedException {
-    byte[] body = call.body().getBytes(StandardCharsets.UTF_8);
+
     try {
-      if (call.path().equals(Endpoints.SHARE_ALERTS.path())) {
-        Mailboxes theirs = ApiJson.read(body, Mailboxes.class);
+      if (call.isTo(Endpoints.SHARE_ALERTS)) {
+        Mailboxes theirs = call.read(Mailboxes.class);
         speaker.heard(office.clock().now());
         store.changeShared(boxes -> boxes.merged(theirs));
         return ApiReply.ok(store.shared());
       }
-      if (call.path().equals(Endpoints.RELAY_ALERTS.path())) {
-        return relay(ApiJson.read(body, AlertRelay.class));
+      if (call.isTo(Endpoints.RELAY_ALERTS)) {
+        return relay(call.read(AlertRelay.class));
       }
-      return call.path().equals(Endpoints.TEST_ALERTS.path())
-          ? test(ApiJson.read(body, AlertTest.class).recipient(), call.author())
+      return call.isTo(Endpoints.TEST_ALERTS)
+          ? test(call.read(AlertTest.class).recipient(), call.author())
           : shown(couriers.values());
     } catch (IllegalArgumentException e) {
-      return ApiReply.failed(
-          ApiError.Kind.USAGE, String.valueOf(e.getMessage()), "see docs/API.md");
+      return ApiReply.malformed(e);
     }
   }
 

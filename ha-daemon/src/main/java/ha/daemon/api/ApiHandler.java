@@ -92,7 +92,7 @@ public final class ApiHandler {
 
   /** Whether only the leader can answer well, so that others pass the call on. */
   public static boolean needsLeader(ApiCall call) {
-    return Endpoints.find(call.method(), call.path())
+    return call.endpoint()
         .filter(e -> !e.equals(Endpoints.HERE) && !e.equals(Endpoints.METRIC_FACTS))
         .isPresent();
   }
@@ -100,7 +100,7 @@ public final class ApiHandler {
   /** The node that alone can answer, if it is one node's own affair. */
   public static Optional<NodeName> nodeThatKnows(ApiCall call) {
     try {
-      Optional<Endpoint<?, ?>> endpoint = Endpoints.find(call.method(), call.path());
+      Optional<Endpoint<?, ?>> endpoint = call.endpoint();
       if (endpoint.filter(AT_THE_NODE_ASKED::contains).isPresent()) {
         return Optional.of(call.askedAt());
       }
@@ -122,13 +122,13 @@ public final class ApiHandler {
    * moves or stops what runs there first.
    */
   public static Optional<ApiReply> refusal(ApiCall call, Supplier<ApiView> situation) {
-    if (!call.path().equals(Endpoints.RESTART_DAEMON.path())) {
+    if (!call.isTo(Endpoints.RESTART_DAEMON)) {
       return Optional.empty();
     }
     ApiView s = situation.get();
     boolean handsOff =
         s.definitions()
-            .filter(d -> d.witnesses().contains(s.self()) || new Claims(s, d).isHandsOff(s.self()))
+            .filter(d -> d.witnesses().contains(s.self()) || s.isHandsOff(s.self(), d))
             .isPresent();
     return handsOff
         ? Optional.empty()
@@ -143,7 +143,7 @@ public final class ApiHandler {
   public List<ApiEffect> call(
       long number, ApiCall call, Supplier<ApiView> situation, MonoTime now) {
     List<ApiEffect> out = new ArrayList<>();
-    Optional<Endpoint<?, ?>> endpoint = Endpoints.find(call.method(), call.path());
+    Optional<Endpoint<?, ?>> endpoint = call.endpoint();
     if (endpoint.isEmpty()) {
       String message = "no such endpoint: " + call.method() + " " + call.path();
       answer(number, ApiReply.failed(Kind.NOT_FOUND, message, ""), out);
@@ -169,9 +169,7 @@ public final class ApiHandler {
   private static void write(long number, Lane lane, Record answer, List<ApiEffect> out) {
     out.add(
         new ApiEffect.Consider(
-            number,
-            lane == Lane.URGENT ? lane : Lane.SHORT,
-            () -> new Considered.Answered(ApiReply.ok(answer))));
+            number, lane == Lane.URGENT ? lane : Lane.SHORT, () -> Considered.answered(answer)));
   }
 
   // ---- considering ---------------------------------------------------------------------------
@@ -279,8 +277,7 @@ public final class ApiHandler {
     try {
       query = QueryString.read(call.query(), Queries.OfProgress.class);
     } catch (IllegalArgumentException e) {
-      String message = String.valueOf(e.getMessage());
-      answer(number, ApiReply.failed(Kind.USAGE, message, "see docs/API.md"), out);
+      answer(number, ApiReply.malformed(e), out);
       return;
     }
     Duration patience = query.patience().orElse(Duration.ZERO);

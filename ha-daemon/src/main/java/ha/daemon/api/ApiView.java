@@ -1,21 +1,31 @@
 package ha.daemon.api;
 
+import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.MetricFacts;
 import ha.api.NodeStatus.LinkStatus;
 import ha.api.StatusProblem;
+import ha.daemon.call.Refusal;
+import ha.daemon.controller.Absence;
 import ha.daemon.controller.Controller.LeaderView;
 import ha.daemon.controller.NodeReport;
+import ha.daemon.controller.PlanInputs;
 import ha.model.NodeName;
 import ha.model.Term;
+import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
+import ha.model.definition.OptionNames;
 import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.NodeFact;
 import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.Revision;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -59,17 +69,64 @@ public record ApiView(
 
   /** Reports of all members on the leader, of this node alone elsewhere. */
   SortedMap<NodeName, NodeReport> reports() {
-    return leading.map(LeaderView::members).orElseGet(this::ownOnly);
-  }
-
-  private SortedMap<NodeName, NodeReport> ownOnly() {
-    TreeMap<NodeName, NodeReport> only = new TreeMap<>();
-    only.put(self, own);
-    return only;
+    return leading.map(LeaderView::members).orElseGet(() -> new TreeMap<>(Map.of(self, own)));
   }
 
   Contacts contacts() {
     return new Contacts(links);
+  }
+
+  /** How a node stands, as far as this node knows. */
+  Standing standing(NodeName name) {
+    NodeFact fact = record.node(name);
+
+    if (leading.isPresent() && leading.get().members().containsKey(name)) {
+      return leading.get().members().get(name).leaving() ? Standing.LEAVING : Standing.MEMBER;
+    }
+    if (leading.isPresent() && fact.standing() == Standing.MEMBER) {
+      return leading.get().waitingFor().contains(name) ? Standing.UNSEEN : Standing.LOST;
+    }
+    if (Absence.isOverdue(record, name, at)) {
+      return Standing.LOST;
+    }
+    boolean unheard =
+        leader.isEmpty() && quorum.waiting().map(w -> w.nodes().contains(name)).orElse(false);
+    return unheard && fact.standing() == Standing.MEMBER ? Standing.LOST : fact.standing();
+  }
+
+  /** Number of the definitions in force; 0 while there are none. */
+  long revision() {
+    return record.revision().map(Revision::number).orElse(0L);
+  }
+
+  /** The definitions in force, for what only a leader can answer. */
+  Definitions whileLeading() throws Refusal {
+    return definitions.filter(_ -> leading.isPresent()).orElseThrow(this::noLeader);
+  }
+
+  Refusal noLeader() {
+    if (leader.isPresent()) {
+      return new Refusal(
+          Kind.NO_QUORUM, "the leader changed meanwhile: it is " + leader.get(), "try again");
+    }
+    String wayOut = quorum.waiting().map(w -> w.wayOut()).orElse("hactl status");
+    return new Refusal(Kind.NO_QUORUM, "nobody leads: " + quorum.reason(), wayOut);
+  }
+
+  /** What the leader would decide on now. */
+  PlanInputs planInputs(Definitions defined) {
+    return PlanInputs.of(defined, record, leading.orElseThrow(), at);
+  }
+
+  /** Whether nothing is to be done in the whole cluster, by an order or by the definitions. */
+  boolean inMaintenance(Definitions defined) {
+    return record.override("maintenance").isPresent()
+        || AttributeSet.says(defined.clusterOptions(), OptionNames.Cluster.MAINTENANCE, "true");
+  }
+
+  /** Whether an operator wants nothing to be done to a node, so that it is not fenced either. */
+  boolean isHandsOff(NodeName node, Definitions defined) {
+    return inMaintenance(defined) || record.override("maintenance/" + node).isPresent();
   }
 
   boolean isToBeFenced(NodeName node) {

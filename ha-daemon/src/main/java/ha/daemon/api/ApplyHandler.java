@@ -2,12 +2,13 @@ package ha.daemon.api;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
-import ha.api.ApiError;
+import ha.api.ApiError.Kind;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.NodeNeeds;
 import ha.api.PlanSummary;
 import ha.daemon.call.Considered;
+import ha.daemon.call.Refusal;
 import ha.daemon.controller.Decider;
 import ha.daemon.controller.Redefined;
 import ha.membership.agreement.Build;
@@ -47,11 +48,14 @@ public final class ApplyHandler {
     this.prepare = prepare;
   }
 
-  Considered take(ApplyRequest request, String author, ApiView s, Decider decider) {
-    long base = s.record().revision().map(Revision::number).orElse(0L);
+  Considered take(ApplyRequest request, String author, ApiView s, Decider decider) throws Refusal {
+    if (s.leading().isEmpty()) {
+      throw s.noLeader();
+    }
+    long base = s.revision();
     if (request.base().isPresent() && request.base().get() != base) {
-      return Considered.refused(
-          ApiError.Kind.CONFLICT,
+      throw new Refusal(
+          Kind.CONFLICT,
           "revision "
               + base
               + " is in force, not "
@@ -60,15 +64,12 @@ public final class ApplyHandler {
           "hactl config diff " + Shell.word(request.file()) + ", then apply again");
     }
     ReadResult read = reader.apply(request.file(), request.yaml());
-    Optional<ApiError> harm = read.definitions().flatMap(next -> harm(s, next));
-    if (harm.isPresent()) {
-      return new Considered.Refused(harm.get());
-    }
     List<Finding> findings = new ArrayList<>(read.findings());
-    s.definitions()
-        .ifPresent(now ->
-            read.definitions()
-                .ifPresent(next -> findings.addAll(LinkChanges.needingRestart(now, next))));
+    if (read.definitions().isPresent()) {
+      Definitions next = read.definitions().get();
+      requireHarmless(s, next);
+      s.definitions().ifPresent(now -> findings.addAll(LinkChanges.needingRestart(now, next)));
+    }
     List<Finding> undone = Undone.by(request.yaml(), s.record().revisions());
     findings.addAll(undone);
     String before = s.record().revision().map(Revision::yaml).orElse("");
@@ -89,7 +90,7 @@ public final class ApplyHandler {
     prepare.accept(request.yaml());
     List<LedgerEntry> entries = new ArrayList<>();
     // Before the definitions: nobody is ever defined and not known to hold nothing.
-    read.definitions().ifPresent(next -> entries.addAll(Newcomers.entries(s, next)));
+    read.definitions().ifPresent(next -> entries.addAll(NodeChanges.newcomers(s, next)));
     entries.add(
         new LedgerEntry.DefinitionsApplied(s.at(), request.yaml(), author, request.reason()));
     return new Considered.ToRecord(
@@ -128,37 +129,47 @@ public final class ApplyHandler {
         });
   }
 
-  private static ApiError unknownToOlder(String what) {
-    return ApiError.of(
-        ApiError.Kind.REFUSED,
-        what + " is unknown to a node with an older version of had",
-        "hactl status says which; install the newer one there first");
+  private static void requireFormat(int format, boolean used, String what, ApiView s)
+      throws Refusal {
+    if (used && s.format() < format) {
+      throw new Refusal(
+          Kind.REFUSED,
+          what + " is unknown to a node with an older version of had",
+          "hactl status says which; install the newer one there first");
+    }
   }
 
-  /** What must not come into force although nothing is wrong with it by itself. */
-  private static Optional<ApiError> harm(ApiView s, Definitions next) {
-    if (!next.access().isEmpty() && s.format() < Build.ACCESS) {
-      return Optional.of(unknownToOlder("'access'"));
+  /** Refuses what must not come into force although nothing is wrong with it by itself. */
+  private static void requireHarmless(ApiView s, Definitions next) throws Refusal {
+    requireFormat(Build.ACCESS, !next.access().isEmpty(), "'access'", s);
+    requireFormat(Build.SILENCES, next.cluster().range().written(), "a bound of the detection", s);
+    requireFormat(Build.ALERTS, !next.alerts().isEmpty(), "'alerts'", s);
+    if (s.definitions().isEmpty()) {
+      return;
     }
-    if (next.cluster().range().written() && s.format() < Build.SILENCES) {
-      return Optional.of(unknownToOlder("a bound of the detection"));
+    Definitions now = s.definitions().get();
+    String name = now.cluster().name();
+    if (!next.cluster().name().equals(name)) {
+      throw new Refusal(
+          Kind.REFUSED,
+          "the cluster is called "
+              + name
+              + ", not "
+              + next.cluster().name()
+              + ": a node that restarts would not be let in under another name",
+          "write cluster: {name: " + name + "}");
     }
-    if (!next.alerts().isEmpty() && s.format() < Build.ALERTS) {
-      return Optional.of(unknownToOlder("'alerts'"));
-    }
-    return s.definitions()
-        .flatMap(now ->
-            LinkChanges.renamed(now, next)
-                .or(() -> new ReplicaNotes(s, now).forgottenBy(next))
-                .or(() -> NodesTakenOut.stillHolding(s, now, next))
-                .or(() -> NextQuorum.lost(s, now, next)));
+    new ReplicaNotes(s, now).requireRememberedBy(next);
+    NodeChanges nodes = new NodeChanges(s, now, next);
+    nodes.requireEmptyWhatGoes();
+    nodes.requireQuorum();
   }
 
   private static PlanSummary planned(Definitions definitions, ApiView s, Decider decider) {
-    List<LedgerEntry> follows = new ArrayList<>(Newcomers.entries(s, definitions));
+    List<LedgerEntry> follows = new ArrayList<>(NodeChanges.newcomers(s, definitions));
     s.definitions()
         .ifPresent(now -> follows.addAll(Redefined.forgets(now, definitions, s.record(), s.at())));
-    return PlanSummaries.after(follows, definitions, s, decider);
+    return PlanSummaries.of(PlanSummaries.planAfter(follows, definitions, s, decider), s);
   }
 
   private static String diff(String before, String after, String beforeName, String afterName) {

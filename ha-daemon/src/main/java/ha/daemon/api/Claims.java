@@ -20,12 +20,6 @@ record Claims(ApiView situation, Definitions definitions) {
     return byPreference != 0 ? byPreference > 0 : node.compareTo(peer) < 0;
   }
 
-  /** Whether an operator wants nothing to be done to a node, so that it is not fenced either. */
-  boolean isHandsOff(NodeName node) {
-    return new StatusBuilder(situation).inMaintenance(definitions)
-        || situation.record().override("maintenance/" + node).isPresent();
-  }
-
   /** What is active on a node: one for each resource, and its priority. */
   private long claim(NodeName node) {
     NodeReport report = situation.reports().get(node);

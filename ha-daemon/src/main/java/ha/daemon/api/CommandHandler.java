@@ -1,19 +1,20 @@
 package ha.daemon.api;
 
-import ha.api.ApiError;
+import ha.api.ApiError.Kind;
 import ha.api.Order;
 import ha.api.OrderAccepted;
-import ha.daemon.call.Considered;
+import ha.daemon.call.Considered.ToRecord;
+import ha.daemon.call.Refusal;
 import ha.daemon.controller.Absence;
 import ha.daemon.controller.NodeReport;
 import ha.daemon.proof.FenceTestWish;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
+import ha.model.definition.Constraint;
 import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
-import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.OperatorOverride;
@@ -21,100 +22,76 @@ import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns operators' orders into ledger entries, or says why not. */
-final class CommandHandler {
+record CommandHandler(ApiView situation, Definitions definitions, String author) {
   private static final Duration MOVE_DEADLINE = Duration.ofMinutes(15);
 
-  private final ApiView situation;
-  private final Definitions definitions;
-  private final String author;
-
-  CommandHandler(ApiView situation, Definitions definitions, String author) {
-    this.situation = situation;
-    this.definitions = definitions;
-    this.author = author;
-  }
-
   /** What an order amounts to; {@code text} says it in one sentence. */
-  static Considered accepted(List<LedgerEntry> entries, String text) {
-    return new Considered.ToRecord(entries, false, (cursor, _) -> new OrderAccepted(cursor, text));
+  private static ToRecord accepted(List<LedgerEntry> entries, String text) {
+    return new ToRecord(entries, false, (cursor, _) -> new OrderAccepted(cursor, text));
   }
 
-  Considered take(Order order) {
+  ToRecord take(Order order) throws Refusal {
     return switch (order) {
       case Order.MigrateOrder o -> migrate(o);
       case Order.StandbyOrder o ->
-          node(o.node())
-              .orElseGet(() ->
-                  toggle(
-                      new OperatorOverride.Standby(o.node(), o.until()),
-                      o.on(),
-                      o.reason(),
-                      o.node() + (o.on() ? " goes into standby" : " takes part again")));
+          toggle(
+              new OperatorOverride.Standby(node(o.node()), o.until()),
+              o.on(),
+              o.reason(),
+              o.node() + (o.on() ? " goes into standby" : " takes part again"));
       case Order.MaintenanceOrder o -> maintenance(o);
       case Order.TargetRoleOrder o -> targetRole(o);
       case Order.RestartOrder o ->
-          resource(o.resource())
-              .orElseGet(() ->
-                  set(
-                      new OperatorOverride.Restart(o.resource(), expiry(MOVE_DEADLINE)),
-                      o.reason(),
-                      o.resource() + " restarts"));
+          set(
+              new OperatorOverride.Restart(resource(o.resource()).id(), expiry(MOVE_DEADLINE)),
+              o.reason(),
+              o.resource() + " restarts");
       case Order.CleanupOrder o -> cleanup(o);
-      case Order.TicketOrder o -> new TicketHandler(situation, definitions, author).take(o);
-      case Order.FenceOrder o ->
-          node(o.node())
-              .or(() -> witness(o.node()))
-              .orElseGet(() ->
-                  set(
-                      situation.fence(o.node(), o.mode()),
-                      o.reason(),
-                      o.node() + " will be fenced"));
+      case Order.TicketOrder o -> ticket(o);
+      case Order.FenceOrder o -> fence(o);
       case Order.FenceTestOrder o ->
-          node(o.node())
-              .orElseGet(() ->
-                  accepted(
-                      List.of(FenceTestWish.entry(o.node(), situation.at(), author)),
-                      "the fence devices of " + o.node() + " are asked"));
+          accepted(
+              List.of(FenceTestWish.entry(node(o.node()), situation.at(), author)),
+              "the fence devices of " + o.node() + " are asked");
       case Order.ReplicaCurrentOrder o ->
           accepted(
               new ReplicaNotes(situation, definitions).current(o, author),
               "the replica of " + o.resource() + " on " + o.node() + " counts");
-      case Order.FenceConfirmOrder o -> node(o.node()).orElseGet(() -> confirm(o));
+      case Order.FenceConfirmOrder o -> confirm(o);
       case Order.LeadAloneOrder ignored ->
-          Considered.refused(
-              ApiError.Kind.REFUSED,
-              "there is a leader already: nothing to lead alone for",
-              "hactl status");
+          throw new Refusal(
+              Kind.REFUSED, "there is a leader already: nothing to lead alone for", "hactl status");
     };
   }
 
-  private Considered migrate(Order.MigrateOrder o) {
-    Optional<Considered> unknown = resource(o.resource()).or(() -> o.to().flatMap(this::node));
-    if (unknown.isPresent()) {
-      return unknown.get();
-    }
-    Optional<NodeName> from = whereIs(o.resource());
+  private ToRecord migrate(Order.MigrateOrder o) throws Refusal {
+    ResourceDefinition resource = resource(o.resource());
+    requireNode(o.to());
+    Optional<NodeName> from = whereIs(resource);
     if (o.to().isPresent() && o.to().equals(from)) {
       return accepted(List.of(), o.resource() + " is on " + from.get() + " already");
     }
     if (from.isEmpty()) {
-      return Considered.refused(
-          ApiError.Kind.REFUSED,
+      throw new Refusal(
+          Kind.REFUSED,
           o.resource() + " runs nowhere, so it cannot be moved",
           "hactl explain " + o.resource());
     }
     Optional<NodeName> unfit = o.to().filter(to -> !canHost(to));
     if (unfit.isPresent()) {
-      return Considered.refused(
-          ApiError.Kind.REFUSED,
+      throw new Refusal(
+          Kind.REFUSED,
           unfit.get() + " cannot take it: it is no member, in standby, or leaving",
           "hactl status --node " + unfit.get());
     }
@@ -133,9 +110,8 @@ final class CommandHandler {
   }
 
   /** Node of the resource: of its promoted instance where there is one. */
-  private Optional<NodeName> whereIs(ResourceId resource) {
-    TreeSet<String> ids = new TreeSet<>();
-    primitives(resource).forEach(p -> ids.add(p.id().value()));
+  private Optional<NodeName> whereIs(ResourceDefinition resource) {
+    SortedSet<String> ids = primitives(resource);
     Optional<NodeName> active = Optional.empty();
     for (Map.Entry<NodeName, NodeReport> entry : situation.reports().entrySet()) {
       for (String id : ids) {
@@ -152,27 +128,23 @@ final class CommandHandler {
     return active;
   }
 
-  private List<Primitive> primitives(ResourceId id) {
-    return find(id).map(ResourceDefinition::primitives).orElse(List.of());
+  private static SortedSet<String> primitives(ResourceDefinition resource) {
+    return resource.primitives().stream()
+        .map(p -> p.id().value())
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private Considered maintenance(Order.MaintenanceOrder o) {
+  private ToRecord maintenance(Order.MaintenanceOrder o) throws Refusal {
     String verb = o.on() ? " is in maintenance: nothing is done to it" : " is managed again";
     if (o.resource().isPresent()) {
-      ResourceId id = whole(o.resource().get());
-      return resource(id)
-          .orElseGet(() ->
-              toggle(new OperatorOverride.Unmanaged(id, o.until()), o.on(), o.reason(), id + verb));
+      ResourceId id = resource(whole(o.resource().get())).id();
+      return toggle(new OperatorOverride.Unmanaged(id, o.until()), o.on(), o.reason(), id + verb);
     }
     if (o.node().isPresent()) {
-      NodeName name = o.node().get();
-      return node(name)
-          .orElseGet(() ->
-              toggle(
-                  new OperatorOverride.NodeMaintenance(name, o.until()),
-                  o.on(),
-                  o.reason(),
-                  name + verb + (o.on() ? "" : stillAway(name))));
+      NodeName name = node(o.node().get());
+      String text = name + verb + (o.on() ? "" : stillAway(name));
+      return toggle(
+          new OperatorOverride.NodeMaintenance(name, o.until()), o.on(), o.reason(), text);
     }
     return toggle(
         new OperatorOverride.ClusterMaintenance(o.until()),
@@ -192,32 +164,25 @@ final class CommandHandler {
         : "";
   }
 
-  private Considered targetRole(Order.TargetRoleOrder asked) {
-    Order.TargetRoleOrder o =
-        new Order.TargetRoleOrder(
-            whole(asked.resource()), asked.role(), asked.until(), asked.reason());
-    Optional<Considered> unknown = resource(o.resource());
-    if (unknown.isPresent()) {
-      return unknown.get();
-    }
+  private ToRecord targetRole(Order.TargetRoleOrder o) throws Refusal {
+    ResourceDefinition resource = resource(whole(o.resource()));
+    ResourceId id = resource.id();
     String word = o.role().name().toLowerCase(Locale.ROOT);
-    OperatorOverride override = new OperatorOverride.TargetRole(o.resource(), o.role(), o.until());
-    if (o.role() == definedRole(o.resource())) {
-      if (o.until().isPresent()) {
-        return endless();
-      }
-      return isInForce(override.key())
-          ? lift(override.key(), o.reason(), o.resource() + " is " + word + " again, as defined")
-          : accepted(List.of(), o.resource() + " is to be " + word + " already");
-    }
-    return set(override, o.reason(), o.resource() + " is to be " + word);
+    OperatorOverride override = new OperatorOverride.TargetRole(id, o.role(), o.until());
+    return o.role() == definedRole(resource)
+        ? lift(
+            override,
+            o.reason(),
+            id + " is " + word + " again, as defined",
+            id + " is to be " + word + " already")
+        : set(override, o.reason(), id + " is to be " + word);
   }
 
   /** The role that the definitions ask for, rules aside; what a clone's copies say counts first. */
-  private Role definedRole(ResourceId id) {
-    return find(id).stream()
-        .flatMap(
-            d -> d instanceof ResourceDefinition.Clone c ? Stream.of(c.child(), c) : Stream.of(d))
+  private static Role definedRole(ResourceDefinition resource) {
+    return (resource instanceof ResourceDefinition.Clone c
+            ? Stream.of(c.child(), c)
+            : Stream.of(resource))
         .flatMap(d -> d.options().stream())
         .flatMap(
             s -> Optional.ofNullable(s.values().get(OptionNames.Resource.TARGET_ROLE)).stream())
@@ -226,21 +191,16 @@ final class CommandHandler {
         .orElse(Role.STARTED);
   }
 
-  private Considered cleanup(Order.CleanupOrder o) {
-    Optional<Considered> unknown =
-        o.resource().flatMap(this::resource).or(() -> o.node().flatMap(this::node));
-    if (unknown.isPresent()) {
-      return unknown.get();
+  private ToRecord cleanup(Order.CleanupOrder o) throws Refusal {
+    SortedSet<String> ids = new TreeSet<>();
+    if (o.resource().isPresent()) {
+      ids.addAll(primitives(resource(o.resource().get())));
+    } else {
+      situation.record().failures().forEach(f -> ids.add(f.resource().base()));
+      situation.record().timeouts().forEach(t -> ids.add(t.resource().base()));
+      situation.reports().values().forEach(report -> ids.addAll(report.unusable()));
     }
-    TreeSet<String> ids = new TreeSet<>();
-    o.resource()
-        .ifPresentOrElse(
-            r -> primitives(r).forEach(p -> ids.add(p.id().value())),
-            () -> {
-              situation.record().failures().forEach(f -> ids.add(f.resource().base()));
-              situation.record().timeouts().forEach(t -> ids.add(t.resource().base()));
-              situation.reports().values().forEach(report -> ids.addAll(report.unusable()));
-            });
+    requireNode(o.node());
     List<LedgerEntry> entries = new ArrayList<>();
     for (String id : ids) {
       entries.add(
@@ -251,18 +211,59 @@ final class CommandHandler {
         entries, entries.isEmpty() ? "no failures to forget" : "failures of " + ids + " forgotten");
   }
 
-  private Considered confirm(Order.FenceConfirmOrder o) {
-    NodeFact fact = situation.record().node(o.node());
+  private ToRecord ticket(Order.TicketOrder o) throws Refusal {
+    TreeSet<String> known = new TreeSet<>();
+    for (Constraint constraint : definitions.constraints()) {
+      if (constraint instanceof Constraint.Ticket t) {
+        known.add(t.ticket());
+      }
+    }
+    if (!known.contains(o.ticket())) {
+      throw new Refusal(
+          Kind.NOT_FOUND,
+          "no constraint asks for a ticket '" + o.ticket() + "'",
+          known.isEmpty() ? "write one: ticket: NAME" : "known are: " + String.join(", ", known));
+    }
+    return switch (o.state()) {
+      case GRANTED -> grant(o, false, "this site holds the ticket " + o.ticket());
+      case STANDBY -> grant(o, true, "the ticket " + o.ticket() + " is on standby");
+      case REVOKED -> {
+        String key = OperatorOverride.Ticket.key(o.ticket());
+        yield situation.record().override(key).isPresent()
+            ? accepted(
+                List.of(lifted(key, o.reason())),
+                "this site no longer holds the ticket " + o.ticket())
+            : accepted(List.of(), "this site does not hold it: nothing to do");
+      }
+    };
+  }
+
+  private ToRecord grant(Order.TicketOrder o, boolean standby, String text) {
+    OperatorOverride ticket = new OperatorOverride.Ticket(o.ticket(), standby, o.until());
+    return accepted(
+        List.of(new LedgerEntry.OverrideSet(situation.at(), ticket, author, o.reason())), text);
+  }
+
+  private ToRecord fence(Order.FenceOrder o) throws Refusal {
+    NodeName node = node(o.node());
+    if (definitions.witnesses().contains(node)) {
+      throw new Refusal(
+          Kind.REFUSED,
+          node + " is a witness: it holds nothing and is never fenced",
+          "stop had there");
+    }
+    return set(situation.fence(node, o.mode()), o.reason(), node + " will be fenced");
+  }
+
+  private ToRecord confirm(Order.FenceConfirmOrder o) throws Refusal {
+    NodeFact fact = situation.record().node(node(o.node()));
     if (situation.reports().containsKey(o.node()) && situation.leading().isPresent()) {
-      return Considered.refused(
-          ApiError.Kind.REFUSED,
+      throw new Refusal(
+          Kind.REFUSED,
           o.node() + " is a member and answers: it is not off",
           "hactl standby " + o.node() + ", or hactl fence now " + o.node());
     }
-    Optional<ApiError> lives = OfflineWords.lives(o.node(), situation);
-    if (lives.isPresent()) {
-      return new Considered.Refused(lives.get());
-    }
+    OfflineWords.requireSilent(o.node(), situation);
     boolean left = fact.standing() == Standing.LEFT && fact.keeps().isEmpty();
     if (fact.standing() == Standing.FENCED || left) {
       return accepted(List.of(), o.node() + " is known to be off already");
@@ -276,34 +277,33 @@ final class CommandHandler {
 
   // ---- helpers -------------------------------------------------------------------------------
 
-  private Considered toggle(OperatorOverride override, boolean on, String reason, String text) {
-    if (on) {
-      return set(override, reason, text);
-    }
-    if (override.expires().isPresent()) {
-      return endless();
-    }
-    return isInForce(override.key())
-        ? lift(override.key(), reason, text)
-        : accepted(List.of(), "no such order is in force: nothing to do");
+  private ToRecord toggle(OperatorOverride override, boolean on, String reason, String text)
+      throws Refusal {
+    return on
+        ? set(override, reason, text)
+        : lift(override, reason, text, "no such order is in force: nothing to do");
   }
 
-  /** To an order that only ends another one. */
-  private static Considered endless() {
-    return Considered.refused(
-        ApiError.Kind.USAGE,
-        "--until says when an order ends, and this one leaves none in force",
-        "leave out --until");
-  }
-
-  private Considered set(OperatorOverride override, String reason, String text) {
+  private ToRecord set(OperatorOverride override, String reason, String text) {
     List<LedgerEntry> entries = new ArrayList<>();
     ofCopied(override.key()).forEach(key -> entries.add(lifted(key, reason)));
     entries.add(new LedgerEntry.OverrideSet(situation.at(), override, author, reason));
     return accepted(entries, text);
   }
 
-  private Considered lift(String key, String reason, String text) {
+  /** Ends an order; {@code otherwise} is said if it is not in force. */
+  private ToRecord lift(OperatorOverride override, String reason, String text, String otherwise)
+      throws Refusal {
+    if (override.expires().isPresent()) {
+      throw new Refusal(
+          Kind.USAGE,
+          "--until says when an order ends, and this one leaves none in force",
+          "leave out --until");
+    }
+    String key = override.key();
+    if (situation.record().override(key).isEmpty() && ofCopied(key).findAny().isEmpty()) {
+      return accepted(List.of(), otherwise);
+    }
     return accepted(
         Stream.concat(Stream.of(key), ofCopied(key)).map(one -> lifted(one, reason)).toList(),
         text);
@@ -311,10 +311,6 @@ final class CommandHandler {
 
   private LedgerEntry lifted(String key, String reason) {
     return new LedgerEntry.OverrideLifted(situation.at(), key, author, reason);
-  }
-
-  private boolean isInForce(String key) {
-    return situation.record().override(key).isPresent() || ofCopied(key).findAny().isPresent();
   }
 
   /** Of an order about a clone: the same under the name of what it copies, from older versions. */
@@ -332,40 +328,35 @@ final class CommandHandler {
     return Optional.of(situation.at().plus(after));
   }
 
-  private Optional<Considered> resource(ResourceId id) {
-    return find(id).isPresent()
-        ? Optional.empty()
-        : Optional.of(
-            Considered.refused(
-                ApiError.Kind.NOT_FOUND,
-                "no resource '" + id + "' is defined",
-                "known are: " + names(definitions.resources().keySet())));
+  private ResourceDefinition resource(ResourceId id) throws Refusal {
+    return definitions.resources().values().stream()
+        .flatMap(top -> top.withParts().stream())
+        .filter(resource -> resource.id().equals(id))
+        .findFirst()
+        .orElseThrow(() -> undefined("resource", id, definitions.resources().keySet()));
   }
 
-  private Optional<Considered> node(NodeName name) {
-    return definitions.nodes().containsKey(name) || situation.record().nodes().containsKey(name)
-        ? Optional.empty()
-        : Optional.of(
-            Considered.refused(
-                ApiError.Kind.NOT_FOUND,
-                "no node '" + name + "' is defined",
-                "known are: " + names(definitions.nodes().keySet())));
+  /** The same name, if there is such a node. */
+  private NodeName node(NodeName name) throws Refusal {
+    if (!definitions.nodes().containsKey(name) && !situation.record().nodes().containsKey(name)) {
+      throw undefined("node", name, definitions.nodes().keySet());
+    }
+    return name;
   }
 
-  private Optional<Considered> witness(NodeName name) {
-    return definitions.witnesses().contains(name)
-        ? Optional.of(
-            Considered.refused(
-                ApiError.Kind.REFUSED,
-                name + " is a witness: it holds nothing and is never fenced",
-                "stop had there"))
-        : Optional.empty();
+  private void requireNode(Optional<NodeName> name) throws Refusal {
+    if (name.isPresent()) {
+      node(name.get());
+    }
   }
 
-  private static String names(Iterable<?> ids) {
-    List<String> all = new ArrayList<>();
-    ids.forEach(id -> all.add(id.toString()));
-    return String.join(", ", all);
+  static Refusal undefined(String kind, Object name, Collection<?> known) {
+    return new Refusal(
+        Kind.NOT_FOUND, "no " + kind + " '" + name + "' is defined", "known are: " + names(known));
+  }
+
+  static String names(Collection<?> all) {
+    return all.stream().map(Object::toString).collect(Collectors.joining(", "));
   }
 
   /** A clone and what it copies are one to people, so orders about them have one name. */
@@ -375,12 +366,5 @@ final class CommandHandler {
         .map(ResourceDefinition::id)
         .findFirst()
         .orElse(id);
-  }
-
-  private Optional<ResourceDefinition> find(ResourceId id) {
-    return definitions.resources().values().stream()
-        .flatMap(top -> top.withParts().stream())
-        .filter(resource -> resource.id().equals(id))
-        .findFirst();
   }
 }

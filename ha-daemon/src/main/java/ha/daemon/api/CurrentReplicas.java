@@ -10,12 +10,7 @@ import ha.model.snapshot.Standing;
 import java.util.List;
 
 /** Which replicas have all of their volume's data, by what their agents say and the record. */
-final class CurrentReplicas {
-  private final ApiView situation;
-
-  CurrentReplicas(ApiView situation) {
-    this.situation = situation;
-  }
+record CurrentReplicas(ApiView situation) {
 
   ReplicatedVolumes all() {
     return new ReplicatedVolumes(
@@ -25,9 +20,9 @@ final class CurrentReplicas {
   }
 
   private Volume volume(String resource, List<Replica> sides) {
-    StatusBuilder status = new StatusBuilder(situation);
+
     List<Replica> heard =
-        sides.stream().filter(side -> status.standing(side.node()) == Standing.MEMBER).toList();
+        sides.stream().filter(side -> situation.standing(side.node()) == Standing.MEMBER).toList();
     return new Volume(
         resource,
         sides.stream().map(Replica::node).toList(),

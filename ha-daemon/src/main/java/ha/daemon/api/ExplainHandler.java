@@ -6,16 +6,14 @@ import ha.api.Explanation.Event;
 import ha.api.ProgressPage;
 import ha.api.ProgressPage.ProgressEvent;
 import ha.api.Queries;
-import ha.daemon.call.Considered;
+import ha.daemon.call.Refusal;
 import ha.daemon.controller.Absence;
-import ha.daemon.controller.Controller.LeaderView;
 import ha.daemon.controller.Decider;
 import ha.daemon.controller.PlanInputs;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.ledger.HistoryEvent;
-import ha.model.ledger.Revision;
 import ha.model.plan.Answer;
 import ha.model.plan.Answer.Assessment;
 import ha.model.plan.Answer.Cause;
@@ -29,27 +27,17 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Answers why something is as it is, from the plan in force and the record. */
-final class ExplainHandler {
+record ExplainHandler(ApiView situation, Definitions definitions) {
   private static final int LATELY = 5;
 
-  private final ApiView situation;
-  private final Definitions definitions;
-  private final LeaderView leading;
-
-  ExplainHandler(ApiView situation, Definitions definitions, LeaderView leading) {
-    this.situation = situation;
-    this.definitions = definitions;
-    this.leading = leading;
-  }
-
-  Considered answer(Queries.OfResource query, List<ProgressEvent> lately, Decider decider) {
-    PlanInputs inputs = PlanInputs.of(definitions, situation.record(), leading, situation.at());
+  Explanation answer(Queries.OfResource query, List<ProgressEvent> lately, Decider decider)
+      throws Refusal {
+    PlanInputs inputs = situation.planInputs(definitions);
     Why why =
         new Why(
             inputs.definitions(),
@@ -65,23 +53,26 @@ final class ExplainHandler {
             .map(situation.contacts()::withoutLivingOff)
             .toList();
     if (answers.isEmpty()) {
-      return nothing(name);
+      throw nothing(name);
     }
     List<Decision> decisions =
         why.decisions(name).stream()
             .map(d -> query.on().map(node -> only(d, node)).orElse(d))
             .toList();
-    long revision = situation.record().revision().map(Revision::number).orElse(0L);
-    return Considered.answered(
-        new Explanation(
-            name, situation.at(), revision, answers, decisions, lately(name, decisions, lately)));
+    return new Explanation(
+        name,
+        situation.at(),
+        situation.revision(),
+        answers,
+        decisions,
+        lately(name, decisions, lately));
   }
 
   /** The leader keeps a plan that it has carried out; that one tells of how things were before. */
   private Plan plan(PlanInputs inputs, Decider decider) {
-    return leading.settled() && !leading.plan().actions().isEmpty()
+    return situation.isSettled() && !situation.plan().actions().isEmpty()
         ? inputs.decide(decider)
-        : leading.plan();
+        : situation.plan();
   }
 
   /** What goes on where a daemon is away is no part of the plan, which would call it stopped. */
@@ -133,16 +124,14 @@ final class ExplainHandler {
         decision.nodes().stream().filter(v -> v.node().equals(node)).toList());
   }
 
-  private Considered nothing(String name) {
-    if (!leading.waitingFor().isEmpty()) {
-      return Considered.refused(
-          Kind.NOT_FOUND,
-          "nothing is decided yet: the cluster has just begun and waits for "
-              + leading.waitingFor(),
-          "hactl status -w");
-    }
-    return Considered.refused(
-        Kind.NOT_FOUND, "nothing was decided about '" + name + "'", "hactl status");
+  private Refusal nothing(String name) {
+    Set<NodeName> awaited = situation.leading().orElseThrow().waitingFor();
+    return awaited.isEmpty()
+        ? new Refusal(Kind.NOT_FOUND, "nothing was decided about '" + name + "'", "hactl status")
+        : new Refusal(
+            Kind.NOT_FOUND,
+            "nothing is decided yet: the cluster has just begun and waits for " + awaited,
+            "hactl status -w");
   }
 
   /** Who ordered what is in force, and why. */
@@ -190,12 +179,5 @@ final class ExplainHandler {
 
   private static boolean isOneOf(ResourceId resource, Set<String> names) {
     return names.contains(resource.value()) || names.contains(resource.base());
-  }
-
-  /** Whether there is a plan to explain. */
-  static Optional<ExplainHandler> of(ApiView s) {
-    return s.leading().isPresent() && s.definitions().isPresent()
-        ? Optional.of(new ExplainHandler(s, s.definitions().get(), s.leading().get()))
-        : Optional.empty();
   }
 }

@@ -60,6 +60,11 @@ record FenceView(ApiView situation, Definitions definitions) {
         .toList();
   }
 
+  private String agent(DeviceId id) {
+    FenceDeviceDefinition definition = definitions.fenceDevices().get(id);
+    return definition == null ? "" : definition.agent();
+  }
+
   private List<FenceProof> proofs(DeviceId id, NodeName node) {
     // Where nobody leads, what this node found is not in the record.
     var known = new TreeMap<>(situation.record().attributes());
@@ -72,8 +77,7 @@ record FenceView(ApiView situation, Definitions definitions) {
 
   /** Failed if it fails for any member; checked as long ago as the oldest of the newest checks. */
   private FenceDeviceStatus device(DeviceId id, NodeName node) {
-    FenceDeviceDefinition definition = definitions.fenceDevices().get(id);
-    String agent = definition == null ? "" : definition.agent();
+
     List<FenceProof> proofs = proofs(id, node);
     Optional<FenceProof> failed = proofs.stream().filter(p -> !p.good()).findFirst();
     Optional<Instant> oldest = proofs.stream().map(FenceProof::at).min(Comparator.naturalOrder());
@@ -82,7 +86,7 @@ record FenceView(ApiView situation, Definitions definitions) {
             ? CheckState.UNCHECKED
             : failed.isPresent() ? CheckState.FAILED : CheckState.OK;
     String detail = failed.map(p -> p.detail() + " (from " + p.by() + ")").orElse("");
-    return new FenceDeviceStatus(id, agent, state, oldest, detail);
+    return new FenceDeviceStatus(id, agent(id), state, oldest, detail);
   }
 
   /** Every device, as every other member found it. */
@@ -102,8 +106,7 @@ record FenceView(ApiView situation, Definitions definitions) {
   }
 
   private FenceChecks.Check check(int level, DeviceId id, NodeName node, NodeName by) {
-    FenceDeviceDefinition definition = definitions.fenceDevices().get(id);
-    String agent = definition == null ? "" : definition.agent();
+
     Optional<FenceProof> proof =
         proofs(id, node).stream().filter(p -> p.by().equals(by)).findFirst();
     CheckState state =
@@ -111,7 +114,7 @@ record FenceView(ApiView situation, Definitions definitions) {
     return new FenceChecks.Check(
         level,
         id,
-        agent,
+        agent(id),
         by,
         state,
         proof.map(FenceProof::at),

@@ -1,13 +1,11 @@
 package ha.daemon.api;
 
-import ha.api.ApiError;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.SourcePosition;
 import ha.model.yaml.Finding;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * What of new definitions the daemons that run do not take over: both ends of a link keep what they
@@ -24,22 +22,6 @@ public final class LinkChanges {
           + " all, hactl maintenance off";
 
   private LinkChanges() {}
-
-  /** Why the cluster must keep its name. */
-  static Optional<ApiError> renamed(Definitions now, Definitions next) {
-    String name = now.cluster().name();
-    return next.cluster().name().equals(name)
-        ? Optional.empty()
-        : Optional.of(
-            ApiError.of(
-                ApiError.Kind.REFUSED,
-                "the cluster is called "
-                    + name
-                    + ", not "
-                    + next.cluster().name()
-                    + ": a node that restarts would not be let in under another name",
-                "write cluster: {name: " + name + "}"));
-  }
 
   /** What needs a restart of all daemons, for whoever applies it. */
   static List<Finding> needingRestart(Definitions now, Definitions next) {

@@ -1,6 +1,5 @@
 package ha.daemon.api;
 
-import ha.api.ApiError;
 import ha.api.FencePeerAnswer;
 import ha.api.FencePeerAnswer.Word;
 import ha.api.ResourceStatus.State;
@@ -58,13 +57,8 @@ final class LocksHandler {
 
   Considered take(NodeName peer) {
     NodeName node = call.askedAt();
-    if (!definitions.nodes().containsKey(peer) || peer.equals(node)) {
-      return Considered.refused(
-          ApiError.Kind.NOT_FOUND,
-          peer + " is no other node of this cluster",
-          "name the nodes in corosync.conf as the cluster does: " + definitions.nodes().keySet());
-    }
-    return switch (new StatusBuilder(situation).standing(peer)) {
+
+    return switch (situation.standing(peer)) {
       case FENCED -> known(Word.OFF, peer + " is off");
       case LEFT -> left(peer, situation.record().node(peer));
       case MEMBER, LEAVING -> member(node, peer);
@@ -97,13 +91,15 @@ final class LocksHandler {
     if (there.get() == State.STOPPED) {
       return known(Word.UNLOCKED, "no lock manager runs on " + peer);
     }
-    Claims claims = new Claims(situation, definitions);
-    if (claims.isHandsOff(peer)) {
+    if (situation.isHandsOff(peer, definitions)) {
       return known(Word.WAIT, peer + " holds locks, and is in maintenance: nothing is done to it");
     }
     boolean brokenThere = there.get() == State.FAILED;
     boolean brokenHere = state(node).equals(Optional.of(State.FAILED));
-    boolean goesOn = brokenThere == brokenHere ? claims.goesOn(node, peer) : brokenThere;
+    boolean goesOn =
+        brokenThere == brokenHere
+            ? new Claims(situation, definitions).goesOn(node, peer)
+            : brokenThere;
     return goesOn
         ? fence(peer, "the lock managers on " + node + " and " + peer + " have lost each other")
         : known(Word.WAIT, "both hold locks, and " + peer + " is the one that goes on");

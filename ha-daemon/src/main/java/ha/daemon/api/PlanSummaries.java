@@ -29,12 +29,6 @@ final class PlanSummaries {
 
   private PlanSummaries() {}
 
-  /** Of {@link #planAfter}. */
-  static PlanSummary after(
-      List<LedgerEntry> entries, Definitions definitions, ApiView situation, Decider decider) {
-    return of(planAfter(entries, definitions, situation, decider), situation);
-  }
-
   /** What would be decided if {@code entries} were recorded; nothing is. */
   static Plan planAfter(
       List<LedgerEntry> entries, Definitions definitions, ApiView situation, Decider decider) {

@@ -1,12 +1,13 @@
 package ha.daemon.api;
 
-import ha.api.ApiError;
+import ha.api.ApiError.Kind;
 import ha.api.FencePeerAnswer;
 import ha.api.FencePeerAnswer.Word;
 import ha.api.FencePeerRequest;
 import ha.api.ResourceStatus;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.Considered;
+import ha.daemon.call.Refusal;
 import ha.daemon.controller.Absence;
 import ha.daemon.controller.InFlight;
 import ha.daemon.controller.NodeReport;
@@ -31,54 +32,53 @@ import java.util.Set;
 /**
  * Which of two replicas that have lost each other may be written on. The ledger holds the answer
  * before the device learns of it, so whoever leads next knows whose data is the newer.
+ *
+ * @param call asked by the device on the node that is asked
  */
-final class ReplicaHandler {
+record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall call) {
   /** DRBD tries to connect again every ten seconds; a cable that was pulled costs no machine. */
   private static final Duration CONNECTION = Duration.ofSeconds(12);
 
-  private final ApiView situation;
-  private final Definitions definitions;
-  private final ApiCall call;
-
-  /**
-   * @param call asked by the device on the node that is asked
-   */
-  ReplicaHandler(ApiView situation, Definitions definitions, ApiCall call) {
-    this.situation = situation;
-    this.definitions = definitions;
-    this.call = call;
-  }
-
   /** What a device is answered, or the lock manager, which names none. */
-  Considered take(FencePeerRequest request) {
-    return request
-        .device()
-        .map(device -> take(device, request))
-        .orElseGet(() -> new LocksHandler(situation, definitions, call).take(request.peer()));
+  Considered take(FencePeerRequest request) throws Refusal {
+    if (request.device().isPresent()) {
+      return take(request.device().get(), request);
+    }
+    requireOther(request.peer(), "corosync.conf");
+    return new LocksHandler(situation, definitions, call).take(request.peer());
   }
 
-  private Considered take(String device, FencePeerRequest request) {
-    List<Primitive> found = replicas(device);
+  private void requireOther(NodeName peer, String namedIn) throws Refusal {
+    if (!definitions.nodes().containsKey(peer) || peer.equals(call.askedAt())) {
+      throw new Refusal(
+          Kind.NOT_FOUND,
+          peer + " is no other node of this cluster",
+          "name the nodes in " + namedIn + " as the cluster does: " + definitions.nodes().keySet());
+    }
+  }
+
+  private Considered take(String device, FencePeerRequest request) throws Refusal {
+    List<Primitive> found =
+        definitions.primitives().stream()
+            .filter(p -> device(p).equals(Optional.of(device)))
+            .toList();
     if (found.size() != 1) {
-      return Considered.refused(
-          ApiError.Kind.NOT_FOUND,
+      throw new Refusal(
+          Kind.NOT_FOUND,
           "no resource, or more than one, replicates '" + device + "'",
           "give one resource with the agent drbd the parameter resource: " + device);
     }
     ResourceId resource = found.getFirst().id();
     if (isOutsider(resource, request.peer())) {
-      return withoutOutsider(resource, request.peer());
+      // Nothing is promoted there, so nothing has to be noted before the writing goes on.
+      requireFitToGoOn(resource, call.askedAt());
+      String text = "this cluster promotes nothing on " + request.peer();
+      return Considered.answered(new FencePeerAnswer(Word.OUTDATED, epoch(), text));
     }
-    if (!definitions.nodes().containsKey(request.peer()) || request.peer().equals(call.askedAt())) {
-      return Considered.refused(
-          ApiError.Kind.NOT_FOUND,
-          request.peer() + " is no other node of this cluster",
-          "name the nodes in drbd.conf as the cluster does: " + definitions.nodes().keySet());
-    }
-    return request
-        .epoch()
-        .map(e -> Considered.answered(known(resource, request.peer(), e)))
-        .orElseGet(() -> declare(resource, request));
+    requireOther(request.peer(), "drbd.conf");
+    return request.epoch().isPresent()
+        ? Considered.answered(known(resource, request.peer(), request.epoch().get()))
+        : declare(resource, request);
   }
 
   /**
@@ -112,7 +112,7 @@ final class ReplicaHandler {
    *     not have a replica at all
    */
   private boolean isIdle(ResourceId resource, NodeName node, Set<String> peers) {
-    return switch (new StatusBuilder(situation).standing(node)) {
+    return switch (situation.standing(node)) {
       case FENCED, LEFT -> !Absence.is(situation.record().node(node));
       case MEMBER ->
           !history(resource, node).isEmpty()
@@ -128,41 +128,26 @@ final class ReplicaHandler {
         == ResourceStatus.State.STOPPED;
   }
 
-  /** Nothing is promoted there, so nothing has to be noted before the writing goes on. */
-  private Considered withoutOutsider(ResourceId resource, NodeName peer) {
-    return obstacle(resource, call.askedAt())
-        .orElseGet(() ->
-            Considered.answered(
-                new FencePeerAnswer(
-                    Word.OUTDATED, epoch(), "this cluster promotes nothing on " + peer)));
-  }
-
-  /** Why a node must not go on without anybody. */
-  private Optional<Considered> obstacle(ResourceId resource, NodeName node) {
+  /** Refuses a node that must not go on without anybody. */
+  private void requireFitToGoOn(ResourceId resource, NodeName node) throws Refusal {
     if (situation.record().override(ReplicaBehind.key(resource, node)).isPresent()) {
-      return Optional.of(
-          Considered.refused(
-              ApiError.Kind.REFUSED,
-              "the replica on " + node + " is behind itself: it must not go on alone",
-              "let it resynchronize, or hactl drbd resolve " + resource));
+      throw new Refusal(
+          Kind.REFUSED,
+          "the replica on " + node + " is behind itself: it must not go on alone",
+          "let it resynchronize, or hactl drbd resolve " + resource);
     }
-    return situation.isToBeFenced(node)
-        ? Optional.of(
-            Considered.refused(
-                ApiError.Kind.REFUSED, node + " is to be fenced itself", "hactl fence history"))
-        : Optional.empty();
+    if (situation.isToBeFenced(node)) {
+      throw new Refusal(Kind.REFUSED, node + " is to be fenced itself", "hactl fence history");
+    }
   }
 
-  private Considered declare(ResourceId resource, FencePeerRequest request) {
+  private Considered declare(ResourceId resource, FencePeerRequest request) throws Refusal {
     NodeName node = call.askedAt();
     NodeName peer = request.peer();
-    Optional<Considered> obstacle = obstacle(resource, node);
-    if (obstacle.isPresent()) {
-      return obstacle.get();
-    }
+    requireFitToGoOn(resource, node);
     if (isUnseen(resource, peer)) {
-      return Considered.refused(
-          ApiError.Kind.REFUSED,
+      throw new Refusal(
+          Kind.REFUSED,
           "nobody has looked yet whether the replica on " + peer + " is promoted",
           "ask again in a moment");
     }
@@ -173,23 +158,22 @@ final class ReplicaHandler {
           List.of(set(behind, reason)),
           wait(behind.epoch(), "the replica of " + resource + " on " + peer + " is behind"));
     }
-    Claims claims = new Claims(situation, definitions);
-    if (claims.isHandsOff(peer)) {
-      return Considered.refused(
-          ApiError.Kind.REFUSED,
+    if (situation.isHandsOff(peer, definitions)) {
+      throw new Refusal(
+          Kind.REFUSED,
           "both replicas are promoted, and " + peer + " is in maintenance: nothing is done to it",
           "connect the replicas again, or hactl maintenance off");
     }
-    if (!claims.goesOn(node, peer)) {
-      return Considered.refused(
-          ApiError.Kind.REFUSED,
+    if (!new Claims(situation, definitions).goesOn(node, peer)) {
+      throw new Refusal(
+          Kind.REFUSED,
           "both replicas are promoted, and " + peer + " is the one that goes on",
           "hactl status");
     }
-    boolean together = new StatusBuilder(situation).standing(peer) == Standing.MEMBER;
+    boolean together = situation.standing(peer) == Standing.MEMBER;
     if (together && request.asking().orElse(CONNECTION).compareTo(CONNECTION) < 0) {
-      return Considered.refused(
-          ApiError.Kind.REFUSED,
+      throw new Refusal(
+          Kind.REFUSED,
           "both replicas are promoted, and may be connected again in a moment",
           "ask again: if they are not, " + peer + " is fenced");
     }
@@ -221,7 +205,7 @@ final class ReplicaHandler {
     if (Absence.is(situation.record().node(peer))) {
       return wait(epoch, peer + " left, and what runs there goes on");
     }
-    return switch (new StatusBuilder(situation).standing(peer)) {
+    return switch (situation.standing(peer)) {
       case FENCED, LEFT -> new FencePeerAnswer(Word.OFF, epoch, peer + " is off");
       case MEMBER, LEAVING -> member(resource, peer, epoch);
       case JOINING, LOST, UNSEEN -> wait(epoch, peer + " is not known to be off");
@@ -246,7 +230,7 @@ final class ReplicaHandler {
   /** Whether the replica on a member has not been looked at since its daemon began. */
   private boolean isUnseen(ResourceId resource, NodeName node) {
     return situation.reports().containsKey(node)
-        && new StatusBuilder(situation).standing(node) == Standing.MEMBER
+        && situation.standing(node) == Standing.MEMBER
         && history(resource, node).isEmpty();
   }
 
@@ -275,14 +259,6 @@ final class ReplicaHandler {
   private static boolean isPromotion(InFlight operation, ResourceId resource) {
     return operation.operation().equals("promote")
         && operation.resource().base().equals(resource.base());
-  }
-
-  private List<Primitive> replicas(String device) {
-    return definitions.primitives().stream().filter(p -> replicates(p, device)).toList();
-  }
-
-  private static boolean replicates(Primitive p, String device) {
-    return device(p).equals(Optional.of(device));
   }
 
   /** Whether both are replicas of one device. */

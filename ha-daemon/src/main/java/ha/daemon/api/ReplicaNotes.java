@@ -1,11 +1,13 @@
 package ha.daemon.api;
 
-import ha.api.ApiError;
+import ha.api.ApiError.Kind;
 import ha.api.Order;
+import ha.daemon.call.Refusal;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
@@ -18,19 +20,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** What is on record of replicas that are behind, and what people may do about it. */
-final class ReplicaNotes {
+record ReplicaNotes(ApiView situation, Definitions definitions) {
   /** Of the attribute by which an agent tells its replica's state; the resource's name follows. */
   private static final String STATE = "drbd-";
 
   private static final Pattern PEER = Pattern.compile("\\bpeer=([^,\\s?]+),");
-
-  private final ApiView situation;
-  private final Definitions definitions;
-
-  ReplicaNotes(ApiView situation, Definitions definitions) {
-    this.situation = situation;
-    this.definitions = definitions;
-  }
 
   /** What the replica on a node is connected to, or was, by DRBD's names; empty if unknown. */
   static Set<String> peers(ApiView situation, ResourceId resource, NodeName node) {
@@ -67,25 +61,22 @@ final class ReplicaNotes {
   }
 
   /**
-   * Why new definitions must not come into force: a replica that is behind is known by its
+   * Refuses new definitions that would forget that a replica is behind: it is known by its
    * resource's name, and under another one its old data could be promoted.
    */
-  Optional<ApiError> forgottenBy(Definitions next) {
-    return situation.record().overrides().stream()
-        .map(fact -> fact.override())
-        .filter(ReplicaBehind.class::isInstance)
-        .map(ReplicaBehind.class::cast)
-        .filter(behind -> isRenamed(behind, next))
-        .map(behind ->
-            ApiError.of(
-                ApiError.Kind.REFUSED,
-                "the replica of "
-                    + behind.resource()
-                    + " on "
-                    + behind.node()
-                    + " is behind, which would be forgotten if the resource had another name",
-                "let it catch up first, see hactl drbd status"))
-        .findFirst();
+  void requireRememberedBy(Definitions next) throws Refusal {
+    for (OverrideFact fact : situation.record().overrides()) {
+      if (fact.override() instanceof ReplicaBehind behind && isRenamed(behind, next)) {
+        throw new Refusal(
+            Kind.REFUSED,
+            "the replica of "
+                + behind.resource()
+                + " on "
+                + behind.node()
+                + " is behind, which would be forgotten if the resource had another name",
+            "let it catch up first, see hactl drbd status");
+      }
+    }
   }
 
   private boolean isRenamed(ReplicaBehind behind, Definitions next) {

@@ -53,11 +53,11 @@ final class ResourceTree {
     this.situation = situation;
     this.definitions = definitions;
     situation.reports().forEach((node, report) -> nodes.add(instances(node, report)));
-    StatusBuilder status = new StatusBuilder(situation);
+
     mayRunUnseen =
         situation.leading().isEmpty()
             || definitions.nodes().keySet().stream()
-                .anyMatch(node -> status.standing(node) == Standing.LOST);
+                .anyMatch(node -> situation.standing(node) == Standing.LOST);
     failures = byName(situation.record().failures(), f -> f.resource().base());
     timeouts = byName(situation.record().timeouts(), t -> t.resource().base());
     errors =

@@ -3,7 +3,6 @@ package ha.daemon.api;
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.Endpoint;
-import ha.api.Endpoints;
 import ha.api.Order;
 import ha.daemon.call.ApiCall;
 import ha.model.definition.AccessRole;
@@ -20,7 +19,7 @@ public final class Rights {
 
   /** Why the caller may not call this endpoint at all; empty if it may, or there is no such. */
   public static Optional<ApiError> refusal(ApiCall call, Optional<Definitions> definitions) {
-    return Endpoints.find(call.method(), call.path())
+    return call.endpoint()
         .flatMap(e -> wrongDoor(call, e).or(() -> refusal(call, e.role(), definitions)));
   }
 

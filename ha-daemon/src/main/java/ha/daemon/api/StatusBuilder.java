@@ -15,7 +15,6 @@ import ha.model.NodeName;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
-import ha.model.definition.OptionNames;
 import ha.model.detection.Detection;
 import ha.model.detection.Experience;
 import ha.model.detection.TimesInForce;
@@ -34,12 +33,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /** Makes the status that {@code hactl status} shows. */
-final class StatusBuilder {
-  private final ApiView situation;
-
-  StatusBuilder(ApiView situation) {
-    this.situation = situation;
-  }
+record StatusBuilder(ApiView situation) {
 
   ClusterStatus build() {
     Optional<Definitions> definitions = situation.definitions();
@@ -51,9 +45,9 @@ final class StatusBuilder {
         situation.leader(),
         situation.term(),
         situation.quorum(),
-        revision.map(Revision::number).orElse(0L),
+        situation.revision(),
         revision.map(r -> new LastChange(r.at(), r.author(), r.reason())),
-        definitions.map(this::inMaintenance).orElse(false),
+        definitions.map(situation::inMaintenance).orElse(false),
         situation.isSettled(),
         nodes(definitions),
         definitions.map(d -> List.copyOf(d.witnesses())).orElse(List.of()),
@@ -85,12 +79,6 @@ final class StatusBuilder {
         .orElse(definitions);
   }
 
-  /** Whether nothing is to be done in the whole cluster, by an order or by the definitions. */
-  boolean inMaintenance(Definitions definitions) {
-    return situation.record().override("maintenance").isPresent()
-        || AttributeSet.says(definitions.clusterOptions(), OptionNames.Cluster.MAINTENANCE, "true");
-  }
-
   // ---- nodes ---------------------------------------------------------------------------------
 
   private List<NodeStatus> nodes(Optional<Definitions> definitions) {
@@ -103,7 +91,7 @@ final class StatusBuilder {
 
   private NodeStatus node(NodeName name, Optional<Definitions> definitions) {
     NodeFact fact = situation.record().node(name);
-    Standing standing = standing(name, fact);
+    Standing standing = situation.standing(name);
     boolean known = !fact.since().equals(Instant.EPOCH);
     return new NodeStatus(
         name,
@@ -137,28 +125,6 @@ final class StatusBuilder {
     NodeDefinition node = definitions.nodes().get(name);
     return node != null
         && AttributeSet.withoutRule(node.attributes(), attribute).equals(Optional.of(value));
-  }
-
-  /** How a node stands, as far as this node knows. */
-  Standing standing(NodeName name) {
-    return standing(name, situation.record().node(name));
-  }
-
-  private Standing standing(NodeName name, NodeFact fact) {
-    Optional<LeaderView> leading = situation.leading();
-    if (leading.isPresent() && leading.get().members().containsKey(name)) {
-      return leading.get().members().get(name).leaving() ? Standing.LEAVING : Standing.MEMBER;
-    }
-    if (leading.isPresent() && fact.standing() == Standing.MEMBER) {
-      return leading.get().waitingFor().contains(name) ? Standing.UNSEEN : Standing.LOST;
-    }
-    if (Absence.isOverdue(situation.record(), name, situation.at())) {
-      return Standing.LOST;
-    }
-    boolean unheard =
-        situation.leader().isEmpty()
-            && situation.quorum().waiting().map(w -> w.nodes().contains(name)).orElse(false);
-    return unheard && fact.standing() == Standing.MEMBER ? Standing.LOST : fact.standing();
   }
 
   private Optional<Pending> pending(NodeName name, Standing standing) {
@@ -244,16 +210,13 @@ final class StatusBuilder {
     if (leading.waitingFor().isEmpty()) {
       return List.of();
     }
+    String names = CommandHandler.names(new TreeSet<>(leading.waitingFor()));
     return List.of(
         problem(
             Severity.WARNING,
-            "waiting for " + names(leading) + " to appear before anything is started",
+            "waiting for " + names + " to appear before anything is started",
             "a node that does not appear in time is fenced, then resources start",
             ""));
-  }
-
-  private static String names(LeaderView leading) {
-    return String.join(", ", leading.waitingFor().stream().map(NodeName::value).sorted().toList());
   }
 
   private List<StatusProblem> failedFences() {

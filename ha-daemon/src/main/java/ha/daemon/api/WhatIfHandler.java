@@ -1,11 +1,11 @@
 package ha.daemon.api;
 
-import ha.api.ApiError;
+import ha.api.ApiError.Kind;
 import ha.api.WhatIfAnswer;
 import ha.api.WhatIfAnswer.Fate;
 import ha.api.WhatIfAnswer.ResourceFate;
 import ha.api.WhatIfRequest;
-import ha.daemon.call.Considered;
+import ha.daemon.call.Refusal;
 import ha.daemon.controller.Decider;
 import ha.daemon.controller.PlanInputs;
 import ha.membership.ledger.Electorate;
@@ -53,22 +53,19 @@ final class WhatIfHandler {
     this.plan = plan;
   }
 
-  /** In a situation with a leader. */
-  static Considered answer(
-      WhatIfRequest request, ApiView s, Definitions definitions, Decider decider) {
+  static WhatIfAnswer answer(WhatIfRequest request, ApiView s, Decider decider) throws Refusal {
+    Definitions definitions = s.whileLeading();
     if (request.lost().isEmpty()) {
-      return Considered.refused(
-          ApiError.Kind.USAGE, "'lost' names no node", "write {\"lost\": [\"NODE\"]}");
+      throw new Refusal(Kind.USAGE, "'lost' names no node", "write {\"lost\": [\"NODE\"]}");
     }
     Electorate electorate = Electorate.of(definitions);
     for (NodeName node : request.lost()) {
       if (!electorate.nodes().containsKey(node)) {
-        return Considered.refused(
-            ApiError.Kind.NOT_FOUND, "no node '" + node + "'", "hactl status");
+        throw Answers.noNode(node);
       }
     }
     NodesLeft survivors = NodesLeft.of(s, definitions, request.lost());
-    PlanInputs now = PlanInputs.of(definitions, s.record(), s.leading().orElseThrow(), s.at());
+    PlanInputs now = s.planInputs(definitions);
     List<Injection> injections = new ArrayList<>();
     survivors.dead().forEach(node -> injections.add(new Injection.NodeDown(node)));
     Snapshot then = WhatIf.apply(now.definitions(), now.snapshot(), s.at(), injections).snapshot();
@@ -76,8 +73,7 @@ final class WhatIfHandler {
     Optional<PlanInputs> acting =
         survivors.noQuorum().isEmpty() ? Optional.of(led) : led.withoutQuorum(definitions);
     Plan plan = acting.orElse(led).decide(decider);
-    return Considered.answered(
-        new WhatIfHandler(survivors, plan, acting.isEmpty()).answer(request));
+    return new WhatIfHandler(survivors, plan, acting.isEmpty()).answer(request);
   }
 
   private WhatIfAnswer answer(WhatIfRequest request) {

@@ -1,7 +1,9 @@
 package ha.daemon.call;
 
 import ha.api.ApiError;
+import ha.api.ApiJson;
 import ha.model.json.Json;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Answer to an {@link ApiCall}.
@@ -10,9 +12,11 @@ import ha.model.json.Json;
  * @param body JSON
  */
 public record ApiReply(int status, String body) {
+  private static final int OK = 200;
+
   /** The answer to what was asked. */
   public static ApiReply ok(Object answer) {
-    return new ApiReply(200, Json.text(answer));
+    return new ApiReply(OK, Json.text(answer));
   }
 
   /** The answer that says why not. */
@@ -23,5 +27,24 @@ public record ApiReply(int status, String body) {
   /** As {@link #failed(ApiError)}, with a sentence and a way out. */
   public static ApiReply failed(ApiError.Kind kind, String message, String remedy) {
     return failed(ApiError.of(kind, message, remedy));
+  }
+
+  /** The answer to a call whose query or body cannot be read. */
+  public static ApiReply malformed(IllegalArgumentException why) {
+    return failed(ApiError.Kind.USAGE, String.valueOf(why.getMessage()), "see docs/API.md");
+  }
+
+  /** Whether it is the answer to what was asked. */
+  public boolean succeeded() {
+    return status == OK;
+  }
+
+  /**
+   * What it says.
+   *
+   * @throws IllegalArgumentException if it is not of that type
+   */
+  public <T> T read(Class<T> type) {
+    return ApiJson.read(body.getBytes(StandardCharsets.UTF_8), type);
   }
 }

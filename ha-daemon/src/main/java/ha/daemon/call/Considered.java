@@ -34,11 +34,6 @@ public sealed interface Considered {
   /** It is not done. */
   record Refused(ApiError error) implements Considered {}
 
-  /** As {@link Refused}, with a sentence and a way out. */
-  static Considered refused(ApiError.Kind kind, String message, String remedy) {
-    return new Refused(ApiError.of(kind, message, remedy));
-  }
-
   /**
    * It is recorded, if the cluster is still as it was when this was considered, then answered.
    *

@@ -99,22 +99,23 @@ final class ConsoleDoor extends Handler.Abstract {
       return true;
     }
     String route = request.getMethod() + " " + path;
+    String browser = Request.getRemoteAddr(request);
     Optional<Pass> session = session(request);
     if (isForeign(request, path)) {
-      answer(foreign(request, route, session), response, callback);
+      answer(foreign(browser, route, session), response, callback);
     } else if (route.equals("POST " + SESSION)) {
-      answer(logIn(request, response), response, callback);
+      answer(logIn(request, browser, response), response, callback);
     } else if (session.isEmpty()) {
       String message = "there is no session, or it has ended";
       ApiDoor.send(ApiReply.failed(Kind.NO_SESSION, message, NEW_LINK), response, callback);
     } else if (route.equals("GET " + SESSION)) {
-      answer(looking(request, session.get()).thenApply(this::who), response, callback);
+      answer(looking(browser, session.get()).thenApply(this::who), response, callback);
     } else if (route.equals("DELETE " + SESSION)) {
-      answer(logOut(request, session.get(), response), response, callback);
+      answer(logOut(browser, session.get(), response), response, callback);
     } else if (route.equals("GET " + EVENTS)) {
-      stream(Request.getRemoteAddr(request), session.get(), response, callback);
+      stream(browser, session.get(), response, callback);
     } else {
-      api.take(request, caller(Request.getRemoteAddr(request), session.get()), response, callback);
+      api.take(request, caller(browser, session.get()), response, callback);
     }
     return true;
   }
@@ -144,17 +145,13 @@ final class ConsoleDoor extends Handler.Abstract {
   }
 
   /** The least that anybody does here: as a call, whose rights can be asked for. */
-  private CompletableFuture<ApiCall> looking(Request request, Pass session) {
-    return looking(Request.getRemoteAddr(request), session);
-  }
-
   private CompletableFuture<ApiCall> looking(String browser, Pass session) {
     return caller(browser, session).thenApply(caller -> caller.call(Endpoints.STATUS));
   }
 
-  private ApiCall ofNobody(Request request) {
-    Optional<String> browser = Optional.of(Request.getRemoteAddr(request));
-    return new Visitor("@" + gate.node(), Optional.of(List.of()), browser).call(Endpoints.STATUS);
+  private ApiCall ofNobody(String browser) {
+    return new Visitor("@" + gate.node(), Optional.of(List.of()), Optional.of(browser))
+        .call(Endpoints.STATUS);
   }
 
   /** To a cookie, pages on other ports of this machine are the same site. */
@@ -166,11 +163,11 @@ final class ConsoleDoor extends Handler.Abstract {
   }
 
   private CompletableFuture<ApiReply> foreign(
-      Request request, String route, Optional<Pass> session) {
+      String browser, String route, Optional<Pass> session) {
     String message = "this does not come from a page of the console";
     return session
-        .map(known -> looking(request, known))
-        .orElseGet(() -> CompletableFuture.completedFuture(ofNobody(request)))
+        .map(known -> looking(browser, known))
+        .orElseGet(() -> CompletableFuture.completedFuture(ofNobody(browser)))
         .thenApply(call -> {
           gate.audit().atTheDoor(call, route, Optional.of(message));
           return ApiReply.failed(Kind.DENIED, message, "send the header " + HEADER + ": 1");
@@ -179,19 +176,19 @@ final class ConsoleDoor extends Handler.Abstract {
 
   // ---- sessions ------------------------------------------------------------------------------
 
-  private CompletableFuture<ApiReply> logIn(Request request, Response response) {
+  private CompletableFuture<ApiReply> logIn(Request request, String browser, Response response) {
     return ApiDoor.body(request, LONGEST_LOGIN_BYTES)
         .thenComposeAsync(
             body -> {
               Optional<Sessions.Granted> granted = token(body).flatMap(sessions::logIn);
               if (granted.isEmpty()) {
                 String message = "this link was used already, is too old, or is of another node";
-                gate.audit().atTheDoor(ofNobody(request), "log in", Optional.of(message));
+                gate.audit().atTheDoor(ofNobody(browser), "log in", Optional.of(message));
                 return CompletableFuture.completedFuture(
                     ApiReply.failed(Kind.NO_SESSION, message, NEW_LINK));
               }
               setCookie(response, granted.get().secret(), Sessions.SESSION_LIFE);
-              return looking(request, granted.get().pass())
+              return looking(browser, granted.get().pass())
                   .thenApply(call -> {
                     gate.audit()
                         .atTheDoor(call, "log in", gate.refusal(call).map(ApiError::message));
@@ -209,10 +206,10 @@ final class ConsoleDoor extends Handler.Abstract {
     }
   }
 
-  private CompletableFuture<ApiReply> logOut(Request request, Pass session, Response response) {
+  private CompletableFuture<ApiReply> logOut(String browser, Pass session, Response response) {
     sessions.logOut(session);
     setCookie(response, "", Duration.ZERO);
-    return looking(request, session)
+    return looking(browser, session)
         .thenApply(call -> {
           gate.audit().atTheDoor(call, "log out", Optional.empty());
           return ApiReply.ok(new Here(gate.node()));

@@ -21,7 +21,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /** All who read {@code /v1/events}. They hold no thread; one sees to them all. */
-final class EventStreams implements StatusWatch.Onlookers, AutoCloseable {
+final class EventStreams implements AutoCloseable {
   static final Duration BEAT = Duration.ofSeconds(2);
 
   /** Of one user, so that none takes all. */
@@ -78,8 +78,7 @@ final class EventStreams implements StatusWatch.Onlookers, AutoCloseable {
     });
   }
 
-  @Override
-  public boolean areThere() {
+  boolean hasReaders() {
     readers.removeIf(reader -> reader.stream().isOver());
     if (readers.isEmpty()) {
       newest = Optional.empty();
@@ -88,8 +87,8 @@ final class EventStreams implements StatusWatch.Onlookers, AutoCloseable {
     return !readers.isEmpty();
   }
 
-  @Override
-  public void found(String status, boolean changed) {
+  /** The status is so now, as JSON. */
+  void found(String status, boolean changed) {
     ByteBuffer event = EventStream.event("status", status);
     if (changed || newest.isEmpty()) {
       readers.forEach(reader -> reader.stream().status(event));

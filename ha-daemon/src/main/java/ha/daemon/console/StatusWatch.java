@@ -36,29 +36,19 @@ final class StatusWatch {
   /** What differs from one status to the next although nothing has changed. */
   private static final Pattern MOMENT = Pattern.compile("^\\{\"at\":\"[^\"]*\",");
 
-  private static final int OK = 200;
-
   private final Function<ApiCall, CompletableFuture<ApiReply>> loop;
   private final Visitor self;
   private final ScheduledExecutorService thread;
-  private final Onlookers onlookers;
+  private final EventStreams streams;
   private Optional<String> cursor = Optional.empty();
   private String last = "";
   private boolean watching;
 
-  /** Those for whom it is done. */
-  interface Onlookers {
-    boolean areThere();
-
-    /** The status is so now, as JSON. */
-    void found(String status, boolean changed);
-  }
-
-  StatusWatch(Gate gate, ScheduledExecutorService thread, Onlookers onlookers) {
+  StatusWatch(Gate gate, ScheduledExecutorService thread, EventStreams streams) {
     this.loop = gate.loop();
     this.self = new Visitor("console@" + gate.node(), Optional.empty(), Optional.empty());
     this.thread = thread;
-    this.onlookers = onlookers;
+    this.streams = streams;
   }
 
   /** Watches until nobody looks on any more. */
@@ -70,7 +60,7 @@ final class StatusWatch {
   }
 
   private void look() {
-    if (!onlookers.areThere()) {
+    if (!streams.hasReaders()) {
       watching = false;
       return;
     }
@@ -90,7 +80,7 @@ final class StatusWatch {
 
   private void found(String status) {
     String timeless = MOMENT.matcher(status).replaceFirst("");
-    onlookers.found(status, !timeless.equals(last));
+    streams.found(status, !timeless.equals(last));
     last = timeless;
   }
 
@@ -110,7 +100,7 @@ final class StatusWatch {
         loop.apply(call)
             .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
             .handle((reply, _) ->
-                Optional.ofNullable(reply).filter(r -> r.status() == OK).map(ApiReply::body))
+                Optional.ofNullable(reply).filter(ApiReply::succeeded).map(ApiReply::body))
             .thenAcceptAsync(then, thread);
   }
 }

@@ -1,7 +1,6 @@
 package ha.daemon.console;
 
 import ha.api.ApiError.Kind;
-import ha.api.ApiJson;
 import ha.api.ConsoleClosed;
 import ha.api.ConsoleLink;
 import ha.api.ConsoleRequest;
@@ -13,7 +12,6 @@ import ha.daemon.door.Gate;
 import ha.model.definition.AccessRole;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -82,7 +80,7 @@ public final class WebConsole implements AutoCloseable {
   /** Answers {@link Endpoints#CONSOLE} or {@link Endpoints#CLOSE_CONSOLE}, which was allowed. */
   public CompletableFuture<ApiReply> answer(ApiCall call) {
     return CompletableFuture.supplyAsync(
-        () -> call.path().equals(Endpoints.CONSOLE.path()) ? link(call) : endAll(), thread);
+        () -> call.isTo(Endpoints.CONSOLE) ? link(call) : endAll(), thread);
   }
 
   private ApiReply link(ApiCall call) {
@@ -93,8 +91,7 @@ public final class WebConsole implements AutoCloseable {
           "ask on another node, or take that line out and restart had");
     }
     try {
-      ConsoleRequest request =
-          ApiJson.read(call.body().getBytes(StandardCharsets.UTF_8), ConsoleRequest.class);
+      ConsoleRequest request = call.read(ConsoleRequest.class);
       Open now = opened();
       List<String> hosts = identity.hosts(now.certificate(), request.reachedAt(), ownLinks());
       Sessions.Granted link = sessions.link(call.user(), call.groups().isEmpty());
@@ -110,7 +107,7 @@ public final class WebConsole implements AutoCloseable {
               call.user(),
               gate.role(call).orElse(AccessRole.VIEWER)));
     } catch (IllegalArgumentException e) {
-      return ApiReply.failed(Kind.USAGE, String.valueOf(e.getMessage()), "see docs/API.md");
+      return ApiReply.malformed(e);
     } catch (IOException e) {
       return ApiReply.failed(
           Kind.REFUSED,

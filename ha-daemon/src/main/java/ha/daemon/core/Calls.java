@@ -1,24 +1,31 @@
 package ha.daemon.core;
 
 import ha.api.ApiError;
+import ha.api.ApiError.Kind;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Calls of the API: where each came from, so that its answer goes there; and those that were passed
- * on to another node.
+ * on to another node. Each is answered exactly once.
  */
 final class Calls {
+
+  /** Longer than any call waits for news; shorter than the API's door waits for the loop. */
+  private static final Duration PATIENCE = Duration.ofSeconds(45);
+
   private final Map<Long, Origin> open = new TreeMap<>();
-  private final ForwardedCalls forwarded = new ForwardedCalls();
+  private final Map<Long, Forwarded> forwarded = new TreeMap<>();
   private long numbers;
 
   /** Where a call came from: this node's own API, or another node. */
@@ -40,11 +47,12 @@ final class Calls {
       return from.filter(node -> !call.author().endsWith("@" + node))
           .map(node ->
               ApiError.of(
-                  ApiError.Kind.DENIED,
-                  node + " cannot speak for " + call.author(),
-                  "hactl status"));
+                  Kind.DENIED, node + " cannot speak for " + call.author(), "hactl status"));
     }
   }
+
+  /** Asked of the leader as leader, or of a node about itself. */
+  private record Forwarded(NodeName on, boolean asLeader, MonoTime until) {}
 
   /** A call to be answered here; its number at the handler. */
   long take(Origin origin) {
@@ -53,15 +61,18 @@ final class Calls {
     return number;
   }
 
-  void toLeader(NodeName leader, Origin origin, ApiCall call, MonoTime now, List<CoreEffect> out) {
-    forwarded.add(origin.number(), leader, true, now);
-    out.add(new CoreEffect.ForwardCall(leader, origin.number(), call));
-  }
-
-  /** To the node that the call is about, whoever leads. */
-  void toNode(NodeName node, Origin origin, ApiCall call, MonoTime now, List<CoreEffect> out) {
-    forwarded.add(origin.number(), node, false, now);
-    out.add(new CoreEffect.ForwardCall(node, origin.number(), call));
+  /**
+   * Passes a call of this node on: to the leader, or to the node that it is about, whoever leads.
+   */
+  void forward(
+      NodeName to,
+      boolean asLeader,
+      long number,
+      ApiCall call,
+      MonoTime now,
+      List<CoreEffect> out) {
+    forwarded.put(number, new Forwarded(to, asLeader, now.plus(PATIENCE)));
+    out.add(new CoreEffect.ForwardCall(to, number, call));
   }
 
   void answer(long number, ApiReply reply, List<CoreEffect> out) {
@@ -77,17 +88,35 @@ final class Calls {
 
   /** Another node has answered a call that was passed on. */
   void answered(CoreEvent.CallAnswered e, List<CoreEffect> out) {
-    if (forwarded.answered(e.number(), e.from())) {
+    Forwarded call = forwarded.get(e.number());
+    if (call != null && call.on().equals(e.from())) {
+      forwarded.remove(e.number());
       out.add(new CoreEffect.Answer(e.number(), e.reply()));
     }
   }
 
   /** What was passed on to somebody who does not lead any more is not waited for. */
   void leaderIs(Optional<NodeName> leader, List<CoreEffect> out) {
-    out.addAll(forwarded.leaderIs(leader));
+    end(
+        f -> f.asLeader() && !leader.equals(Optional.of(f.on())),
+        Kind.NO_QUORUM,
+        "the leader was lost while it worked on this",
+        out);
   }
 
+  /** Words between nodes may be lost. */
   void tick(MonoTime now, List<CoreEffect> out) {
-    out.addAll(forwarded.expired(now));
+    String why = "no answer from the other node within " + PATIENCE.toSeconds() + " s";
+    end(f -> !now.before(f.until()), Kind.TIMED_OUT, why, out);
+  }
+
+  private void end(Predicate<Forwarded> over, Kind kind, String why, List<CoreEffect> out) {
+    forwarded.forEach((number, call) -> {
+      if (over.test(call)) {
+        ApiReply reply = ApiReply.failed(kind, why, "hactl status, then try again");
+        out.add(new CoreEffect.Answer(number, reply));
+      }
+    });
+    forwarded.values().removeIf(over);
   }
 }

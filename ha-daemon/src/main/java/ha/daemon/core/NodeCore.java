@@ -22,7 +22,6 @@ import ha.daemon.controller.CoreEvent;
 import ha.daemon.controller.Decider;
 import ha.daemon.controller.Holding;
 import ha.daemon.controller.Now;
-import ha.daemon.proof.FenceTestWish;
 import ha.membership.agreement.Agreement;
 import ha.membership.agreement.AgreementConfig;
 import ha.membership.agreement.AgreementEffect;
@@ -58,16 +57,13 @@ public final class NodeCore {
   private final Fencings fencings = new Fencings();
   private final LedgerCare ledgerCare;
   private final DetectionCare detectionCare = new DetectionCare();
-  private final WatchedNodes watchedNodes = new WatchedNodes();
-  private final OwnFences ownFences;
-  private final FenceTestWish fenceTests = new FenceTestWish();
+  private final RecordWatch recordWatch;
   private final Tally tally;
   private final MonoTime began;
   private final Optional<LedgerOnDisk> onDisk;
   private final Deque<AgreementEvent> forAgreement = new ArrayDeque<>();
   private final List<CoreEffect> out = new ArrayList<>();
   private SortedMap<NodeName, List<LinkStatus>> links = new TreeMap<>();
-  private Optional<Position> toldUpTo = Optional.empty();
   private boolean carryingOut;
   private boolean mayLeave;
   private Instant suspendedSince;
@@ -93,7 +89,7 @@ public final class NodeCore {
       Instant wall) {
     this.self = config.self();
     this.life = incarnation;
-    this.ownFences = new OwnFences(self);
+    this.recordWatch = new RecordWatch(self);
     this.decider = decider;
     this.handler = handler;
     this.now = now;
@@ -117,7 +113,7 @@ public final class NodeCore {
 
   /** Why the cluster decided to fence the present life of this node; empty if it did not. */
   public Optional<String> fenceOrdered() {
-    return ownFences.ordered(life);
+    return recordWatch.fenceOrdered(life);
   }
 
   /** The life that this node is in. */
@@ -153,7 +149,7 @@ public final class NodeCore {
     WitnessRights.admitted(event, agreement).ifPresent(this::handle);
     fencings.changed().ifPresent(this::agreement);
     careForLedger();
-    tellOfRecord();
+    recordWatch.tell(controller.record(), life, out);
     handler.feed().settled(controller.isSettled());
     if (handler.isAwaited()) {
       handler(handler.afterStep(now));
@@ -304,19 +300,6 @@ public final class NodeCore {
     return new AgreementEvent.RecordWritten(at.index(), at.term(), Json.text(record));
   }
 
-  /** What edges need to know of the record; looked for only when there is something new in it. */
-  private void tellOfRecord() {
-    ClusterRecord record = controller.record();
-    Optional<Position> position = Optional.of(record.position());
-    if (toldUpTo.equals(position)) {
-      return;
-    }
-    toldUpTo = position;
-    watchedNodes.changed(record).ifPresent(out::add);
-    ownFences.changed(record, life).ifPresent(out::add);
-    fenceTests.in(record).forEach(node -> out.add(new CoreEffect.CheckFencing(node)));
-  }
-
   private void fenceProgressed(CoreEvent.FenceProgressed e) {
     fencings.powerEnded(e).ifPresent(this::controller);
     fencings.progressed(e, out).ifPresent(this::agreement);
@@ -413,13 +396,13 @@ public final class NodeCore {
         asked.isPresent()
             && agreement.view().peers().stream().anyMatch(p -> p.node().equals(asked.get()));
     if (known && origin.isHere()) {
-      calls.toNode(asked.get(), origin, call, now, out);
+      calls.forward(asked.get(), false, origin.number(), call, now, out);
       return;
     }
     Optional<NodeName> leader = controller.leader().filter(node -> !node.equals(self));
     boolean elsewhere = leader.isPresent() && asked.isEmpty() && ApiHandler.needsLeader(call);
     if (elsewhere && origin.isHere() && !(witness && WitnessRights.answersItself(call))) {
-      calls.toLeader(leader.get(), origin, call, now, out);
+      calls.forward(leader.get(), true, origin.number(), call, now, out);
     } else {
       handler(handler.call(calls.take(origin), call, this::situation, now));
     }

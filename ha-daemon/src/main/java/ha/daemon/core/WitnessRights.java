@@ -127,7 +127,7 @@ final class WitnessRights {
 
   /** Whether a witness answers this of its own operator itself: it keeps the definitions. */
   static boolean answersItself(ApiCall call) {
-    return call.path().equals(Endpoints.CONFIG.path());
+    return call.isTo(Endpoints.CONFIG);
   }
 
   /**
@@ -136,7 +136,7 @@ final class WitnessRights {
    * @param here whether this is that witness, and not a node that it has passed the call on to
    */
   static Optional<ApiError> refusal(ApiCall call, NodeName witness, boolean here) {
-    Optional<Endpoint<?, ?>> endpoint = Endpoints.find(call.method(), call.path());
+    Optional<Endpoint<?, ?>> endpoint = call.endpoint();
     boolean looks = endpoint.map(e -> e.role() == AccessRole.VIEWER).orElse(true);
     boolean forAll =
         endpoint

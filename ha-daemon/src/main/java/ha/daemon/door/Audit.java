@@ -50,7 +50,6 @@ public final class Audit implements AutoCloseable {
   private static final long LARGEST_FILE_BYTES = 1 << 20;
   private static final int LONGEST_TEXT = 300;
   private static final int USUAL_LIMIT = 200;
-  private static final int OK = 200;
 
   private final NodeName node;
   private final Function<ApiCall, Optional<AccessRole>> roles;
@@ -95,7 +94,7 @@ public final class Audit implements AutoCloseable {
     BiConsumer<Result, String> note =
         (result, detail) -> {
           AuditEntry entry = entry(call.user(), call.browser(), role, deed, result, detail);
-          if (result == Result.ALLOWED && !call.path().equals(Endpoints.CONSOLE.path())) {
+          if (result == Result.ALLOWED && !call.isTo(Endpoints.CONSOLE)) {
             thread.execute(() -> write(changes, entry));
           } else {
             attempted(entry);
@@ -119,13 +118,13 @@ public final class Audit implements AutoCloseable {
   }
 
   private static Result result(ApiReply reply) {
-    return reply.status() == OK
+    return reply.succeeded()
         ? Result.ALLOWED
         : reply.status() == ApiError.Kind.DENIED.httpStatus() ? Result.REFUSED : Result.FAILED;
   }
 
   private static String detail(ApiReply reply) {
-    return reply.status() == OK ? "" : Json.read(reply.body(), ApiError.class).message();
+    return reply.succeeded() ? "" : Json.read(reply.body(), ApiError.class).message();
   }
 
   /** What a door has done, or has refused for that reason, without asking the loop. */

@@ -1,6 +1,5 @@
 package ha.daemon.door;
 
-import ha.api.ApiJson;
 import ha.api.ApplyRequest;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
@@ -8,7 +7,6 @@ import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.daemon.call.ApiCall;
 import ha.model.json.Json;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +23,7 @@ record Deed(String what, String reason, boolean changes) {
       List.of(Endpoints.PREVIEW, Endpoints.WHAT_IF, Endpoints.NODE_LACKS, Endpoints.FENCE_PEER);
 
   static Deed of(ApiCall call) {
-    Optional<Endpoint<?, ?>> endpoint = Endpoints.find(call.method(), call.path());
+    Optional<Endpoint<?, ?>> endpoint = call.endpoint();
     String name = (call.path().replaceFirst("^/v1/", "") + " " + call.query()).strip();
     boolean changes =
         endpoint
@@ -33,24 +31,20 @@ record Deed(String what, String reason, boolean changes) {
             .isPresent();
     try {
       if (endpoint.filter(Endpoints.ORDER::equals).isPresent()) {
-        Order order = ApiJson.read(bytes(call), OrderRequest.class).order();
+        Order order = call.read(OrderRequest.class).order();
         return new Deed(words(order), order.reason(), true);
       } else if (endpoint.filter(Endpoints.PREVIEW::equals).isPresent()) {
         // hactl asks this before it orders, so here is where its user is refused.
-        Order order = ApiJson.read(bytes(call), OrderRequest.class).order();
+        Order order = call.read(OrderRequest.class).order();
         return new Deed("preview of " + words(order), order.reason(), false);
       } else if (endpoint.filter(Endpoints.APPLY::equals).isPresent()) {
-        ApplyRequest applied = ApiJson.read(bytes(call), ApplyRequest.class);
+        ApplyRequest applied = call.read(ApplyRequest.class);
         return new Deed(name + " file=" + applied.file(), applied.reason(), !applied.dryRun());
       }
     } catch (IllegalArgumentException e) {
       return new Deed(name + ", unreadable", "", changes);
     }
     return new Deed(name, "", changes);
-  }
-
-  private static byte[] bytes(ApiCall call) {
-    return call.body().getBytes(StandardCharsets.UTF_8);
   }
 
   /** As in {@code StandbyOrder node=bob on=true}. */

@@ -4,33 +4,24 @@ import ha.api.ApiError.Kind;
 import ha.api.KeyRenewal;
 import ha.api.KeyRenewed;
 import ha.api.SecretStep;
+import ha.daemon.call.Refusal;
 import ha.membership.links.KeyRing;
 import ha.model.NodeName;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Gives all nodes another key, in three rounds: all accept it, all seal with it, all forget the
  * others. Wherever this is broken off, every node opens what any other seals; and doing it again,
  * from whichever node, ends it.
  */
-final class KeyChange {
+record KeyChange(Nodes nodes) {
   private static final String AGAIN =
       "the cluster goes on as it is; once that is mended, hactl key renew finishes it";
 
-  private final Nodes nodes;
-
-  KeyChange(Nodes nodes) {
-    this.nodes = nodes;
-  }
-
   KeyRenewed run(KeyRenewal wanted, byte[] fresh) throws Refusal {
     List<NodeName> present = present(wanted);
-    Map<NodeName, String> letterboxes = new TreeMap<>();
-    for (NodeName node : present) {
-      letterboxes.put(node, nodes.ask(node, new SecretStep.LookAtKeys()).letterbox());
-    }
+    Map<NodeName, String> letterboxes = nodes.letterboxes(present, new SecretStep.LookAtKeys());
     String key = KeyRing.of(fresh).names().getFirst();
     for (NodeName node : present) {
       String letter = Letterbox.seal(letterboxes.getOrDefault(node, ""), fresh);
@@ -59,6 +50,6 @@ final class KeyChange {
   }
 
   private List<NodeName> present(KeyRenewal wanted) throws Refusal {
-    return Present.of(nodes.status(), wanted.without(), "key");
+    return Nodes.takingPart(nodes.status(), wanted.without(), "key");
   }
 }

@@ -1,15 +1,109 @@
 package ha.daemon.secret;
 
+import ha.api.ApiError;
+import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
+import ha.api.Endpoints;
 import ha.api.NodeSecrets;
+import ha.api.NodeStatus;
+import ha.api.SecretRequest;
 import ha.api.SecretStep;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.daemon.call.Refusal;
 import ha.model.NodeName;
+import ha.model.snapshot.Standing;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
-/** How a change of a secret reaches the nodes. Waits for their answers. */
-interface Nodes {
+/**
+ * How a change of a secret reaches all nodes, this one too. Waits for their answers.
+ *
+ * @param api answers calls, passing them on to the nodes that they are for
+ */
+record Nodes(Function<ApiCall, CompletableFuture<ApiReply>> api, String author) {
+
+  /** Longer than a fence device may take to answer. */
+  private static final Duration PATIENCE = Duration.ofSeconds(16);
+
   /** The cluster, as its leader sees it. */
-  ClusterStatus status() throws Refusal;
+  ClusterStatus status() throws Refusal {
+    ApiCall call = new ApiCall("GET", Endpoints.STATUS.path(), "", "", author);
+    return ask(call, "the leader").read(ClusterStatus.class);
+  }
 
   /** Has a node take one step; refused also if it is silent, and then it may have been taken. */
-  NodeSecrets ask(NodeName node, SecretStep step) throws Refusal;
+  NodeSecrets ask(NodeName node, SecretStep step) throws Refusal {
+    ApiCall call = ApiCall.toNode(node, Endpoints.NODE_SECRETS, new SecretRequest(step), author);
+    return ask(call, node.value()).read(NodeSecrets.class);
+  }
+
+  /** Has each take a step that only looks; the addresses of their letterboxes. */
+  Map<NodeName, String> letterboxes(List<NodeName> nodes, SecretStep look) throws Refusal {
+    Map<NodeName, String> letterboxes = new TreeMap<>();
+    for (NodeName node : nodes) {
+      letterboxes.put(node, ask(node, look).letterbox());
+    }
+    return letterboxes;
+  }
+
+  private ApiReply ask(ApiCall call, String who) throws Refusal {
+    ApiReply silent = ApiReply.failed(Kind.TIMED_OUT, "no answer", "hactl status");
+    ApiReply reply =
+        api.apply(call)
+            .completeOnTimeout(silent, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+            .join();
+    if (reply.succeeded()) {
+      return reply;
+    }
+    ApiError error = reply.read(ApiError.class);
+    throw error.message().startsWith("no such endpoint")
+        ? new Refusal(
+            Kind.REFUSED,
+            who + " runs an older version, which cannot do this",
+            "install the same version on all nodes, and restart had there")
+        : new Refusal(error.kind(), who + ": " + error.message(), error.remedy());
+  }
+
+  /**
+   * The nodes that take part: all but those that are to be left out. A witness can be left out
+   * while it votes, for that is how one is shut out that was stolen.
+   *
+   * @param secret what is changed, in a word
+   */
+  static List<NodeName> takingPart(ClusterStatus status, List<NodeName> without, String secret)
+      throws Refusal {
+    if (!status.quorum().held()) {
+      throw new Refusal(Kind.NO_QUORUM, "the cluster has no quorum", "hactl status");
+    }
+    List<NodeName> unknown = new ArrayList<>(without);
+    List<NodeName> present = new ArrayList<>();
+    for (NodeStatus node : status.nodes()) {
+      boolean leftOut = unknown.remove(node.name());
+      boolean away = node.standing() != Standing.MEMBER;
+      if (leftOut && !away && !status.witnesses().contains(node.name())) {
+        throw new Refusal(
+            Kind.REFUSED,
+            node.name() + " takes part, and needs the " + secret,
+            "leave out --without " + node.name());
+      } else if (!leftOut && away) {
+        throw new Refusal(
+            Kind.REFUSED,
+            node.name() + " does not take part now, and would keep the former " + secret,
+            "wait until hactl status shows it as a member, or say --without " + node.name());
+      } else if (!leftOut) {
+        present.add(node.name());
+      }
+    }
+    if (!unknown.isEmpty()) {
+      throw new Refusal(Kind.NOT_FOUND, "no node '" + unknown.getFirst() + "'", "hactl status");
+    }
+    return present;
+  }
 }

@@ -2,6 +2,7 @@ package ha.daemon.secret;
 
 import ha.api.ApiError.Kind;
 import ha.api.NodeSecrets.Trial;
+import ha.daemon.call.Refusal;
 import ha.fencing.FenceTopology;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
@@ -22,15 +23,9 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /** The passwords of fence devices on this node. */
-final class OwnPasswords {
+record OwnPasswords(FenceDevices devices) {
   /** For one device to answer. */
   private static final Duration PATIENCE = Duration.ofSeconds(12);
-
-  private final FenceDevices devices;
-
-  OwnPasswords(FenceDevices devices) {
-    this.devices = devices;
-  }
 
   /** A device with its files. */
   private record Known(FenceDeviceDefinition definition, PasswordFiles files) {}

@@ -8,6 +8,7 @@ import ha.api.FencePasswordChanged;
 import ha.api.FencePasswordChanged.OnNode;
 import ha.api.NodeSecrets.Trial;
 import ha.api.SecretStep;
+import ha.daemon.call.Refusal;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import java.nio.charset.StandardCharsets;
@@ -26,12 +27,7 @@ import java.util.stream.Stream;
  * before the device is told; and whoever has seen it work forgets the former one. Wherever this is
  * broken off, each node has the password that the device takes, and finds out which it is.
  */
-final class PasswordChange {
-  private final Nodes nodes;
-
-  PasswordChange(Nodes nodes) {
-    this.nodes = nodes;
-  }
+record PasswordChange(Nodes nodes) {
 
   FencePasswordChanged run(FencePasswordChange wanted) throws Refusal {
     DeviceId device = wanted.device();
@@ -39,7 +35,7 @@ final class PasswordChange {
     // A witness asks no device, and must not be able to.
     List<NodeName> without =
         Stream.concat(wanted.without().stream(), status.witnesses().stream()).distinct().toList();
-    List<NodeName> present = Present.of(status, without, "password");
+    List<NodeName> present = Nodes.takingPart(status, without, "password");
     propose(wanted, present);
     if (wanted.atDevice()) {
       changeAtDevice(device, present);
@@ -63,10 +59,7 @@ final class PasswordChange {
 
   private void propose(FencePasswordChange wanted, List<NodeName> present) throws Refusal {
     byte[] password = wanted.password().getBytes(StandardCharsets.UTF_8);
-    Map<NodeName, String> letterboxes = new TreeMap<>();
-    for (NodeName node : present) {
-      letterboxes.put(node, nodes.ask(node, new SecretStep.Look()).letterbox());
-    }
+    Map<NodeName, String> letterboxes = nodes.letterboxes(present, new SecretStep.Look());
     try {
       for (NodeName node : present) {
         String letter = Letterbox.seal(letterboxes.getOrDefault(node, ""), password);

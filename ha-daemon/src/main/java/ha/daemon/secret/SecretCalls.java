@@ -1,38 +1,24 @@
 package ha.daemon.secret;
 
-import ha.api.ApiError;
-import ha.api.ApiError.Kind;
-import ha.api.ApiJson;
-import ha.api.ClusterStatus;
-import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.FencePasswordChange;
 import ha.api.KeyAcceptance;
 import ha.api.KeyRenewal;
 import ha.api.NodeSecrets;
 import ha.api.NodeSecrets.Trial;
-import ha.api.Queries;
-import ha.api.QueryString;
 import ha.api.SecretRequest;
 import ha.api.SecretStep;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.daemon.call.Refusal;
 import ha.model.NodeName;
-import ha.model.json.Json;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Answers the calls of the API that change secrets. Any thread may call, and has to wait. */
 public final class SecretCalls {
-  private static final int OK = 200;
-
-  /** Longer than a fence device may take to answer. */
-  private static final Duration PATIENCE = Duration.ofSeconds(16);
 
   private static final List<String> PATHS =
       List.of(
@@ -73,26 +59,26 @@ public final class SecretCalls {
   /** Does what is asked, and answers. */
   public ApiReply answer(ApiCall call) {
     try {
-      byte[] body = call.body().getBytes(StandardCharsets.UTF_8);
-      if (call.path().equals(Endpoints.NODE_KEYS.path())) {
+
+      if (call.isTo(Endpoints.NODE_KEYS)) {
         return ApiReply.ok(nodeKeys.list());
       }
-      if (call.path().equals(Endpoints.ACCEPT_KEY.path())) {
-        return ApiReply.ok(nodeKeys.accept(ApiJson.read(body, KeyAcceptance.class), call.author()));
+      if (call.isTo(Endpoints.ACCEPT_KEY)) {
+        return ApiReply.ok(nodeKeys.accept(call.read(KeyAcceptance.class), call.author()));
       }
-      if (call.path().equals(Endpoints.RENEW_KEY.path())) {
-        KeyRenewal wanted = ApiJson.read(body, KeyRenewal.class);
-        return ApiReply.ok(new KeyChange(new Others(call.author())).run(wanted, keys.fresh()));
+      if (call.isTo(Endpoints.RENEW_KEY)) {
+        KeyRenewal wanted = call.read(KeyRenewal.class);
+        return ApiReply.ok(new KeyChange(new Nodes(api, call.author())).run(wanted, keys.fresh()));
       }
-      if (call.path().equals(Endpoints.FENCE_PASSWORD.path())) {
-        FencePasswordChange wanted = ApiJson.read(body, FencePasswordChange.class);
-        return ApiReply.ok(new PasswordChange(new Others(call.author())).run(wanted));
+      if (call.isTo(Endpoints.FENCE_PASSWORD)) {
+        FencePasswordChange wanted = call.read(FencePasswordChange.class);
+        return ApiReply.ok(new PasswordChange(new Nodes(api, call.author())).run(wanted));
       }
-      return ApiReply.ok(take(ApiJson.read(body, SecretRequest.class).step()));
+      return ApiReply.ok(take(call.read(SecretRequest.class).step()));
     } catch (Refusal e) {
       return ApiReply.failed(e.error());
     } catch (IllegalArgumentException e) {
-      return ApiReply.failed(Kind.USAGE, String.valueOf(e.getMessage()), "see docs/API.md");
+      return ApiReply.malformed(e);
     }
   }
 
@@ -113,46 +99,5 @@ public final class SecretCalls {
       case SecretStep.DropPassword s -> passwords.drop(s.device());
     }
     return new NodeSecrets(self, letterbox.address(), names, trial);
-  }
-
-  /** All nodes, this one too, asked through the API. */
-  private final class Others implements Nodes {
-    private final String author;
-
-    Others(String author) {
-      this.author = author;
-    }
-
-    @Override
-    public ClusterStatus status() throws Refusal {
-      return ask(Endpoints.STATUS, "", "", "the leader");
-    }
-
-    @Override
-    public NodeSecrets ask(NodeName node, SecretStep step) throws Refusal {
-      String query = QueryString.of(new Queries.OfNode(node));
-      String body = Json.text(new SecretRequest(step));
-      return ask(Endpoints.NODE_SECRETS, query, body, node.value());
-    }
-
-    private <A> A ask(Endpoint<?, A> endpoint, String query, String body, String who)
-        throws Refusal {
-      ApiReply silent = ApiReply.failed(Kind.TIMED_OUT, "no answer", "hactl status");
-      ApiReply reply =
-          api.apply(new ApiCall(endpoint.method().name(), endpoint.path(), query, body, author))
-              .completeOnTimeout(silent, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
-              .join();
-      byte[] answer = reply.body().getBytes(StandardCharsets.UTF_8);
-      if (reply.status() == OK) {
-        return ApiJson.read(answer, endpoint.answer());
-      }
-      ApiError error = ApiJson.read(answer, ApiError.class);
-      throw error.message().startsWith("no such endpoint")
-          ? new Refusal(
-              Kind.REFUSED,
-              who + " runs an older version, which cannot do this",
-              "install the same version on all nodes, and restart had there")
-          : new Refusal(error.kind(), who + ": " + error.message(), error.remedy());
-    }
   }
 }

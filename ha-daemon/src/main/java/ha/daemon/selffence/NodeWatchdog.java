@@ -6,6 +6,7 @@ import ha.daemon.controller.Holding;
 import ha.fencing.watchdog.Countdown;
 import ha.model.MonoTime;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeWatchdog {
   private static final Logger LOG = LoggerFactory.getLogger("had");
+  private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
   private static final int FEEDS_IN_A_COUNTDOWN = 8;
   private static final Duration COMPLAIN_EVERY = Duration.ofSeconds(10);
   private static final Duration TRY_EVERY = Duration.ofSeconds(2);
@@ -68,9 +70,11 @@ public final class NodeWatchdog {
    */
   public static NodeWatchdog open(Path path, Duration timeout, Path runDirectory, Recorder blackBox)
       throws IOException {
-    BootMarker marker = BootMarker.in(runDirectory);
-    boolean suspicious = marker.isSet();
-    marker.set();
+    // After another daemon in this boot something may still run here, and a countdown be under way.
+    Path marker = runDirectory.resolve("watchdog-boot");
+    String boot = Files.readString(BOOT).strip();
+    boolean suspicious = Files.exists(marker) && Files.readString(marker).strip().equals(boot);
+    Files.writeString(marker, boot + "\n");
     if (!suspicious) {
       // Begun in earnest by the loop: a daemon that cannot start must not reset its machine.
       Countdown.probe(path, timeout);

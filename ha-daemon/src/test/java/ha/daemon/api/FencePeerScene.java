@@ -7,6 +7,7 @@ import ha.api.FencePeerRequest;
 import ha.api.MetricFacts;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.Considered;
+import ha.daemon.call.Refusal;
 import ha.daemon.controller.Controller.LeaderView;
 import ha.daemon.controller.NodeReport;
 import ha.membership.agreement.Build;
@@ -109,6 +110,10 @@ abstract class FencePeerScene {
   /** What is said to a question that is asked on a node. */
   Considered ask(NodeName node, FencePeerRequest request, Instant now) {
     ApiCall call = new ApiCall("POST", Endpoints.FENCE_PEER.path(), "", "", "root@" + node);
-    return new ReplicaHandler(situation(now), definitions(), call).take(request);
+    try {
+      return new ReplicaHandler(situation(now), definitions(), call).take(request);
+    } catch (Refusal e) {
+      return new Considered.Refused(e.error());
+    }
   }
 }

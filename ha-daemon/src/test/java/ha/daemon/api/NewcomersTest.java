@@ -15,7 +15,7 @@ final class NewcomersTest extends HandlerScene {
   void whoIsAddedIsKnownToHoldNothing() {
     inForce = read(WITHOUT_CAROL);
 
-    assertThat(Newcomers.entries(leading(), definitions().orElseThrow()))
+    assertThat(NodeChanges.newcomers(leading(), definitions().orElseThrow()))
         .containsExactly(new LedgerEntry.NodeLeft(AT, CAROL, Incarnation.UNKNOWN));
   }
 
@@ -24,13 +24,13 @@ final class NewcomersTest extends HandlerScene {
     inForce = read(WITHOUT_CAROL);
     commit(new LedgerEntry.NodeLost(AT, CAROL, new Incarnation(1), "not heard any more"));
 
-    assertThat(Newcomers.entries(leading(), definitions().orElseThrow())).isEmpty();
+    assertThat(NodeChanges.newcomers(leading(), definitions().orElseThrow())).isEmpty();
   }
 
   @Test
   void nobodyIsAddedByTheFirstDefinitionsNorByTheSameAgain() {
-    assertThat(Newcomers.entries(leading(), definitions().orElseThrow())).isEmpty();
+    assertThat(NodeChanges.newcomers(leading(), definitions().orElseThrow())).isEmpty();
     inForce = Optional.empty();
-    assertThat(Newcomers.entries(leading(), definitions().orElseThrow())).isEmpty();
+    assertThat(NodeChanges.newcomers(leading(), definitions().orElseThrow())).isEmpty();
   }
 }

@@ -3,6 +3,7 @@ package ha.daemon.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ApiError;
+import ha.daemon.call.Refusal;
 import ha.model.definition.Definitions;
 import ha.model.yaml.YamlReader;
 import java.util.Optional;
@@ -28,7 +29,12 @@ final class NextQuorumTest extends HandlerScene {
   }
 
   private Optional<ApiError> lost(String now, String next) {
-    return NextQuorum.lost(leading(), of(now), of(next));
+    try {
+      new NodeChanges(leading(), of(now), of(next)).requireQuorum();
+      return Optional.empty();
+    } catch (Refusal e) {
+      return Optional.of(e.error());
+    }
   }
 
   @Test

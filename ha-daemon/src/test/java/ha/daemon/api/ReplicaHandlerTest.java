@@ -2,11 +2,13 @@ package ha.daemon.api;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.api.FencePeerAnswer.Word;
 import ha.api.FencePeerRequest;
 import ha.api.Order;
 import ha.daemon.call.Considered;
+import ha.daemon.call.Refusal;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -349,16 +351,16 @@ final class ReplicaHandlerTest extends FencePeerScene {
   }
 
   @Test
-  void aReplicaThatIsBehindKeepsItsResourceFromBeingRenamed() {
+  void aReplicaThatIsBehindKeepsItsResourceFromBeingRenamed() throws Refusal {
     commit(new LedgerEntry.OverrideSet(AT, new ReplicaBehind(DISK, BOB, 1), "disk@alice", "cut"));
     ReplicaNotes notes = new ReplicaNotes(situation(AT), definitions());
 
-    assertThat(notes.forgottenBy(definitions())).isEmpty();
-    assertThat(notes.forgottenBy(with("spare: {agent: dummy}"))).as("removed").isEmpty();
-    assertThat(
-            notes.forgottenBy(
-                with("volume: {agent: drbd, with: {resource: r0}, promotable: true}")))
-        .hasValueSatisfying(e -> assertThat(e.message()).contains("disk on bob is behind"));
+    notes.requireRememberedBy(definitions());
+    notes.requireRememberedBy(with("spare: {agent: dummy}"));
+    Definitions renamed = with("volume: {agent: drbd, with: {resource: r0}, promotable: true}");
+    assertThatThrownBy(() -> notes.requireRememberedBy(renamed))
+        .isInstanceOf(Refusal.class)
+        .hasMessageContaining("disk on bob is behind");
   }
 
   private static Definitions with(String resource) {

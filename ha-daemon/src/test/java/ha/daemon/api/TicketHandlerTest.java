@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.Order;
 import ha.api.Order.TicketOrder.State;
 import ha.daemon.call.Considered;
+import ha.daemon.call.Refusal;
 import ha.daemon.controller.PlanInputs;
 import ha.model.definition.Definitions;
 import ha.model.ledger.LedgerEntry;
@@ -31,8 +32,12 @@ final class TicketHandlerTest extends HandlerScene {
           .orElseThrow();
 
   private Considered take(String ticket, State state, Optional<Instant> until) {
-    return new TicketHandler(leading(), definitions, "root@alice")
-        .take(new Order.TicketOrder(ticket, state, until, "test"));
+    try {
+      return new CommandHandler(leading(), definitions, "root@alice")
+          .take(new Order.TicketOrder(ticket, state, until, "test"));
+    } catch (Refusal e) {
+      return new Considered.Refused(e.error());
+    }
   }
 
   private List<LedgerEntry> entries(State state, Optional<Instant> until) {

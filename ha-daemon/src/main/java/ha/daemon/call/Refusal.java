@@ -1,22 +1,22 @@
-package ha.daemon.secret;
+package ha.daemon.call;
 
 import ha.api.ApiError;
 
 /** Carries why something is not done to the one who asked for it. */
-final class Refusal extends Exception {
+public final class Refusal extends Exception {
   private static final long serialVersionUID = 1L;
   private final transient ApiError error;
 
-  Refusal(ApiError error) {
+  public Refusal(ApiError error) {
     super(error.message(), null, false, false);
     this.error = error;
   }
 
-  Refusal(ApiError.Kind kind, String message, String remedy) {
+  public Refusal(ApiError.Kind kind, String message, String remedy) {
     this(ApiError.of(kind, message, remedy));
   }
 
-  ApiError error() {
+  public ApiError error() {
     return error;
   }
 }

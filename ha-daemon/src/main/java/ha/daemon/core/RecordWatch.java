@@ -1,0 +1,84 @@
+package ha.daemon.core;
+
+import ha.daemon.blackbox.Note;
+import ha.daemon.controller.CoreEffect;
+import ha.daemon.controller.CoreEffect.Watched;
+import ha.daemon.proof.FenceTestWish;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ClusterRecord.FenceFact;
+import ha.model.ledger.Position;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Tells the edges what they need to know of the record, when that changes. */
+final class RecordWatch {
+  private final NodeName self;
+  private final FenceTestWish fenceTests = new FenceTestWish();
+  private Optional<Position> toldUpTo = Optional.empty();
+  private SortedMap<NodeName, Watched> watched = new TreeMap<>();
+
+  /** The newest decision to fence this very node. */
+  private Optional<FenceFact> ownFence = Optional.empty();
+
+  RecordWatch(NodeName self) {
+    this.self = self;
+  }
+
+  /** Looks only when there is something new in the record. */
+  void tell(ClusterRecord record, Incarnation life, List<CoreEffect> out) {
+    Optional<Position> position = Optional.of(record.position());
+    if (toldUpTo.equals(position)) {
+      return;
+    }
+    toldUpTo = position;
+    tellWatchdogs(record, out);
+    noteOwnFence(record, life, out);
+    fenceTests.in(record).forEach(node -> out.add(new CoreEffect.CheckFencing(node)));
+  }
+
+  /** Why that life is to be fenced, if the cluster decided so; it will not be undone. */
+  Optional<String> fenceOrdered(Incarnation life) {
+    return ownFence.filter(f -> f.incarnation().equals(life)).map(FenceFact::reason);
+  }
+
+  /** A daemon that has left with something running feeds nothing, and resets nothing. */
+  private void tellWatchdogs(ClusterRecord record, List<CoreEffect> out) {
+    TreeMap<NodeName, Watched> nodes = new TreeMap<>();
+    record
+        .nodes()
+        .forEach((node, fact) -> {
+          if (fact.keeps().isEmpty()) {
+            fact.resetWithin()
+                .ifPresent(within -> nodes.put(node, new Watched(fact.incarnation(), within)));
+          }
+        });
+    if (!nodes.equals(watched)) {
+      watched = nodes;
+      out.add(new CoreEffect.WatchdogsKnown(nodes));
+    }
+  }
+
+  /** For the black box, when it is decided. */
+  private void noteOwnFence(ClusterRecord record, Incarnation life, List<CoreEffect> out) {
+    Optional<FenceFact> order =
+        record.fences().reversed().stream()
+            .filter(f -> f.node().equals(self) && f.incarnation().equals(life))
+            .findFirst();
+    if (order.isPresent() && !isKnown(order.get())) {
+      ownFence = order;
+      String by = record.leader().map(l -> "by " + l + " as the leader: ").orElse("");
+      out.add(new CoreEffect.Noted(Note.Kind.FENCE_ORDERED, by + order.get().reason()));
+    }
+  }
+
+  private boolean isKnown(FenceFact order) {
+    return ownFence
+        .filter(o -> o.incarnation().equals(order.incarnation()))
+        .filter(o -> o.orderedAt().equals(order.orderedAt()))
+        .isPresent();
+  }
+}
