@@ -55,16 +55,16 @@ final class AlertPeers {
   }
 
   /** Exchanges mailboxes with all who may know more or less than this node. One thread. */
-  void share(Sight sight, AlertStore store) {
+  void share(AlertView view, AlertStore store) {
     Mailboxes mine = store.shared();
-    exchanges.keySet().retainAll(sight.others());
+    exchanges.keySet().retainAll(view.others());
     Map<NodeName, CompletableFuture<ApiReply>> asked = new TreeMap<>();
-    for (NodeName node : sight.others()) {
+    for (NodeName node : view.others()) {
       Exchange last = exchanges.get(node);
       if (last == null
-          || !last.term().equals(sight.term())
+          || !last.term().equals(view.term())
           || !last.boxes().equals(mine)
-          || !sight.now().before(last.again())) {
+          || !view.now().before(last.again())) {
         asked.put(node, ask(Endpoints.SHARE_ALERTS, node, mine, SHARING));
       }
     }
@@ -74,12 +74,12 @@ final class AlertPeers {
         Mailboxes theirs = read(node, reply);
         for (String name : mine.byName().keySet()) {
           Mailbox said = theirs.of(name);
-          Mailbox believed = witnesses.contains(node) ? said.ofWitness(node, sight.at()) : said;
+          Mailbox believed = witnesses.contains(node) ? said.ofWitness(node, view.at()) : said;
           store.changeShared(boxes -> boxes.with(name, box -> box.merged(believed)));
         }
       }
-      Duration pause = reply.succeeded() ? Speaker.SIGN_OF_LIFE : SHARING.multipliedBy(2);
-      exchanges.put(node, new Exchange(sight.term(), mine, sight.now().plus(pause)));
+      Duration pause = reply.succeeded() ? SenderRole.SIGN_OF_LIFE : SHARING.multipliedBy(2);
+      exchanges.put(node, new Exchange(view.term(), mine, view.now().plus(pause)));
     });
   }
 

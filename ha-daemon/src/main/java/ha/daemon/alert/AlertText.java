@@ -23,7 +23,7 @@ record AlertText(String cluster, NodeName sender, ZoneId zone) {
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss z", Locale.ROOT);
 
   /** One message of several alerts, and how things stand now. */
-  AlertMessage message(List<Alert> alerts, Sight sight) {
+  AlertMessage message(List<Alert> alerts, AlertView view) {
     Alert worst =
         alerts.stream()
             .min(Comparator.comparing(Alert::over).thenComparing(Alert::kind))
@@ -32,7 +32,7 @@ record AlertText(String cluster, NodeName sender, ZoneId zone) {
         cut(cluster + ": " + headline(worst), LONGEST_SUBJECT)
             + (alerts.size() > 1 ? " (and " + (alerts.size() - 1) + " more)" : "");
     String text = alerts.stream().map(this::paragraph).collect(Collectors.joining("\n"));
-    return new AlertMessage(text + "\n" + now(sight), subject, cluster, sender, false, alerts);
+    return new AlertMessage(text + "\n" + now(view), subject, cluster, sender, false, alerts);
   }
 
   /**
@@ -80,24 +80,22 @@ record AlertText(String cluster, NodeName sender, ZoneId zone) {
     return (alert.ofProblem() ? sort + ": " : "") + cut(alert.text(), LONGEST_SENTENCE);
   }
 
-  private String now(Sight sight) {
-    String told = "Told by " + sender + " at " + moment(sight.at()) + ". ";
-    if (!sight.leads()) {
+  private String now(AlertView view) {
+    String told = "Told by " + sender + " at " + moment(view.at()) + ". ";
+    if (!view.leads()) {
       return told
-          + (sight.leader().isEmpty()
-              ? "It knows of no leader."
-              : sight.leader().get() + " leads.");
+          + (view.leader().isEmpty() ? "It knows of no leader." : view.leader().get() + " leads.");
     }
-    int count = sight.problems().size();
+    int count = view.problems().size();
     if (count > 0) {
       return told
           + "hactl status shows "
           + count
           + (count == 1 ? " problem" : " problems")
           + " now; the first: "
-          + cut(sight.problems().getFirst().text(), LONGEST_SENTENCE);
+          + cut(view.problems().getFirst().text(), LONGEST_SENTENCE);
     }
-    return told + (sight.settled() ? "Nothing is wrong now." : "The cluster is at work.");
+    return told + (view.settled() ? "Nothing is wrong now." : "The cluster is at work.");
   }
 
   private String moment(Instant instant) {

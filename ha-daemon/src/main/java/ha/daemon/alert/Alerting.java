@@ -58,16 +58,16 @@ public final class Alerting {
 
   private final NodeName self;
   private final Function<AlertDefinition.Channel, Transport> transports;
-  private final Courier.Office office;
+  private final AlertSender.Context context;
   private final AlertStore store;
-  private final Speaker speaker;
+  private final SenderRole role;
   private final String life;
   private final AtomicLong numbers = new AtomicLong();
-  private final SortedMap<String, Courier> couriers = new ConcurrentSkipListMap<>();
+  private final SortedMap<String, AlertSender> senders = new ConcurrentSkipListMap<>();
   private volatile String cluster = "";
   private volatile boolean sends;
   private volatile MonoTime redefined;
-  private Optional<Sight> lastSight = Optional.empty();
+  private Optional<AlertView> lastView = Optional.empty();
 
   /**
    * Reads what an earlier daemon left.
@@ -86,7 +86,7 @@ public final class Alerting {
     return new Alerting(
         config.node(),
         channel -> Transport.of(channel, config.directory(), commands),
-        new Courier.Office(
+        new AlertSender.Context(
             store,
             new AlertPeers(config.node(), api),
             attributes,
@@ -99,43 +99,44 @@ public final class Alerting {
   Alerting(
       NodeName self,
       Function<AlertDefinition.Channel, Transport> transports,
-      Courier.Office office) {
+      AlertSender.Context context) {
     this.self = self;
     this.transports = transports;
-    this.office = office;
-    this.store = office.store();
-    this.redefined = office.clock().now();
-    this.speaker = new Speaker(redefined);
-    this.life = self + " " + office.wall().millis();
+    this.context = context;
+    this.store = context.store();
+    this.redefined = context.clock().now();
+    this.role = new SenderRole(redefined);
+    this.life = self + " " + context.wall().millis();
   }
 
   /** The recipients are these from now on; what waits for one that stays goes on waiting. */
   public synchronized void use(Definitions definitions) {
     cluster = definitions.cluster().name();
-    office.peers().use(definitions);
-    Map.copyOf(couriers)
-        .forEach((name, courier) -> {
-          if (!courier.definition().equals(definitions.alerts().get(name))) {
-            redefined = office.clock().now();
-            couriers.remove(name);
-            courier.dismiss();
+    context.peers().use(definitions);
+    Map.copyOf(senders)
+        .forEach((name, sender) -> {
+          if (!sender.definition().equals(definitions.alerts().get(name))) {
+            redefined = context.clock().now();
+            senders.remove(name);
+            sender.dismiss();
           }
         });
     definitions
         .alerts()
         .forEach((name, alert) ->
-            couriers.computeIfAbsent(
-                name, _ -> new Courier(name, alert, transports.apply(alert.channel()), office)));
+            senders.computeIfAbsent(
+                name,
+                _ -> new AlertSender(name, alert, transports.apply(alert.channel()), context)));
   }
 
   /** Something has happened. */
   public void take(CoreEffect.ToTell told) {
-    Instant now = office.wall().instant();
+    Instant now = context.wall().instant();
     List<Alert> alerts =
         switch (told) {
-          case CoreEffect.TellEntry e -> Happenings.of(e);
+          case CoreEffect.TellEntry e -> EventAlerts.of(e);
           case CoreEffect.TellResult e ->
-              Happenings.of(e.result(), self, id(life + " results"), now).stream().toList();
+              EventAlerts.of(e.result(), self, id(life + " results"), now).stream().toList();
         };
     told.definitions()
         .alerts()
@@ -169,41 +170,41 @@ public final class Alerting {
 
   /** Goes on from how the cluster stands now. */
   public void look(ApiView view) {
-    look(Sight.of(view, office.clock().now()));
+    look(AlertView.of(view, context.clock().now()));
   }
 
-  void look(Sight sight) {
-    lastSight = Optional.of(sight);
-    if (sight.leader().isPresent() && !sight.now().before(redefined.plus(CATCHING_UP))) {
-      store.change(boxes -> boxes.only(couriers.keySet()));
+  void look(AlertView view) {
+    lastView = Optional.of(view);
+    if (view.leader().isPresent() && !view.now().before(redefined.plus(CATCHING_UP))) {
+      store.change(boxes -> boxes.only(senders.keySet()));
     }
-    couriers.forEach((name, courier) ->
+    senders.forEach((name, sender) ->
         store.change(boxes ->
             boxes.with(
                 name,
-                box -> box.givenUp(alert -> isTooOld(courier.definition(), alert, sight.at())))));
-    boolean watches = speaker.watches(sight);
-    sends = speaker.sends(sight);
+                box -> box.givenUp(alert -> isTooOld(sender.definition(), alert, view.at())))));
+    boolean watches = role.watches(view);
+    sends = role.sends(view);
     if (sends) {
-      office.peers().share(sight, store);
+      context.peers().share(view, store);
     }
     AlertText words = words();
-    couriers.forEach((name, courier) -> {
+    senders.forEach((name, sender) -> {
       if (watches) {
-        watch(name, courier, sight.by(name));
+        watch(name, sender, view.by(name));
       } else {
-        courier.watch().forget();
+        sender.watch().forget();
       }
-      courier.look(sight.by(name), sends, words);
+      sender.look(view.by(name), sends, words);
     });
     var _ = store.save();
   }
 
-  private void watch(String name, Courier courier, Sight sight) {
+  private void watch(String name, AlertSender sender, AlertView view) {
     List<Alert> news =
-        courier
+        sender
             .watch()
-            .news(courier.definition(), sight, store.shared().of(name).open(), () -> id(life));
+            .news(sender.definition(), view, store.shared().of(name).open(), () -> id(life));
     if (sends) {
       news.forEach(
           alert -> store.changeShared(boxes -> boxes.with(name, box -> box.saying(alert))));
@@ -215,13 +216,13 @@ public final class Alerting {
   }
 
   /** For a daemon that ends: goes on with what no other node would send; whether that is done. */
-  public boolean lastWords() {
-    return lastSight
+  public boolean flush() {
+    return lastView
         .map(last -> {
-          Sight sight = last.later(office.clock().now(), office.wall().instant());
+          AlertView view = last.later(context.clock().now(), context.wall().instant());
           boolean forAll = sends && last.others().isEmpty();
-          couriers.values().forEach(courier -> courier.look(sight, forAll, words()));
-          return couriers.values().stream().allMatch(courier -> courier.isDone(forAll));
+          senders.values().forEach(sender -> sender.look(view, forAll, words()));
+          return senders.values().stream().allMatch(sender -> sender.isDone(forAll));
         })
         .orElse(true);
   }
@@ -229,7 +230,7 @@ public final class Alerting {
   /** Ends what is under way, and keeps what waits. */
   public void close() throws InterruptedException {
     for (Thread delivering :
-        couriers.values().stream().flatMap(c -> c.dismiss().stream()).toList()) {
+        senders.values().stream().flatMap(c -> c.dismiss().stream()).toList()) {
       delivering.join(CLOSING);
     }
     for (int turn = 0; turn < 2; turn++) { // What is being written may be older.
@@ -248,7 +249,7 @@ public final class Alerting {
     try {
       if (call.isTo(Endpoints.SHARE_ALERTS)) {
         Mailboxes theirs = call.read(Mailboxes.class);
-        speaker.heard(office.clock().now());
+        role.heard(context.clock().now());
         store.changeShared(boxes -> boxes.merged(theirs));
         return ApiReply.ok(store.shared());
       }
@@ -257,32 +258,32 @@ public final class Alerting {
       }
       return call.isTo(Endpoints.TEST_ALERTS)
           ? test(call.read(AlertTest.class).recipient(), call.author())
-          : shown(couriers.values());
+          : shown(senders.values());
     } catch (IllegalArgumentException e) {
       return ApiReply.malformed(e);
     }
   }
 
   private ApiReply relay(AlertRelay relay) throws InterruptedException {
-    Courier courier = couriers.get(relay.recipient());
-    return courier == null
+    AlertSender sender = senders.get(relay.recipient());
+    return sender == null
         ? unknown(relay.recipient())
-        : courier
+        : sender
             .relayed(relay.message())
             .map(failure -> ApiReply.failed(ApiError.Kind.REFUSED, failure.why(), ""))
             .orElseGet(() -> ApiReply.ok(new Here(self)));
   }
 
   private ApiReply test(Optional<String> name, String author) throws InterruptedException {
-    SortedMap<String, Courier> chosen = new TreeMap<>(couriers);
+    SortedMap<String, AlertSender> chosen = new TreeMap<>(senders);
     name.ifPresent(one -> chosen.keySet().retainAll(Set.of(one)));
     if (chosen.isEmpty() && name.isPresent()) {
       return unknown(name.get());
     }
-    AlertMessage message = words().test(id(life + " tests"), office.wall().instant(), author);
+    AlertMessage message = words().test(id(life + " tests"), context.wall().instant(), author);
     List<Callable<Boolean>> tests = new ArrayList<>();
-    chosen.values().forEach(courier -> tests.add(() -> courier.test(message)));
-    try (ExecutorService threads = Executors.newThreadPerTaskExecutor(office.threads())) {
+    chosen.values().forEach(sender -> tests.add(() -> sender.test(message)));
+    try (ExecutorService threads = Executors.newThreadPerTaskExecutor(context.threads())) {
       for (Future<Boolean> test : threads.invokeAll(tests)) {
         var _ = test.resultNow(); // A bug must not pass for a delivery.
       }
@@ -294,17 +295,17 @@ public final class Alerting {
     return ApiReply.failed(
         ApiError.Kind.NOT_FOUND,
         "no alert '" + name + "' is defined",
-        Spelling.nearest(name, couriers.keySet())
+        Spelling.nearest(name, senders.keySet())
             .map(meant -> "hactl alerts test " + meant)
             .orElse("hactl alerts"));
   }
 
-  private ApiReply shown(Collection<Courier> some) {
+  private ApiReply shown(Collection<AlertSender> some) {
     boolean forAll = sends;
     return ApiReply.ok(
         new NodeAlerts(
             self,
-            office.wall().instant(),
+            context.wall().instant(),
             forAll,
             some.stream().map(c -> c.shown(forAll)).toList()));
   }

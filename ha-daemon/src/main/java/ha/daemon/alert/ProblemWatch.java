@@ -46,26 +46,24 @@ final class ProblemWatch {
    * @param open what was told and is not over
    */
   List<Alert> news(
-      AlertDefinition recipient, Sight sight, List<Alert> open, Supplier<Alert.Serial> ids) {
+      AlertDefinition recipient, AlertView view, List<Alert> open, Supplier<Alert.Serial> ids) {
     Map<String, StatusProblem> present = new LinkedHashMap<>();
-    sight.problems().forEach(problem -> present.putIfAbsent(about(problem), problem));
+    view.problems().forEach(problem -> present.putIfAbsent(about(problem), problem));
     Map<String, Alert> told = new LinkedHashMap<>();
     open.forEach(alert -> told.put(alert.about(), alert));
     appeared.keySet().retainAll(present.keySet());
     vanished
         .keySet()
-        .removeIf(
-            about -> present.containsKey(about) || !told.containsKey(about) || !sight.leads());
+        .removeIf(about -> present.containsKey(about) || !told.containsKey(about) || !view.leads());
 
     List<Alert> news = new ArrayList<>();
     // Who does not lead knows too little to call anything over.
-    for (Alert alert : sight.leads() ? open : List.<Alert>of()) {
+    for (Alert alert : view.leads() ? open : List.<Alert>of()) {
       if (!present.containsKey(alert.about())) {
-        Duration gone =
-            sight.now().since(vanished.computeIfAbsent(alert.about(), _ -> sight.now()));
+        Duration gone = view.now().since(vanished.computeIfAbsent(alert.about(), _ -> view.now()));
         if (gone.compareTo(recipient.after()) >= 0
-            && (sight.settled() || gone.compareTo(WHILE_AT_WORK) >= 0)) {
-          news.add(alert.ended(ids.get(), sight.at()));
+            && (view.settled() || gone.compareTo(WHILE_AT_WORK) >= 0)) {
+          news.add(alert.ended(ids.get(), view.at()));
         }
       }
     }
@@ -73,13 +71,12 @@ final class ProblemWatch {
     for (Map.Entry<String, StatusProblem> entry : present.entrySet()) {
       StatusProblem problem = entry.getValue();
       Optional<Alert> last = Optional.ofNullable(told.get(entry.getKey()));
-      Duration lasts =
-          sight.now().since(appeared.computeIfAbsent(entry.getKey(), _ -> sight.now()));
+      Duration lasts = view.now().since(appeared.computeIfAbsent(entry.getKey(), _ -> view.now()));
       boolean due =
           lasts.compareTo(recipient.after()) >= 0 && recipient.kinds().contains(kind(problem));
-      if (due && (last.isPresent() ? isNews(problem, last.get(), sight.at()) : room-- > 0)) {
-        Instant since = last.map(Alert::since).or(problem::since).orElse(sight.at().minus(lasts));
-        news.add(alert(problem, ids.get(), sight.at(), since));
+      if (due && (last.isPresent() ? isNews(problem, last.get(), view.at()) : room-- > 0)) {
+        Instant since = last.map(Alert::since).or(problem::since).orElse(view.at().minus(lasts));
+        news.add(alert(problem, ids.get(), view.at(), since));
       }
     }
     return news;

@@ -220,21 +220,21 @@ final class Answers {
 
   private static Considered order(Order order, String author, ApiView s) throws Refusal {
     if (s.leading().isEmpty()) {
-      return new OfflineWords(s, author).take(order);
+      return new LeaderlessOrders(s, author).take(order);
     }
     Definitions definitions =
         s.definitions()
             .orElseThrow(() -> new Refusal(Kind.REFUSED, "no definitions yet", "hactl apply FILE"));
-    return new CommandHandler(s, definitions, author).take(order);
+    return new OrderHandler(s, definitions, author).take(order);
   }
 
   private Considered preview(Order order, String author, ApiView s) throws Refusal {
     Definitions definitions = s.whileLeading();
-    List<LedgerEntry> entries = new CommandHandler(s, definitions, author).take(order).entries();
+    List<LedgerEntry> entries = new OrderHandler(s, definitions, author).take(order).entries();
     Plan plan = PlanSummaries.planAfter(entries, definitions, s, decider);
     PlanSummary summary = PlanSummaries.of(plan, s);
-    SortedMap<NodeName, NodeNeeds> needs = NodeSurvey.of(plan, s);
+    SortedMap<NodeName, NodeNeeds> needs = ResourceNeeds.of(plan, s);
     return Considered.Asking.of(
-        needs, answers -> summary.with(new Shortages(definitions, needs, answers).risks()));
+        needs, answers -> summary.with(new UnmetNeeds(definitions, needs, answers).risks()));
   }
 }

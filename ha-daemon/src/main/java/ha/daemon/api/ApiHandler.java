@@ -8,8 +8,8 @@ import ha.api.OrderAccepted;
 import ha.api.ProgressPage.ProgressEvent;
 import ha.api.Queries;
 import ha.api.QueryString;
-import ha.daemon.api.CallQueue.Present;
-import ha.daemon.api.CallQueue.Turn;
+import ha.daemon.api.CallQueue.Queued;
+import ha.daemon.api.CallQueue.Running;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.ApiReply;
@@ -69,7 +69,7 @@ public final class ApiHandler {
           Endpoints.CLOSE_CONSOLE);
 
   private final ProgressFeed feed = new ProgressFeed();
-  private final CallQueue turns = new CallQueue();
+  private final CallQueue queue = new CallQueue();
   private final TreeMap<Long, Waiting> waiting = new TreeMap<>();
   private final Map<Long, Recording> recording = new TreeMap<>();
   private final Answers answers;
@@ -150,9 +150,9 @@ public final class ApiHandler {
     } else if (endpoint.get().equals(Endpoints.PROGRESS)) {
       progress(number, call, now, out);
     } else {
-      Turn turn = new Turn(number, call, endpoint.get(), now.plus(PATIENCE), 1);
-      if (turns.add(turn)) {
-        next(turn.lane(), situation, now, out);
+      Queued queued = new Queued(number, call, endpoint.get(), now.plus(PATIENCE), 1);
+      if (queue.add(queued)) {
+        next(queued.lane(), situation, now, out);
       } else {
         String message = "too many calls wait here already";
         answer(number, ApiReply.failed(Kind.TIMED_OUT, message, "try again in a moment"), out);
@@ -175,46 +175,48 @@ public final class ApiHandler {
   // ---- considering ---------------------------------------------------------------------------
 
   private void next(Lane lane, Supplier<ApiView> situation, MonoTime now, List<ApiEffect> out) {
-    Optional<Turn> next = turns.next(lane);
+    Optional<Queued> next = queue.next(lane);
     while (next.isPresent() && !now.before(next.get().until())) {
       String message = "too many other calls were before this one";
       answer(next.get().number(), ApiReply.failed(Kind.TIMED_OUT, message, "try again"), out);
-      next = turns.next(lane);
+      next = queue.next(lane);
     }
-    next.ifPresent(turn -> consider(turn, situation.get(), out));
+    next.ifPresent(queued -> consider(queued, situation.get(), out));
   }
 
-  private void consider(Turn turn, ApiView s, List<ApiEffect> out) {
+  private void consider(Queued queued, ApiView s, List<ApiEffect> out) {
     List<ProgressEvent> lately = feed.all();
-    turns.begun(turn, Ground.of(s));
+    queue.begun(queued, Ground.of(s));
     out.add(
         new ApiEffect.Consider(
-            turn.number(), turn.lane(), () -> answers.to(turn.endpoint(), turn.call(), s, lately)));
+            queued.number(),
+            queued.lane(),
+            () -> answers.to(queued.endpoint(), queued.call(), s, lately)));
   }
 
   /** What came of {@link ApiEffect.Consider}. */
   public List<ApiEffect> considered(
       long number, Considered what, Ground ground, Supplier<ApiView> situation, MonoTime now) {
     List<ApiEffect> out = new ArrayList<>();
-    Present present = turns.ended(number).orElse(null);
-    if (present == null) { // An answer that was only to be written.
+    Running running = queue.ended(number).orElse(null);
+    if (running == null) { // An answer that was only to be written.
       conclude(number, Lane.SHORT, what, ground.record(), out);
       return out;
     }
-    Turn turn = present.turn();
-    boolean acts = what instanceof Considered.ToRecord || what instanceof Considered.Word;
-    boolean stale = acts && !ground.isAs(present.ground());
-    if (stale && turn.tries() < MOST_TRIES) {
-      consider(turn.again(), situation.get(), out);
+    Queued queued = running.queued();
+    boolean acts = what instanceof Considered.ToRecord || what instanceof Considered.Leaderless;
+    boolean stale = acts && !ground.isAs(running.ground());
+    if (stale && queued.tries() < MOST_TRIES) {
+      consider(queued.again(), situation.get(), out);
       return out;
     }
     if (stale) {
       String message = "the cluster changed again and again while this was checked";
       answer(number, ApiReply.failed(Kind.CONFLICT, message, "try again in a moment"), out);
     } else {
-      conclude(number, turn.lane(), what, ground.record(), out);
+      conclude(number, queued.lane(), what, ground.record(), out);
     }
-    next(turn.lane(), situation, now, out);
+    next(queued.lane(), situation, now, out);
     return out;
   }
 
@@ -227,7 +229,7 @@ public final class ApiHandler {
       }
       case Considered.Refused(ApiError error) -> answer(number, ApiReply.failed(error), out);
       case Considered.Asking asking -> out.add(new ApiEffect.AskNodes(number, asking));
-      case Considered.Word word -> {
+      case Considered.Leaderless word -> {
         out.addAll(word.effects());
         answer(number, ApiReply.ok(new OrderAccepted(feed.cursor(), word.text())), out);
       }

@@ -6,8 +6,8 @@ import ha.api.MetricFacts;
 import ha.api.NodeStatus.LinkStatus;
 import ha.api.StatusProblem;
 import ha.daemon.call.Refusal;
-import ha.daemon.controller.Absence;
 import ha.daemon.controller.Controller.LeaderView;
+import ha.daemon.controller.DaemonAbsence;
 import ha.daemon.controller.NodeReport;
 import ha.daemon.controller.PlanInputs;
 import ha.model.NodeName;
@@ -72,8 +72,8 @@ public record ApiView(
     return leading.map(LeaderView::members).orElseGet(() -> new TreeMap<>(Map.of(self, own)));
   }
 
-  Contacts contacts() {
-    return new Contacts(links);
+  LinkDiagnosis diagnosis() {
+    return new LinkDiagnosis(links);
   }
 
   /** How a node stands, as far as this node knows. */
@@ -86,7 +86,7 @@ public record ApiView(
     if (leading.isPresent() && fact.standing() == Standing.MEMBER) {
       return leading.get().waitingFor().contains(name) ? Standing.UNSEEN : Standing.LOST;
     }
-    if (Absence.isOverdue(record, name, at)) {
+    if (DaemonAbsence.isOverdue(record, name, at)) {
       return Standing.LOST;
     }
     boolean unheard =

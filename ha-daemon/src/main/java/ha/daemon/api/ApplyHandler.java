@@ -10,7 +10,7 @@ import ha.api.PlanSummary;
 import ha.daemon.call.Considered;
 import ha.daemon.call.Refusal;
 import ha.daemon.controller.Decider;
-import ha.daemon.controller.Redefined;
+import ha.daemon.controller.RedefinedFailures;
 import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.Shell;
@@ -70,7 +70,7 @@ public final class ApplyHandler {
       requireHarmless(s, next);
       s.definitions().ifPresent(now -> findings.addAll(LinkChanges.needingRestart(now, next)));
     }
-    List<Finding> undone = Undone.by(request.yaml(), s.record().revisions());
+    List<Finding> undone = RevertedRevisions.by(request.yaml(), s.record().revisions());
     findings.addAll(undone);
     String before = s.record().revision().map(Revision::yaml).orElse("");
     String diff = diff(before, request.yaml(), "revision " + base, request.file());
@@ -118,14 +118,14 @@ public final class ApplyHandler {
   /** What nodes lack is a risk while it is new, and else only said again. */
   private static Considered asking(
       ApplyAnswer answer, Definitions next, ApiView s, Decider decider) {
-    SortedMap<NodeName, NodeNeeds> needs = NodeSurvey.of(next, s, decider);
+    SortedMap<NodeName, NodeNeeds> needs = ResourceNeeds.of(next, s, decider);
     SortedMap<NodeName, NodeNeeds> already =
-        s.definitions().map(now -> NodeSurvey.of(now, s, decider)).orElseGet(TreeMap::new);
+        s.definitions().map(now -> ResourceNeeds.of(now, s, decider)).orElseGet(TreeMap::new);
     return Considered.Asking.of(
         needs,
         answers -> {
-          Shortages shortages = new Shortages(next, needs, answers);
-          return answer.with(shortages.findings(), shortages.risks(already));
+          UnmetNeeds unmet = new UnmetNeeds(next, needs, answers);
+          return answer.with(unmet.findings(), unmet.risks(already));
         });
   }
 
@@ -159,7 +159,7 @@ public final class ApplyHandler {
               + ": a node that restarts would not be let in under another name",
           "write cluster: {name: " + name + "}");
     }
-    new ReplicaNotes(s, now).requireRememberedBy(next);
+    new OutdatedReplicas(s, now).requireRememberedBy(next);
     NodeChanges nodes = new NodeChanges(s, now, next);
     nodes.requireEmptyWhatGoes();
     nodes.requireQuorum();
@@ -168,7 +168,8 @@ public final class ApplyHandler {
   private static PlanSummary planned(Definitions definitions, ApiView s, Decider decider) {
     List<LedgerEntry> follows = new ArrayList<>(NodeChanges.newcomers(s, definitions));
     s.definitions()
-        .ifPresent(now -> follows.addAll(Redefined.forgets(now, definitions, s.record(), s.at())));
+        .ifPresent(
+            now -> follows.addAll(RedefinedFailures.forgets(now, definitions, s.record(), s.at())));
     return PlanSummaries.of(PlanSummaries.planAfter(follows, definitions, s, decider), s);
   }
 

@@ -25,9 +25,9 @@ final class CallQueue {
   static final long LONGEST = 8L << 20;
 
   /** By caller, the one first whose turn it is. */
-  private final Map<Lane, SequencedMap<Asker, Deque<Turn>>> waiting = new EnumMap<>(Lane.class);
+  private final Map<Lane, SequencedMap<Asker, Deque<Queued>>> waiting = new EnumMap<>(Lane.class);
 
-  private final Map<Lane, Present> present = new EnumMap<>(Lane.class);
+  private final Map<Lane, Running> running = new EnumMap<>(Lane.class);
   private long length;
 
   /**
@@ -36,65 +36,65 @@ final class CallQueue {
    * @param until when nobody waits for its answer any more
    * @param tries how often it was considered, with the present time
    */
-  record Turn(long number, ApiCall call, Endpoint<?, ?> endpoint, MonoTime until, int tries) {
+  record Queued(long number, ApiCall call, Endpoint<?, ?> endpoint, MonoTime until, int tries) {
     Lane lane() {
       return Lane.of(endpoint);
     }
 
-    Turn again() {
-      return new Turn(number, call, endpoint, until, tries + 1);
+    Queued again() {
+      return new Queued(number, call, endpoint, until, tries + 1);
     }
   }
 
   /** A call that is being considered on that ground. */
-  record Present(Turn turn, Ground ground) {}
+  record Running(Queued queued, Ground ground) {}
 
   /** Somebody's browser is another than their shell. */
   private record Asker(String author, boolean inBrowser) {}
 
-  private SequencedMap<Asker, Deque<Turn>> of(Lane lane) {
+  private SequencedMap<Asker, Deque<Queued>> of(Lane lane) {
     return waiting.computeIfAbsent(lane, _ -> new LinkedHashMap<>());
   }
 
   /** Whether there was room for it. */
-  boolean add(Turn turn) {
-    SequencedMap<Asker, Deque<Turn>> lane = of(turn.lane());
-    Asker asker = new Asker(turn.call().author(), turn.call().browser().isPresent());
+  boolean add(Queued queued) {
+    SequencedMap<Asker, Deque<Queued>> lane = of(queued.lane());
+    Asker asker = new Asker(queued.call().author(), queued.call().browser().isPresent());
     boolean many = lane.values().stream().mapToInt(Deque::size).sum() >= MOST;
-    boolean tooLong = length + turn.call().body().length() > LONGEST;
+    boolean tooLong = length + queued.call().body().length() > LONGEST;
     // Whoever comes alone is taken, however long it is; and nobody is kept out by others' many.
     if ((many && lane.containsKey(asker)) || (tooLong && !lane.isEmpty())) {
       return false;
     }
-    lane.computeIfAbsent(asker, _ -> new ArrayDeque<>()).add(turn);
-    length += turn.call().body().length();
+    lane.computeIfAbsent(asker, _ -> new ArrayDeque<>()).add(queued);
+    length += queued.call().body().length();
     return true;
   }
 
   /** The next to be considered; empty while another one is, or if there is none. */
-  Optional<Turn> next(Lane lane) {
-    if (present.containsKey(lane) || of(lane).isEmpty()) {
+  Optional<Queued> next(Lane lane) {
+    if (running.containsKey(lane) || of(lane).isEmpty()) {
       return Optional.empty();
     }
-    Map.Entry<Asker, Deque<Turn>> first = of(lane).pollFirstEntry();
-    Turn turn = first.getValue().remove();
+    Map.Entry<Asker, Deque<Queued>> first = of(lane).pollFirstEntry();
+    Queued queued = first.getValue().remove();
     if (!first.getValue().isEmpty()) {
       of(lane).putLast(first.getKey(), first.getValue());
     }
-    length -= turn.call().body().length();
-    return Optional.of(turn);
+    length -= queued.call().body().length();
+    return Optional.of(queued);
   }
 
   /** It is being considered, and nothing else of its lane is until it has ended. */
-  void begun(Turn turn, Ground ground) {
-    present.put(turn.lane(), new Present(turn, ground));
+  void begun(Queued queued, Ground ground) {
+    running.put(queued.lane(), new Running(queued, ground));
   }
 
   /** The call that was considered; empty if that was none of these. */
-  Optional<Present> ended(long number) {
-    Optional<Present> ended =
-        present.values().stream().filter(p -> p.turn().number() == number).findFirst();
-    ended.ifPresent(p -> present.remove(p.turn().lane()));
+  Optional<Running> ended(long number) {
+    Optional<Running> ended =
+        running.values().stream().filter(p -> p.queued().number() == number).findFirst();
+    ended.ifPresent(p -> running.remove(p.queued().lane()));
     return ended;
   }
 }

@@ -7,7 +7,7 @@ import ha.api.ProgressPage;
 import ha.api.ProgressPage.ProgressEvent;
 import ha.api.Queries;
 import ha.daemon.call.Refusal;
-import ha.daemon.controller.Absence;
+import ha.daemon.controller.DaemonAbsence;
 import ha.daemon.controller.Decider;
 import ha.daemon.controller.PlanInputs;
 import ha.model.NodeName;
@@ -50,7 +50,7 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
     List<Answer> answers =
         why.about(name, query.on()).stream()
             .map(this::orKept)
-            .map(situation.contacts()::withoutLivingOff)
+            .map(situation.diagnosis()::withoutLivingOff)
             .toList();
     if (answers.isEmpty()) {
       throw nothing(name);
@@ -78,7 +78,7 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
   /** What goes on where a daemon is away is no part of the plan, which would call it stopped. */
   private Answer orKept(Answer answer) {
     return situation.record().nodes().entrySet().stream()
-        .filter(node -> Absence.is(node.getValue()))
+        .filter(node -> DaemonAbsence.is(node.getValue()))
         .filter(node ->
             node.getValue().keeps().stream().anyMatch(id -> id.value().equals(answer.subject())))
         .findFirst()

@@ -5,7 +5,7 @@ import ha.api.FenceHistory;
 import ha.api.NodeStatus.CheckState;
 import ha.api.NodeStatus.FenceDeviceStatus;
 import ha.api.StatusProblem;
-import ha.daemon.proof.FenceProof;
+import ha.daemon.controller.FenceCheckResult;
 import ha.fencing.FenceTopology;
 import ha.model.DeviceId;
 import ha.model.NodeName;
@@ -65,22 +65,23 @@ record FenceView(ApiView situation, Definitions definitions) {
     return definition == null ? "" : definition.agent();
   }
 
-  private List<FenceProof> proofs(DeviceId id, NodeName node) {
+  private List<FenceCheckResult> proofs(DeviceId id, NodeName node) {
     // Where nobody leads, what this node found is not in the record.
     var known = new TreeMap<>(situation.record().attributes());
     TreeMap<String, String> own =
         new TreeMap<>(known.getOrDefault(situation.self(), Collections.emptySortedMap()));
     own.putAll(situation.own().attributes());
     known.put(situation.self(), own);
-    return FenceProof.of(id, node, known);
+    return FenceCheckResult.of(id, node, known);
   }
 
   /** Failed if it fails for any member; checked as long ago as the oldest of the newest checks. */
   private FenceDeviceStatus device(DeviceId id, NodeName node) {
 
-    List<FenceProof> proofs = proofs(id, node);
-    Optional<FenceProof> failed = proofs.stream().filter(p -> !p.good()).findFirst();
-    Optional<Instant> oldest = proofs.stream().map(FenceProof::at).min(Comparator.naturalOrder());
+    List<FenceCheckResult> proofs = proofs(id, node);
+    Optional<FenceCheckResult> failed = proofs.stream().filter(p -> !p.good()).findFirst();
+    Optional<Instant> oldest =
+        proofs.stream().map(FenceCheckResult::at).min(Comparator.naturalOrder());
     CheckState state =
         proofs.isEmpty()
             ? CheckState.UNCHECKED
@@ -107,7 +108,7 @@ record FenceView(ApiView situation, Definitions definitions) {
 
   private FenceChecks.Check check(int level, DeviceId id, NodeName node, NodeName by) {
 
-    Optional<FenceProof> proof =
+    Optional<FenceCheckResult> proof =
         proofs(id, node).stream().filter(p -> p.by().equals(by)).findFirst();
     CheckState state =
         proof.map(p -> p.good() ? CheckState.OK : CheckState.FAILED).orElse(CheckState.UNCHECKED);
@@ -117,8 +118,8 @@ record FenceView(ApiView situation, Definitions definitions) {
         agent(id),
         by,
         state,
-        proof.map(FenceProof::at),
-        proof.map(FenceProof::detail).orElse(""));
+        proof.map(FenceCheckResult::at),
+        proof.map(FenceCheckResult::detail).orElse(""));
   }
 
   /** Devices that would not fence. */
@@ -135,7 +136,7 @@ record FenceView(ApiView situation, Definitions definitions) {
     return found;
   }
 
-  private StatusProblem problem(FenceProof proof) {
+  private StatusProblem problem(FenceCheckResult proof) {
     NodeName node = proof.target();
     boolean awaited =
         situation.record().isFenceOrdered(node, situation.record().node(node).incarnation());
@@ -153,7 +154,9 @@ record FenceView(ApiView situation, Definitions definitions) {
             + ")",
         Optional.of(proof.at()),
         awaited ? "is tried again and again" : "is checked again",
-        awaited ? Optional.empty() : Optional.of(proof.at().plus(FenceProof.AGAIN_AFTER_FAILURE)),
+        awaited
+            ? Optional.empty()
+            : Optional.of(proof.at().plus(FenceCheckResult.AGAIN_AFTER_FAILURE)),
         awaited
             ? "look at the machine; if it is off: hactl fence confirm " + node + " --reason \"...\""
             : "mend its address, account or cable, then: hactl fence test " + node);

@@ -5,7 +5,7 @@ import ha.api.LastEnd.Cause;
 import ha.api.LastEnd.Known;
 import ha.daemon.blackbox.FormerEnd;
 import ha.daemon.blackbox.Note;
-import ha.daemon.controller.Loss;
+import ha.daemon.controller.LossCause;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord.FenceFact;
 import ha.model.ledger.NodeFact;
@@ -91,7 +91,7 @@ final class LastEndHandler {
   }
 
   private String because(FenceFact f) {
-    String why = Loss.explained(f.reason(), node, situation.record(), f.changedAt());
+    String why = LossCause.explained(f.reason(), node, situation.record(), f.changedAt());
     return why.replaceFirst("^node " + node + " must be fenced: ", "");
   }
 

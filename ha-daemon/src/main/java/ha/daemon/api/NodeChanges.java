@@ -2,8 +2,8 @@ package ha.daemon.api;
 
 import ha.api.ApiError.Kind;
 import ha.daemon.call.Refusal;
-import ha.daemon.controller.Absence;
 import ha.daemon.controller.Controller.LeaderView;
+import ha.daemon.controller.DaemonAbsence;
 import ha.membership.ledger.Electorate;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -58,7 +58,7 @@ record NodeChanges(ApiView situation, Definitions now, Definitions next) {
   private static boolean mayHold(NodeFact fact) {
     return switch (fact.standing()) {
       case MEMBER, JOINING, LEAVING, LOST -> true;
-      case LEFT -> Absence.is(fact);
+      case LEFT -> DaemonAbsence.is(fact);
       case FENCED, UNSEEN -> false;
     };
   }

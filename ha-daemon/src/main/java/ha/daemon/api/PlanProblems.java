@@ -1,7 +1,7 @@
 package ha.daemon.api;
 
 import ha.api.StatusProblem;
-import ha.daemon.controller.Loss;
+import ha.daemon.controller.LossCause;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
@@ -103,7 +103,7 @@ record PlanProblems(Plan plan, ClusterRecord record, Instant at) {
         p.severity(),
         p.resource(),
         p.node(),
-        p.node().map(n -> Loss.explained(p.text(), n, record, at)).orElse(p.text()),
+        p.node().map(n -> LossCause.explained(p.text(), n, record, at)).orElse(p.text()),
         Optional.empty(),
         p.next(),
         p.nextAt(),

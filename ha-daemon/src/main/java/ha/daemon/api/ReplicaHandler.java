@@ -8,7 +8,7 @@ import ha.api.ResourceStatus;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.Considered;
 import ha.daemon.call.Refusal;
-import ha.daemon.controller.Absence;
+import ha.daemon.controller.DaemonAbsence;
 import ha.daemon.controller.InFlight;
 import ha.daemon.controller.NodeReport;
 import ha.model.NodeName;
@@ -92,7 +92,7 @@ record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall call) 
     if (known != null) {
       return known.kind() == NodeDefinition.Kind.WITNESS;
     }
-    Set<String> peers = ReplicaNotes.peers(situation, resource, call.askedAt());
+    Set<String> peers = OutdatedReplicas.peers(situation, resource, call.askedAt());
     return definitions.nodes().values().stream()
         .filter(n -> n.kind() != NodeDefinition.Kind.WITNESS && !n.name().equals(call.askedAt()))
         .allMatch(n ->
@@ -113,7 +113,7 @@ record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall call) 
    */
   private boolean isIdle(ResourceId resource, NodeName node, Set<String> peers) {
     return switch (situation.standing(node)) {
-      case FENCED, LEFT -> !Absence.is(situation.record().node(node));
+      case FENCED, LEFT -> !DaemonAbsence.is(situation.record().node(node));
       case MEMBER ->
           !history(resource, node).isEmpty()
               && !isWritable(resource, node)
@@ -202,7 +202,7 @@ record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall call) 
     if (!inForce) {
       return wait(epoch, "it is not on record any more that the replica on " + peer + " is behind");
     }
-    if (Absence.is(situation.record().node(peer))) {
+    if (DaemonAbsence.is(situation.record().node(peer))) {
       return wait(epoch, peer + " left, and what runs there goes on");
     }
     return switch (situation.standing(peer)) {

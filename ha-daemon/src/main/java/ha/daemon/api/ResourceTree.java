@@ -5,7 +5,7 @@ import ha.api.ResourceStatus.Failure;
 import ha.api.ResourceStatus.Instance;
 import ha.api.ResourceStatus.Kind;
 import ha.api.ResourceStatus.State;
-import ha.daemon.controller.Absence;
+import ha.daemon.controller.DaemonAbsence;
 import ha.daemon.controller.InFlight;
 import ha.daemon.controller.NodeReport;
 import ha.model.Durations;
@@ -153,7 +153,8 @@ final class ResourceTree {
   /** What goes on running where the daemon has left; nobody looks at it meanwhile. */
   private List<Instance> kept(Primitive primitive) {
     return situation.record().nodes().entrySet().stream()
-        .filter(e -> Absence.is(e.getValue()) && e.getValue().keeps().contains(primitive.id()))
+        .filter(
+            e -> DaemonAbsence.is(e.getValue()) && e.getValue().keeps().contains(primitive.id()))
         .map(e ->
             new Instance(primitive.id(), Optional.of(e.getKey()), State.UNKNOWN, Optional.empty()))
         .toList();

@@ -7,8 +7,8 @@ import ha.api.NodeStatus;
 import ha.api.NodeStatus.Pending;
 import ha.api.StatusProblem;
 import ha.daemon.api.ApiView.Program;
-import ha.daemon.controller.Absence;
 import ha.daemon.controller.Controller.LeaderView;
+import ha.daemon.controller.DaemonAbsence;
 import ha.daemon.controller.HeldBack;
 import ha.daemon.controller.Overlay;
 import ha.model.NodeName;
@@ -102,12 +102,12 @@ record StatusBuilder(ApiView situation) {
         situation.record().override("standby/" + name).isPresent()
             || definitions.map(d -> isSaid(d, name, "standby", "on")).orElse(false),
         (situation.record().override("maintenance/" + name).isPresent()
-                && !Absence.isOverdue(situation.record(), name, situation.at()))
+                && !DaemonAbsence.isOverdue(situation.record(), name, situation.at()))
             || definitions.map(d -> isSaid(d, name, "maintenance", "true")).orElse(false),
         situation.links().getOrDefault(name, List.of()),
         definitions.map(d -> new FenceView(situation, d).devices(name)).orElse(List.of()),
         pending(name, standing),
-        Absence.is(fact) ? List.copyOf(fact.keeps()) : List.of(),
+        DaemonAbsence.is(fact) ? List.copyOf(fact.keeps()) : List.of(),
         Optional.ofNullable(situation.programs().get(name)).map(Program::version),
         installed(name, standing));
   }
@@ -145,7 +145,7 @@ record StatusBuilder(ApiView situation) {
         .filter(f ->
             fact.standing() == Standing.LOST
                 || fact.standing() == Standing.MEMBER
-                || Absence.is(fact));
+                || DaemonAbsence.is(fact));
   }
 
   // ---- problems ------------------------------------------------------------------------------
@@ -166,10 +166,12 @@ record StatusBuilder(ApiView situation) {
     all.addAll(new PlanProblems(situation.plan(), situation.record(), situation.at()).all());
     all.addAll(failedFences());
     situation.definitions().ifPresent(d -> all.addAll(new FenceView(situation, d).problems()));
-    situation.definitions().ifPresent(d -> all.addAll(new Ailments(situation, d).problems()));
+    situation
+        .definitions()
+        .ifPresent(d -> all.addAll(new RedundancyWarnings(situation, d).problems()));
     all.addAll(AlertFailures.problems(situation));
     String waitsFor = situation.quorum().waiting().map(ClusterStatus.Waiting::text).orElse("");
-    situation.contacts().problems().stream()
+    situation.diagnosis().problems().stream()
         .filter(problem -> !waitsFor.contains(problem.text()))
         .forEach(all::add);
     situation
@@ -210,7 +212,7 @@ record StatusBuilder(ApiView situation) {
     if (leading.waitingFor().isEmpty()) {
       return List.of();
     }
-    String names = CommandHandler.names(new TreeSet<>(leading.waitingFor()));
+    String names = OrderHandler.names(new TreeSet<>(leading.waitingFor()));
     return List.of(
         problem(
             Severity.WARNING,
@@ -243,11 +245,11 @@ record StatusBuilder(ApiView situation) {
 
   /** What lives is not to be declared off, whoever advised that without knowing it. */
   private StatusProblem ofLiving(StatusProblem problem) {
-    Contacts contacts = situation.contacts();
-    Optional<NodeName> living = problem.node().filter(node -> contacts.oneWay(node).isPresent());
+    LinkDiagnosis diagnosis = situation.diagnosis();
+    Optional<NodeName> living = problem.node().filter(node -> diagnosis.oneWay(node).isPresent());
     return living.isEmpty() || !problem.remedy().contains("hactl fence confirm")
         ? problem
-        : advised(problem, contacts.wayOut(living.get()));
+        : advised(problem, diagnosis.wayOut(living.get()));
   }
 
   /** Where nobody leads there is one way to go on without a node, whatever else is known of it. */

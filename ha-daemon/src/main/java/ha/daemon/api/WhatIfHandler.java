@@ -41,13 +41,13 @@ final class WhatIfHandler {
   /** Of resources that a summary names. */
   private static final int MOST_NAMED = 3;
 
-  private final NodesLeft survivors;
+  private final SurvivingNodes survivors;
   private final Plan plan;
 
   /** Nobody does anything: the plan says only where things run now. */
   private final boolean frozen;
 
-  private WhatIfHandler(NodesLeft survivors, Plan plan, boolean frozen) {
+  private WhatIfHandler(SurvivingNodes survivors, Plan plan, boolean frozen) {
     this.frozen = frozen;
     this.survivors = survivors;
     this.plan = plan;
@@ -64,7 +64,7 @@ final class WhatIfHandler {
         throw Answers.noNode(node);
       }
     }
-    NodesLeft survivors = NodesLeft.of(s, definitions, request.lost());
+    SurvivingNodes survivors = SurvivingNodes.of(s, definitions, request.lost());
     PlanInputs now = s.planInputs(definitions);
     List<Injection> injections = new ArrayList<>();
     survivors.dead().forEach(node -> injections.add(new Injection.NodeDown(node)));

@@ -70,8 +70,8 @@ public sealed interface Considered {
   }
 
   /** A person's word or order where nobody leads, if still nobody does; {@code text} says it. */
-  record Word(List<ApiEffect> effects, String text) implements Considered {
-    public Word {
+  record Leaderless(List<ApiEffect> effects, String text) implements Considered {
+    public Leaderless {
       effects = List.copyOf(effects);
     }
   }

@@ -1,6 +1,5 @@
 package ha.daemon.controller;
 
-import ha.daemon.proof.FenceProof;
 import ha.membership.agreement.AgreementEffect;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -31,15 +30,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Controller {
   private final NodeName self;
-  private final Questions questions = new Questions();
+  private final PendingPlans pendingPlans = new PendingPlans();
   private final Function<String, Optional<Definitions>> reader;
   private final LocalNode local;
   private final Claim claim = new Claim();
   private final StartupHold hold;
   private final StopWithoutLeader withoutLeader = new StopWithoutLeader();
   private final ExitUnclean exitUnclean = new ExitUnclean();
-  private final OverrideKeeper overrideKeeper = new OverrideKeeper();
-  private final Alarm alarm = new Alarm();
+  private final OverrideLifter overrideLifter = new OverrideLifter();
+  private final RecheckTimer recheck = new RecheckTimer();
   private final EarlyMessages early = new EarlyMessages();
   private View view;
 
@@ -70,8 +69,9 @@ public final class Controller {
   private View view(ClusterRecord record) {
     View next =
         new View(
-            record, record.revision().flatMap(r -> reader.apply(r.yaml())).map(Directory::new));
-    alarm.defined(next.defined());
+            record,
+            record.revision().flatMap(r -> reader.apply(r.yaml())).map(IndexedDefinitions::new));
+    recheck.defined(next.defined());
     return next;
   }
 
@@ -124,12 +124,12 @@ public final class Controller {
 
   /** What may run on this node. */
   public Holding holding() {
-    return local.holding(view.directory());
+    return local.holding(view.indexed());
   }
 
   /** Whether this node leads and there is nothing left to do. */
   public boolean isSettled() {
-    return leadership != null && leadership.isSettled() && !questions.isWaiting(overrideKeeper);
+    return leadership != null && leadership.isSettled() && !pendingPlans.isWaiting(overrideLifter);
   }
 
   /** Takes one event in; returns what is to be done, in order. */
@@ -142,10 +142,10 @@ public final class Controller {
     boolean awaitsLeader = leader.isEmpty() && now.pledged();
     if (leadership != null) {
       leadership.advance(view, step);
-      overrideKeeper.keep(leadership, view, questions, step);
+      overrideLifter.keep(leadership, view, pendingPlans, step);
       receiveOwn(step);
     } else if (leader.isEmpty() && !awaitsLeader) {
-      withoutLeader.consider(local, view, self, questions, step);
+      withoutLeader.consider(local, view, self, pendingPlans, step);
     }
     if (local.isLeaving() && !awaitsLeader) {
       boolean alone = leadership != null && leadership.members().size() == 1;
@@ -153,7 +153,7 @@ public final class Controller {
           leader.isPresent() ? local.stopFailed() : withoutLeader.keeps(local);
       exitUnclean.consider(local, stuck, leader.isPresent() && !alone, step);
     }
-    alarm.set(view, step);
+    recheck.set(view, step);
     return step.effects();
   }
 
@@ -206,11 +206,11 @@ public final class Controller {
         }
       }
       case CoreEvent.WokenUp ignored -> {
-        alarm.rang();
+        recheck.rang();
         somethingChanged();
       }
       case CoreEvent.LeaveRequested ignored -> local.leave(step);
-      case CoreEvent.Decided e -> questions.answered(e, view, step);
+      case CoreEvent.Decided e -> pendingPlans.answered(e, view, step);
     }
   }
 
@@ -238,7 +238,7 @@ public final class Controller {
 
   private void tick(Step step) {
     local.tick(step);
-    claim.changed(local, view.directory()).ifPresent(step::add);
+    claim.changed(local, view.indexed()).ifPresent(step::add);
     if (leadership != null) {
       leadership.tick(step);
     }
@@ -249,8 +249,8 @@ public final class Controller {
     leader = Optional.of(self);
     withoutLeader.end();
     hold.saw(event.members().keySet());
-    questions.drop();
-    leadership = new Leadership(self, event, questions, hold);
+    pendingPlans.drop();
+    leadership = new Leadership(self, event, pendingPlans, hold);
     local.follow(term, self, step);
     leadership.begin(view.record(), event.members(), step);
     power.keySet().removeAll(event.members().keySet());
@@ -266,7 +266,7 @@ public final class Controller {
     term = event.term();
     leader = Optional.of(event.leader());
     leadership = null;
-    questions.drop();
+    pendingPlans.drop();
     withoutLeader.end();
     local.follow(term, event.leader(), step);
     step.say("this node follows " + event.leader() + " in term " + term);
@@ -283,25 +283,25 @@ public final class Controller {
       withoutLeader.begin(step.mono());
     }
     leadership = null;
-    questions.drop();
+    pendingPlans.drop();
     leader = Optional.empty();
     step.say("no authority: " + event.reason());
   }
 
   private void committed(Position position, LedgerEntry entry, Step step) {
     ClusterRecord was = view.record();
-    view = new View(was.apply(position, entry), view.directory());
+    view = new View(was.apply(position, entry), view.indexed());
     withAlerts().ifPresent(d -> step.add(new CoreEffect.TellEntry(entry, was, view.record(), d)));
     switch (entry) {
       case LedgerEntry.DefinitionsApplied ignored -> {
-        Optional<Directory> before = view.directory();
+        Optional<IndexedDefinitions> before = view.indexed();
         define(view.record(), step);
         if (leadership != null && before.isPresent() && view.isDefined()) {
           leadership
               .entries()
               .append(
-                  Redefined.forgets(
-                      before.get(), view.directory().orElseThrow(), view.record(), step.wall()),
+                  RedefinedFailures.forgets(
+                      before.get(), view.indexed().orElseThrow(), view.record(), step.wall()),
                   step);
         }
       }
@@ -329,7 +329,7 @@ public final class Controller {
         if (e.node().equals(self)) {
           local.recorded(view.record().node(self).incarnation(), e.attribute(), e.value());
         }
-        if (FenceProof.isAttribute(e.attribute())) {
+        if (FenceCheckResult.isAttribute(e.attribute())) {
           return; // no decision follows from it
         }
       }

@@ -43,7 +43,7 @@ final class Execution {
   private final SortedMap<NodeName, MonoTime> released = new TreeMap<>();
   private final LeaderFencings fences;
   private final PendingEntries entries;
-  private final Announcements announcements = new Announcements();
+  private final PreNotifications preNotifications = new PreNotifications();
   private Transition transition = new Transition(new PreparedPlan(Plan.EMPTY));
   private boolean overtaken;
   private boolean madeAmidst;
@@ -90,7 +90,7 @@ final class Execution {
    * not want is taken back if it has not arrived yet.
    */
   void replace(PreparedPlan prepared, Step step) {
-    announcements.keep(transition);
+    preNotifications.keep(transition);
     transition = new Transition(prepared);
     overtaken = false;
     madeAmidst = false;
@@ -157,13 +157,13 @@ final class Execution {
       progressed = false;
       held.clear();
       StartPreconditions preconditions =
-          new StartPreconditions(view.directory().orElseThrow(), transition, members);
-      Room room = new Room(transition.prepared(), members);
+          new StartPreconditions(view.indexed().orElseThrow(), transition, members);
+      InFlightLimit limit = new InFlightLimit(transition.prepared(), members);
       BitSet ready = transition.ready();
       for (int index = ready.nextSetBit(0); index >= 0; index = ready.nextSetBit(index + 1)) {
-        if (room.isFor(index) && begin(index, view, preconditions, step)) {
+        if (limit.allows(index) && begin(index, view, preconditions, step)) {
           progressed = true;
-          room.given(index);
+          limit.given(index);
         }
       }
     }
@@ -229,7 +229,7 @@ final class Execution {
     if (objection.isPresent() || !isExpected(action, member, step)) {
       return false;
     }
-    if (announcements.use(action)) {
+    if (preNotifications.use(action)) {
       transition.done(index);
       return true;
     }
@@ -358,9 +358,9 @@ final class Execution {
   private boolean fence(int index, PlannedAction.Fence fence, View view, Step step) {
     NodeName node = fence.node();
     String reason =
-        Loss.explained(fence.reason().text(), node, view.record(), step.wall()) + price(fence);
+        LossCause.explained(fence.reason().text(), node, view.record(), step.wall()) + price(fence);
     if (node.equals(self)) {
-      boolean said = Loss.askedFor(node, view.record()).isPresent();
+      boolean said = LossCause.askedFor(node, view.record()).isPresent();
       return condemnSelf(index, reason, said, step);
     }
     Incarnation incarnation = view.record().node(node).incarnation();
@@ -393,14 +393,14 @@ final class Execution {
             .flatMap(member -> member.history().active().stream())
             .map(ResourceId::value)
             .toList();
-    return running.isEmpty() ? "" : "; it takes down " + Results.few(running, ", ");
+    return running.isEmpty() ? "" : "; it takes down " + ResultWords.few(running, ", ");
   }
 
   /** As whoever ordered it wants it; empty if nobody did, or if it was done. */
   private static Optional<FenceMode> orderedMode(NodeName node, View view, Now now) {
     return view.record()
         .override("fence/" + node)
-        .filter(order -> !OverrideKeeper.isFulfilled(view.record().node(node), order))
+        .filter(order -> !OverrideLifter.isFulfilled(view.record().node(node), order))
         .filter(order -> order.override().isInForce(now.wall()))
         .flatMap(order ->
             order.override() instanceof OperatorOverride.FenceWanted wanted
@@ -415,7 +415,7 @@ final class Execution {
     }
     if (members.size() > 1 && !said) {
       if (entries.isEmpty()) {
-        entries.append(Loss.asking(self, reason, step.wall()), step);
+        entries.append(LossCause.asking(self, reason, step.wall()), step);
       }
       return false;
     }

@@ -46,19 +46,19 @@ final class FailureRules {
    */
   static Optional<LedgerEntry> failure(
       OperationRecord result, boolean asked, NodeName node, View view, Instant at) {
-    Directory directory = view.directory().orElseThrow();
+    IndexedDefinitions indexed = view.indexed().orElseThrow();
     boolean probe = result.key().probes();
     boolean neverRan = result.status() == Status.CANCELLED || result.status() == Status.PENDING;
     if ((probe && asked) || OperationOutcome.isAsPlanned(result) || neverRan) {
       return Optional.empty();
     }
-    Optional<String> reaction = reaction(result, directory, at);
+    Optional<String> reaction = reaction(result, indexed, at);
     if (reaction.equals(Optional.of("ignore"))) {
       return Optional.empty();
     }
     boolean fatal =
         result.operation().equals("stop")
-            || (result.operation().equals("start") && startFailureIsFatal(directory.definitions()));
+            || (result.operation().equals("start") && startFailureIsFatal(indexed.definitions()));
     return Optional.of(
         new LedgerEntry.OperationFailed(
             at,
@@ -69,7 +69,7 @@ final class FailureRules {
             result.exitCode(),
             result.status() == Status.DONE && !result.exitReason().isBlank()
                 ? result.exitReason()
-                : Results.describe(result),
+                : ResultWords.describe(result),
             fatal,
             reaction.filter(LASTING::contains).isPresent()
                 ? Optional.empty()
@@ -81,19 +81,23 @@ final class FailureRules {
    * taken them from the record; as if they were older than all that the node's history tells.
    */
   static List<OperationRecord> lasting(
-      NodeName node, NodeHistory history, Directory directory, ClusterRecord record, Instant at) {
+      NodeName node,
+      NodeHistory history,
+      IndexedDefinitions indexed,
+      ClusterRecord record,
+      Instant at) {
     return history.failingAtStop().stream()
         .filter(
             op -> record.failure(op.resource(), node, op.operation(), op.interval()).isPresent())
-        .filter(op -> reaction(op, directory, at).filter(OUTLASTING_STOP::contains).isPresent())
+        .filter(op -> reaction(op, indexed, at).filter(OUTLASTING_STOP::contains).isPresent())
         .map(op -> op.numbered(0))
         .toList();
   }
 
   /** What {@code on-fail} says, with rules as of a time; empty if it is written nowhere. */
   private static Optional<String> reaction(
-      OperationRecord result, Directory directory, Instant at) {
-    Primitive primitive = directory.primitive(result.resource()).orElse(null);
+      OperationRecord result, IndexedDefinitions indexed, Instant at) {
+    Primitive primitive = indexed.primitive(result.resource()).orElse(null);
     if (primitive == null) {
       return Optional.empty();
     }
@@ -109,7 +113,7 @@ final class FailureRules {
             .forOperation(result.operation(), result.interval());
     Map<String, String> values = new TreeMap<>();
     AttributeSets.addMissing(values, own, context);
-    AttributeSets.addMissing(values, directory.definitions().operationDefaults(), context);
+    AttributeSets.addMissing(values, indexed.definitions().operationDefaults(), context);
     return Optional.ofNullable(values.get(OptionNames.Operation.ON_FAIL));
   }
 

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  */
 final class Leadership {
   private final Term term;
-  private final Questions questions;
+  private final PendingPlans pendingPlans;
   private final SortedMap<NodeName, MemberState> members = new TreeMap<>();
   private final PendingEntries entries;
   private final MemberAttributes attributes;
@@ -40,7 +40,7 @@ final class Leadership {
   private final DecisionNotes notes = new DecisionNotes();
   private boolean dirty = true;
   private boolean fresh;
-  private final Restlessness restlessness = new Restlessness();
+  private final ReplanLimit replanLimit = new ReplanLimit();
   private String saidLast = "";
   private long decisions;
   private long commands;
@@ -51,9 +51,9 @@ final class Leadership {
   private record Said(NodeName from, ControllerMessage.Report report) {}
 
   Leadership(
-      NodeName self, AgreementEffect.Leading leading, Questions questions, StartupHold hold) {
+      NodeName self, AgreementEffect.Leading leading, PendingPlans pendingPlans, StartupHold hold) {
     this.term = leading.term();
-    this.questions = questions;
+    this.pendingPlans = pendingPlans;
     this.hold = hold;
 
     leading
@@ -112,7 +112,7 @@ final class Leadership {
   /** Nothing is left to do, and nothing that would change that is on its way. */
   boolean isSettled() {
     return !dirty
-        && !questions.isWaiting(this)
+        && !pendingPlans.isWaiting(this)
         && entries.isEmpty()
         && execution.isComplete()
         && nothingInFlight();
@@ -225,7 +225,7 @@ final class Leadership {
             + " on "
             + from
             + ": "
-            + Results.describe(result));
+            + ResultWords.describe(result));
     if (execution.ended(from, result, order)) {
       return;
     }
@@ -285,24 +285,24 @@ final class Leadership {
   }
 
   private boolean isHearingNobody(Now now) {
-    return questions.isWaiting(this) || restlessness.isTooLong(now.mono());
+    return pendingPlans.isWaiting(this) || replanLimit.isTooLong(now.mono());
   }
 
   private void goOn(View view, Step step) {
-    if (questions.isWaiting(this)) {
+    if (pendingPlans.isWaiting(this)) {
       return;
     }
     // One that leads nowhere from the start would be made again and again, without an end.
     dirty |= !fresh && (execution.isStuck() || execution.isOutgrown());
     // A plan that newer facts may contradict begins nothing more; the next one is a moment away.
-    boolean begins = !dirty || (fresh && restlessness.makesDo(view.record(), step.mono()));
+    boolean begins = !dirty || (fresh && replanLimit.makesDo(view.record(), step.mono()));
     if (begins) {
-      restlessness.over();
+      replanLimit.over();
       begin(view, step);
     }
     boolean wanted = dirty && view.isDefined() && hold.isOver(view, members.keySet(), step);
     if (wanted) {
-      restlessness.wanted(step.mono());
+      replanLimit.wanted(step.mono());
     }
     // Who waited for the plan to begin is heard before the next one: else it might never be.
     boolean hearsFirst = begins && !said.isEmpty();
@@ -326,9 +326,9 @@ final class Leadership {
   private void ask(View view, Step step) {
     dirty = false;
     fresh = false;
-    restlessness.asked(view.record());
+    replanLimit.asked(view.record());
     forgetWhatMayHaveArrived(view.record(), step);
-    questions.ask(
+    pendingPlans.ask(
         this,
         inputs(view, Optional.empty(), step.wall()),
         (plan, _, then) -> decided(plan, then),
@@ -397,7 +397,7 @@ final class Leadership {
   void tick(Step step) {
     fences.tick(step);
     // Nor is anything repeated that newer facts may contradict.
-    if (step.mayAct() && !dirty && !questions.isWaiting(this)) {
+    if (step.mayAct() && !dirty && !pendingPlans.isWaiting(this)) {
       execution.resend(step);
     }
   }

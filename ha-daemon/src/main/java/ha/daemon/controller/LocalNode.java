@@ -52,7 +52,7 @@ final class LocalNode {
   private final Deque<Change> unacknowledged = new ArrayDeque<>();
   private final OwnAttributes attributes = new OwnAttributes();
   private final Arrivals arrivals = new Arrivals(List.of());
-  private final LookedAt lookedAt = new LookedAt();
+  private final ProbeCoverage probed = new ProbeCoverage();
   private Incarnation incarnation;
   private Term term = Term.NONE;
   private Optional<NodeName> leader = Optional.empty();
@@ -151,12 +151,12 @@ final class LocalNode {
   }
 
   /** What may run here, by what this life knows. */
-  Holding holding(Optional<Directory> directory) {
+  Holding holding(Optional<IndexedDefinitions> indexed) {
     boolean changing = inFlight.values().stream().anyMatch(f -> !f.operation().equals("monitor"));
     if (changing || !active().isEmpty()) {
       return Holding.SOMETHING;
     }
-    return lookedAt.isAll(history, directory) ? Holding.NOTHING : Holding.UNKNOWN;
+    return probed.isAll(history, indexed) ? Holding.NOTHING : Holding.UNKNOWN;
   }
 
   /** What this daemon knows to its own ends; others are told only what this life knows. */
@@ -241,7 +241,7 @@ final class LocalNode {
     String text =
         why
             + "; now by force. If that fails too, the node may be fenced"
-            + (others.isEmpty() ? "" : ", which takes down " + Results.few(others, ", "));
+            + (others.isEmpty() ? "" : ", which takes down " + ResultWords.few(others, ", "));
     remarked(new OperationRemark.Unusual(resource, "stop", text), step);
   }
 

@@ -1,6 +1,5 @@
 package ha.daemon.controller;
 
-import ha.daemon.proof.FenceProof;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
@@ -30,7 +29,7 @@ final class MemberAttributes {
       return;
     }
     LedgerEntry changed = new LedgerEntry.AttributeChanged(step.wall(), node, name, value, "agent");
-    if (FenceProof.isAttribute(name)) {
+    if (FenceCheckResult.isAttribute(name)) {
       entries.note(List.of(changed), step);
     } else {
       entries.append(changed, step);

@@ -32,7 +32,7 @@ public final class PreparedPlan {
 
   PreparedPlan(Plan plan) {
     this.plan = plan;
-    this.summary = Results.describe(plan);
+    this.summary = ResultWords.describe(plan);
     int size = plan.actions().size();
     this.predecessors = new int[size];
     this.successors = successors(plan, predecessors);

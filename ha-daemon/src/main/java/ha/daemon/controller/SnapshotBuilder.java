@@ -28,13 +28,13 @@ final class SnapshotBuilder {
   private final Definitions definitions;
   private final ClusterRecord record;
   private final Instant at;
-  private final Directory directory;
+  private final IndexedDefinitions indexed;
 
   SnapshotBuilder(Definitions definitions, ClusterRecord record, Instant at) {
     this.definitions = definitions;
     this.record = record;
     this.at = at;
-    this.directory = new Directory(definitions);
+    this.indexed = new IndexedDefinitions(definitions);
   }
 
   /** For a leader, who has quorum. */
@@ -85,13 +85,13 @@ final class SnapshotBuilder {
 
   /** An order to fence is about the life that the node had then. */
   private boolean isFulfilled(NodeName name, ClusterRecord.OverrideFact order) {
-    return OverrideKeeper.isFulfilled(record.node(name), order);
+    return OverrideLifter.isFulfilled(record.node(name), order);
   }
 
   /** A node that the record calls a member and that is none in this term is lost. */
   private Standing absent(NodeName name) {
     Standing recorded = record.node(name).standing();
-    boolean lost = recorded == Standing.MEMBER || Absence.isOverdue(record, name, at);
+    boolean lost = recorded == Standing.MEMBER || DaemonAbsence.isOverdue(record, name, at);
     return lost ? Standing.LOST : recorded;
   }
 
@@ -127,7 +127,7 @@ final class SnapshotBuilder {
 
   private List<OperationRecord> history(NodeName name, MemberFacts member) {
     List<OperationRecord> all =
-        new ArrayList<>(FailureRules.lasting(name, member.history(), directory, record, at));
+        new ArrayList<>(FailureRules.lasting(name, member.history(), indexed, record, at));
     all.addAll(member.history().records());
     all.addAll(pending(member.inFlight()));
     return all;

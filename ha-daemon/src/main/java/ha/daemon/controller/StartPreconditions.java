@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * already, or so one should think; this does not trust it (safety rules S1, S3, S7).
  */
 final class StartPreconditions {
-  private final Directory directory;
+  private final IndexedDefinitions indexed;
   private final Transition transition;
   private final SortedMap<NodeName, MemberState> members;
 
@@ -24,8 +24,8 @@ final class StartPreconditions {
   private boolean looked;
 
   StartPreconditions(
-      Directory directory, Transition transition, SortedMap<NodeName, MemberState> members) {
-    this.directory = directory;
+      IndexedDefinitions indexed, Transition transition, SortedMap<NodeName, MemberState> members) {
+    this.indexed = indexed;
     this.transition = transition;
     this.members = members;
   }
@@ -135,7 +135,7 @@ final class StartPreconditions {
             .filter(e -> isPromoted(action, e.getValue()))
             .map(e -> e.getKey().value())
             .toList();
-    return promoted.size() < directory.promotedMax(action.base().base())
+    return promoted.size() < indexed.promotedMax(action.base().base())
         ? Optional.empty()
         : Optional.of("it is promoted on " + String.join(", ", promoted) + ", or nobody can tell");
   }

@@ -66,7 +66,7 @@ final class StopWithoutLeader {
     return left ? Collections.emptySortedSet() : local.activeOrExpected();
   }
 
-  void consider(LocalNode local, View view, NodeName self, Questions questions, Step step) {
+  void consider(LocalNode local, View view, NodeName self, PendingPlans pendingPlans, Step step) {
     boolean wanted =
         local.isLeaving() || (isOverdue(view, step.mono()) && givesUp(view.definitions()));
     if (!wanted || left || !local.isIdle() || step.mono().before(nextLook)) {
@@ -74,10 +74,10 @@ final class StopWithoutLeader {
     }
     if (!view.isDefined()) {
       nothingToDo(local, step);
-    } else if (!questions.isWaiting(this)) {
+    } else if (!pendingPlans.isWaiting(this)) {
       long known = local.version();
       PlanInputs inputs = inputs(local, view, self, step.now());
-      questions.ask(
+      pendingPlans.ask(
           this,
           () -> inputs,
           (plan, _, then) -> {

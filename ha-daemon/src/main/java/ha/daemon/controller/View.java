@@ -5,16 +5,16 @@ import ha.model.ledger.ClusterRecord;
 import java.util.Optional;
 
 /** The record, and the definitions in force as it holds them. */
-record View(ClusterRecord record, Optional<Directory> directory) {
+record View(ClusterRecord record, Optional<IndexedDefinitions> indexed) {
   boolean isDefined() {
-    return directory.isPresent();
+    return indexed.isPresent();
   }
 
   Optional<Definitions> defined() {
-    return directory.map(Directory::definitions);
+    return indexed.map(IndexedDefinitions::definitions);
   }
 
   Definitions definitions() {
-    return directory.orElseThrow().definitions();
+    return indexed.orElseThrow().definitions();
   }
 }

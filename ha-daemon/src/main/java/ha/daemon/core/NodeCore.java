@@ -4,8 +4,8 @@ import ha.api.ApiError;
 import ha.api.NodeStatus.LinkStatus;
 import ha.daemon.api.ApiHandler;
 import ha.daemon.api.ApiView;
-import ha.daemon.api.Contacts;
 import ha.daemon.api.Ground;
+import ha.daemon.api.LinkDiagnosis;
 import ha.daemon.api.PeerFencing;
 import ha.daemon.api.Rights;
 import ha.daemon.blackbox.Note;
@@ -55,10 +55,10 @@ public final class NodeCore {
   private final ApiHandler handler;
   private final Calls calls = new Calls();
   private final Fencings fencings = new Fencings();
-  private final LedgerCare ledgerCare;
-  private final DetectionCare detectionCare = new DetectionCare();
+  private final LedgerUpkeep ledgerUpkeep;
+  private final DetectionReview detectionReview = new DetectionReview();
   private final RecordWatch recordWatch;
-  private final Tally tally;
+  private final MetricCounters counters;
   private final MonoTime began;
   private final Optional<LedgerOnDisk> onDisk;
   private final Deque<AgreementEvent> forAgreement = new ArrayDeque<>();
@@ -95,7 +95,7 @@ public final class NodeCore {
     this.now = now;
     this.wall = wall;
     this.suspendedSince = wall;
-    this.tally = new Tally(wall);
+    this.counters = new MetricCounters(wall);
     this.began = now;
     ClusterRecord snapshot = LedgerOnDisk.snapshot(durable);
     this.onDisk = LedgerOnDisk.beyond(snapshot, durable, reader);
@@ -103,7 +103,7 @@ public final class NodeCore {
         new Controller(self, incarnation, snapshot, reader, new Now(now, wall, false, false));
     this.agreement =
         new Agreement(config, incarnation, durable, () -> JsonText.of(controller.report()), now);
-    this.ledgerCare = new LedgerCare(seed, controller.record());
+    this.ledgerUpkeep = new LedgerUpkeep(seed, controller.record());
   }
 
   /** Whether this node may act at {@code at}; executors ask at the last moment. */
@@ -148,7 +148,7 @@ public final class NodeCore {
     out.clear();
     WitnessRights.admitted(event, agreement).ifPresent(this::handle);
     fencings.changed().ifPresent(this::agreement);
-    careForLedger();
+    keepUpLedger();
     recordWatch.tell(controller.record(), life, out);
     handler.feed().settled(controller.isSettled());
     if (handler.isAwaited()) {
@@ -163,12 +163,12 @@ public final class NodeCore {
         agreement(new AgreementEvent.Tick());
         controller(e);
         calls.tick(now, out);
-        detectionCare.tick(controller, agreement.format(), now, wall).ifPresent(this::agreement);
+        detectionReview.tick(controller, agreement.format(), now, wall).ifPresent(this::agreement);
       }
       case CoreEvent.ForAgreement e -> agreement(e.event());
       case CoreEvent.FenceProgressed e -> fenceProgressed(e);
       case CoreEvent.Decided e -> {
-        tally.decided(e.number(), now);
+        counters.decided(e.number(), now);
         controller(e);
       }
       case CoreEvent.ForController e -> controller(e);
@@ -213,12 +213,12 @@ public final class NodeCore {
       case AgreementEffect.News e -> {
         agreed(e);
         controller(new ControllerEvent.Agreed(e));
-        detectionCare.retimed(controller).ifPresent(this::agreement);
+        detectionReview.retimed(controller).ifPresent(this::agreement);
         calls.leaderIs(controller.leader(), out);
       }
       case AgreementEffect.AppendDone e -> appended(e.token(), true, "");
       case AgreementEffect.AppendFailed e -> appended(e.token(), false, e.why());
-      case AgreementEffect.SilencesEnded e -> detectionCare.ended(e.silences());
+      case AgreementEffect.SilencesEnded e -> detectionReview.ended(e.silences());
       case AgreementEffect.PeerLost e -> say(e.node() + " is lost: " + e.how());
       case AgreementEffect.Left e -> out.add(new CoreEffect.Exit(e.recorded(), e.detail()));
     }
@@ -234,7 +234,7 @@ public final class NodeCore {
         life = e.incarnation();
       }
       case AgreementEffect.Disowned e -> out.add(new CoreEffect.EndEverything(e.reason()));
-      case AgreementEffect.Committed e -> tally.committed(e.entry());
+      case AgreementEffect.Committed e -> counters.committed(e.entry());
       case AgreementEffect.Restored ignored -> {}
     }
   }
@@ -276,7 +276,7 @@ public final class NodeCore {
   }
 
   private void appended(long token, boolean done, String why) {
-    if (ledgerCare.ended(token, done) || detectionCare.appended(token)) {
+    if (ledgerUpkeep.ended(token, done) || detectionReview.appended(token)) {
       return;
     }
     if (token < 0) {
@@ -286,10 +286,10 @@ public final class NodeCore {
     }
   }
 
-  private void careForLedger() {
+  private void keepUpLedger() {
     ClusterRecord record = controller.record();
-    ledgerCare.seed(controller.isLeading(), record, wall).ifPresent(this::agreement);
-    if (ledgerCare.isDue(record, () -> agreement.view().entriesSinceSnapshot())) {
+    ledgerUpkeep.seed(controller.isLeading(), record, wall).ifPresent(this::agreement);
+    if (ledgerUpkeep.isDue(record, () -> agreement.view().entriesSinceSnapshot())) {
       out.add(
           new CoreEffect.Elsewhere(Lane.SHORT, () -> new CoreEvent.ForAgreement(written(record))));
     }
@@ -331,13 +331,13 @@ public final class NodeCore {
       case CoreEffect.Fence e -> fence(e);
       case CoreEffect.BreakOffFence e -> fencings.breakOff(e, out);
       case CoreEffect.DefinitionsChanged e -> {
-        detectionCare.redefined();
+        detectionReview.redefined();
         out.add(e);
       }
       case CoreEffect.OfController e -> out.add(e);
       case ControllerEffect.ForAgreement e -> agreement(e.event());
       case ControllerEffect.Decide e -> {
-        tally.asked(e.number(), now);
+        counters.asked(e.number(), now);
         out.add(
             new CoreEffect.Elsewhere(
                 Lane.PLAN, () -> new CoreEvent.Decided(e.number(), e.answer(decider))));
@@ -446,10 +446,11 @@ public final class NodeCore {
         controller.leader(),
         controller.leaderView(moment()),
         controller.report(),
-        QuorumWords.of(agreement.view(), suspendedSince, now.since(began), new Contacts(links)),
+        QuorumWords.of(
+            agreement.view(), suspendedSince, now.since(began), new LinkDiagnosis(links)),
         links,
         QuorumWords.programs(agreement.view()),
         agreement.format(),
-        tally.counts());
+        counters.counts());
   }
 }

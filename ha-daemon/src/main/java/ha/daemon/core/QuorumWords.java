@@ -3,7 +3,7 @@ package ha.daemon.core;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.ClusterStatus.Waiting;
 import ha.daemon.api.ApiView.Program;
-import ha.daemon.api.Contacts;
+import ha.daemon.api.LinkDiagnosis;
 import ha.membership.agreement.AgreementView;
 import ha.membership.agreement.AgreementView.PeerView;
 import ha.model.Incarnation;
@@ -28,7 +28,7 @@ final class QuorumWords {
   /**
    * @param age of this daemon
    */
-  static QuorumStatus of(AgreementView view, Instant since, Duration age, Contacts contacts) {
+  static QuorumStatus of(AgreementView view, Instant since, Duration age, LinkDiagnosis diagnosis) {
     TreeSet<NodeName> together = new TreeSet<>(view.members().keySet());
     List<NodeName> missing = new ArrayList<>();
     for (PeerView peer : view.peers()) {
@@ -45,16 +45,19 @@ final class QuorumWords {
     boolean two = view.electorate().voters().size() == 2;
     int needed = two && view.mayAct() ? votes : total / 2 + 1;
     if (!view.mayAct()) {
-      String why = waitsFor(view, missing, contacts);
-      Waiting waiting = new Waiting(missing, since, why, wayOut(view, two, missing, age, contacts));
+      String why = waitsFor(view, missing, diagnosis);
+      Waiting waiting =
+          new Waiting(missing, since, why, wayOut(view, two, missing, age, diagnosis));
       return new QuorumStatus(false, votes, needed, total, why, Optional.of(waiting));
     }
     return new QuorumStatus(true, votes, needed, total, reason(view, two), Optional.empty());
   }
 
   /** The agreement knows who is missing; that one lives all the same only the links know. */
-  private static String waitsFor(AgreementView view, List<NodeName> missing, Contacts contacts) {
-    List<String> living = missing.stream().flatMap(node -> contacts.oneWay(node).stream()).toList();
+  private static String waitsFor(
+      AgreementView view, List<NodeName> missing, LinkDiagnosis diagnosis) {
+    List<String> living =
+        missing.stream().flatMap(node -> diagnosis.oneWay(node).stream()).toList();
     return living.isEmpty()
         ? view.waitsFor().replaceFirst("; to go on without it: .*", "") // That is the way out.
         : String.join("; ", living);
@@ -70,14 +73,18 @@ final class QuorumWords {
   }
 
   private static String wayOut(
-      AgreementView view, boolean two, List<NodeName> missing, Duration age, Contacts contacts) {
+      AgreementView view,
+      boolean two,
+      List<NodeName> missing,
+      Duration age,
+      LinkDiagnosis diagnosis) {
     if (missing.isEmpty()) {
       return "";
     }
     List<String> living =
         missing.stream()
-            .filter(node -> contacts.oneWay(node).isPresent())
-            .map(contacts::wayOut)
+            .filter(node -> diagnosis.oneWay(node).isPresent())
+            .map(diagnosis::wayOut)
             .distinct()
             .toList();
     if (!living.isEmpty()) {
@@ -85,7 +92,7 @@ final class QuorumWords {
     }
     NodeName first = missing.getFirst();
     String open =
-        contacts.port(first).map(port -> " (is UDP port " + port + " open on both?)").orElse("");
+        diagnosis.port(first).map(port -> " (is UDP port " + port + " open on both?)").orElse("");
     return two
         ? withoutTheOther(view, first, open, age)
         : "start "

@@ -1,9 +1,9 @@
 package ha.daemon.core;
 
+import ha.daemon.api.FenceTestRequest;
 import ha.daemon.blackbox.Note;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEffect.Watched;
-import ha.daemon.proof.FenceTestWish;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /** Tells the edges what they need to know of the record, when that changes. */
 final class RecordWatch {
   private final NodeName self;
-  private final FenceTestWish fenceTests = new FenceTestWish();
+  private final FenceTestRequest fenceTests = new FenceTestRequest();
   private Optional<Position> toldUpTo = Optional.empty();
   private SortedMap<NodeName, Watched> watched = new TreeMap<>();
 

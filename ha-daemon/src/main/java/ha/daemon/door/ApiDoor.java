@@ -132,7 +132,7 @@ public final class ApiDoor {
   }
 
   /** What a request brings; fails if that is more. */
-  public static CompletableFuture<byte[]> body(Request request, int mostBytes) {
+  static CompletableFuture<byte[]> body(Request request, int mostBytes) {
     CompletableFuture<byte[]> body = new CompletableFuture<>();
     Content.Source.asByteArrayAsync(
         request, Math.max(1, mostBytes), Promise.Invocable.toPromise(body));
@@ -144,7 +144,7 @@ public final class ApiDoor {
   }
 
   /** Writes an answer, and ends the response. */
-  public static void send(ApiReply reply, Response response, Callback callback) {
+  static void send(ApiReply reply, Response response, Callback callback) {
     byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
     response.setStatus(reply.status());
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/json");

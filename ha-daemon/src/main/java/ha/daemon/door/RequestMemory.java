@@ -11,10 +11,10 @@ final class RequestMemory {
   /** What every call may bring. */
   static final int NOTHING_BYTES = 16 << 10;
 
-  private final Deque<Guest> outside = new ArrayDeque<>();
+  private final Deque<Waiter> outside = new ArrayDeque<>();
   private long freeBytes;
 
-  private record Guest(long bytes, Runnable enter) {}
+  private record Waiter(long bytes, Runnable enter) {}
 
   RequestMemory(long bytes) {
     freeBytes = bytes;
@@ -25,7 +25,7 @@ final class RequestMemory {
     if (bytes > NOTHING_BYTES) {
       synchronized (this) {
         if (!outside.isEmpty() || bytes > freeBytes) {
-          outside.add(new Guest(bytes, then));
+          outside.add(new Waiter(bytes, then));
           return;
         }
         freeBytes -= bytes;
@@ -39,15 +39,15 @@ final class RequestMemory {
     if (bytes <= NOTHING_BYTES) {
       return;
     }
-    Deque<Guest> next = new ArrayDeque<>();
+    Deque<Waiter> next = new ArrayDeque<>();
     synchronized (this) {
       freeBytes += bytes;
       while (!outside.isEmpty() && outside.getFirst().bytes() <= freeBytes) {
-        Guest guest = outside.remove();
-        freeBytes -= guest.bytes();
-        next.add(guest);
+        Waiter waiter = outside.remove();
+        freeBytes -= waiter.bytes();
+        next.add(waiter);
       }
     }
-    next.forEach(guest -> guest.enter().run());
+    next.forEach(waiter -> waiter.enter().run());
   }
 }

@@ -133,7 +133,7 @@ final class AlertEdge implements AutoCloseable {
       }
       look(here, Optional.empty());
       for (long end = System.nanoTime() + LAST_WORDS.toNanos();
-          !here.lastWords() && System.nanoTime() - end < 0; ) {
+          !here.flush() && System.nanoTime() - end < 0; ) {
         Thread.sleep(LEAST_BETWEEN);
       }
       here.close();

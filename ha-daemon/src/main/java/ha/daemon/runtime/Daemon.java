@@ -13,7 +13,7 @@ import ha.daemon.controller.WatchdogReport;
 import ha.daemon.core.NodeCore;
 import ha.daemon.secret.OwnKeys;
 import ha.daemon.secret.SecretCalls;
-import ha.daemon.selffence.Disks;
+import ha.daemon.selffence.FenceDisks;
 import ha.daemon.selffence.NodeWatchdog;
 import ha.daemon.selffence.WatchdogFacts;
 import ha.daemon.selffence.WatchdogPromise;
@@ -54,7 +54,7 @@ public final class Daemon implements AutoCloseable {
   private final LedgerStore store;
   private final Optional<SystemdWatchdog> systemdWatchdog;
   private final Optional<NodeWatchdog> watchdog;
-  private final Disks disks;
+  private final FenceDisks disks;
   private final BlackBox blackBox;
   private final Loop loop;
   private final AgentEdge agents;
@@ -103,7 +103,7 @@ public final class Daemon implements AutoCloseable {
     systemdWatchdog = SystemdWatchdog.of(systemd, now);
     blackBox = BlackBox.open(config.stateDirectory(), store.incarnation(), InstantSource.system());
     watchdog = watchdog(config, blackBox);
-    disks = new Disks(config.node(), store.incarnation());
+    disks = new FenceDisks(config.node(), store.incarnation());
     relyOn(definitions);
     loop =
         new Loop(

@@ -5,13 +5,13 @@ import ha.api.Endpoints;
 import ha.daemon.api.Rights;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
-import ha.daemon.console.WebConsole;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
 import ha.daemon.door.ApiDoor;
 import ha.daemon.door.Audit;
 import ha.daemon.door.Callers;
-import ha.daemon.door.Gate;
+import ha.daemon.door.DoorBackend;
+import ha.daemon.door.WebConsole;
 import ha.model.definition.Definitions;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class Doors implements AutoCloseable {
       List.of(Endpoints.AUDIT, Endpoints.CONSOLE, Endpoints.CLOSE_CONSOLE);
 
   private final NodeConfig config;
-  private final Gate gate;
+  private final DoorBackend backend;
   private final ApiServer socket;
   private volatile Definitions definitions;
 
@@ -52,8 +52,8 @@ final class Doors implements AutoCloseable {
             config.node(),
             call -> Rights.role(call, Optional.of(definitions)),
             InstantSource.system());
-    gate = new Gate(config.node(), loop, () -> definitions, new Callers(), audit);
-    socket = ApiServer.start(config.socket(), config.node().value(), gate::ask);
+    backend = new DoorBackend(config.node(), loop, () -> definitions, new Callers(), audit);
+    socket = ApiServer.start(config.socket(), config.node().value(), backend::ask);
     admit();
     if (config.console().opening() == NodeConfig.Opening.ALWAYS
         || Files.exists(config.stateDirectory().resolve(WebConsole.SESSIONS))) {
@@ -81,7 +81,7 @@ final class Doors implements AutoCloseable {
     ApiCall call = wanted.call();
     CompletableFuture<ApiReply> answer =
         call.path().equals(Endpoints.AUDIT.path())
-            ? gate.audit().answer(call)
+            ? backend.audit().answer(call)
             : CompletableFuture.supplyAsync(this::console).thenCompose(c -> c.answer(call));
     var _ =
         answer
@@ -92,7 +92,8 @@ final class Doors implements AutoCloseable {
   private synchronized WebConsole console() {
     if (console == null) {
       console =
-          new WebConsole(config.console(), config.stateDirectory(), gate, InstantSource.system());
+          new WebConsole(
+              config.console(), config.stateDirectory(), backend, InstantSource.system());
     }
     return console;
   }
@@ -103,6 +104,6 @@ final class Doors implements AutoCloseable {
       console.close();
     }
     socket.close();
-    gate.audit().close();
+    backend.audit().close();
   }
 }

@@ -2,7 +2,7 @@ package ha.daemon.runtime;
 
 import ha.agents.executor.MonitorSchedule;
 import ha.daemon.controller.CoreEvent;
-import ha.daemon.proof.FenceProof;
+import ha.daemon.controller.FenceCheckResult;
 import ha.fencing.FenceAttempt;
 import ha.fencing.NodeCheck;
 import ha.fencing.device.Cause;
@@ -134,7 +134,7 @@ final class FenceRounds implements AutoCloseable {
       } else {
         news = failing.put(which, result.cause()) != result.cause();
         changes++;
-        schedule(FenceProof.AGAIN_AFTER_FAILURE);
+        schedule(FenceCheckResult.AGAIN_AFTER_FAILURE);
       }
     }
     if (news) {
@@ -176,7 +176,7 @@ final class FenceRounds implements AutoCloseable {
       failed = !good;
       // For what changed meanwhile another round is on its way already.
       if (changes == known) {
-        schedule(good ? AGAIN : FenceProof.AGAIN_AFTER_FAILURE);
+        schedule(good ? AGAIN : FenceCheckResult.AGAIN_AFTER_FAILURE);
       }
     }
   }
@@ -184,8 +184,8 @@ final class FenceRounds implements AutoCloseable {
   private void tell(NodeCheck checked) {
     heldBack.remove(checked.node());
     for (NodeCheck.DeviceCheck each : checked.devices()) {
-      FenceProof proof =
-          new FenceProof(
+      FenceCheckResult proof =
+          new FenceCheckResult(
               self,
               each.device(),
               checked.node(),

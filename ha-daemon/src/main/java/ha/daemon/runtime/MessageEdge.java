@@ -5,7 +5,7 @@ import ha.api.NodeStatus;
 import ha.api.NodeStatus.LinkState;
 import ha.api.NodeStatus.OneWay;
 import ha.api.NodeStatus.OtherKey;
-import ha.daemon.api.Contacts;
+import ha.daemon.api.LinkDiagnosis;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
 import ha.fencing.watchdog.RealTimePriority;
@@ -157,7 +157,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
   private synchronized void tell(SortedMap<NodeName, List<NodeStatus.LinkStatus>> seen) {
     if (!seen.equals(told)) {
       told = seen;
-      tellTroubles(new Contacts(seen));
+      tellTroubles(new LinkDiagnosis(seen));
       loop.accept(new CoreEvent.LinksSeen(seen));
     }
   }
@@ -183,8 +183,8 @@ final class MessageEdge implements LinksListener, AutoCloseable {
   }
 
   /** What the status says of links that are not simply down belongs into the log, once. */
-  private void tellTroubles(Contacts contacts) {
-    SortedMap<String, String> now = contacts.troubles();
+  private void tellTroubles(LinkDiagnosis diagnosis) {
+    SortedMap<String, String> now = diagnosis.troubles();
     now.forEach((link, trouble) -> {
       if (!troubles.containsKey(link)) {
         LOG.warn("{}: {}", link, trouble);

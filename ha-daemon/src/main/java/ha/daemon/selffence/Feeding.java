@@ -27,11 +27,11 @@ final class Feeding {
   record Verdict(boolean feed, Optional<String> sentence) {}
 
   /**
-   * @param guilt why it is to be reset; empty if it is not
+   * @param resetReason why it is to be reset; empty if it is not
    * @param spared why it is not any more
    */
-  Verdict at(MonoTime now, Optional<String> guilt, String spared) {
-    if (guilt.isEmpty()) {
+  Verdict at(MonoTime now, Optional<String> resetReason, String spared) {
+    if (resetReason.isEmpty()) {
       boolean starved = warned > 0;
       fed = now;
       warned = 0;
@@ -44,7 +44,7 @@ final class Feeding {
       warned++;
       sentence =
           Optional.of(
-              guilt.get()
+              resetReason.get()
                   + ": the watchdog resets this node in "
                   + seconds(countdown.minus(hungry))
                   + " s");

@@ -118,7 +118,8 @@ public final class NodeWatchdog {
     }
     Running r = running.get();
     mayHold = mayHold(facts.holding());
-    Feeding.Verdict verdict = r.feeding.at(now, facts.guilt(promise, mayHold), facts.spared());
+    Feeding.Verdict verdict =
+        r.feeding.at(now, facts.resetReason(promise, mayHold), facts.spared());
     verdict
         .sentence()
         .ifPresent(sentence -> {

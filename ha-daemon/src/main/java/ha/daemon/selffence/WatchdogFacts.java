@@ -22,7 +22,7 @@ public record WatchdogFacts(
    *
    * @param mayHold something exclusive may run here
    */
-  Optional<String> guilt(WatchdogPromise promise, boolean mayHold) {
+  Optional<String> resetReason(WatchdogPromise promise, boolean mayHold) {
     if (message.isPresent()) {
       return message.map(why -> "this node is fenced: " + why);
     }

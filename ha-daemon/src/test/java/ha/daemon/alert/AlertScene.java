@@ -104,8 +104,8 @@ final class AlertScene implements AutoCloseable {
 
   /** A daemon begins, and reads the ledger again. */
   void start(NodeName node) {
-    Courier.Office office =
-        new Courier.Office(
+    AlertSender.Context context =
+        new AlertSender.Context(
             new AlertStore(directory.resolve(node.value())),
             new AlertPeers(node, this::call),
             (_, why) -> failing.compute(node, (_, _) -> why.orElse(null)),
@@ -117,7 +117,7 @@ final class AlertScene implements AutoCloseable {
             },
             this::now,
             this::wall);
-    Alerting alerting = new Alerting(node, _ -> new Taker(node), office);
+    Alerting alerting = new Alerting(node, _ -> new Taker(node), context);
     alerting.use(definitions);
     ledger.forEach(alerting::take);
     nodes.put(node, alerting);
@@ -170,7 +170,7 @@ final class AlertScene implements AutoCloseable {
             nodes.keySet().stream().filter(other -> !other.equals(self)).toList();
         node.getValue()
             .look(
-                new Sight(
+                new AlertView(
                     now(),
                     wall(),
                     self,

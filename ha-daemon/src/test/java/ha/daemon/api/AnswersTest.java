@@ -18,8 +18,8 @@ import ha.api.ResourceStatus.Instance;
 import ha.api.ResourceStatus.State;
 import ha.api.SituationAnswer;
 import ha.daemon.controller.Controller.LeaderView;
+import ha.daemon.controller.FenceCheckResult;
 import ha.daemon.controller.PlanInputs;
-import ha.daemon.proof.FenceProof;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
@@ -215,7 +215,8 @@ final class AnswersTest extends HandlerScene {
 
   @Test
   void fenceChecksAreThoseOfEachOtherMember() {
-    FenceProof good = new FenceProof(ALICE, new DeviceId("pdu"), BOB, true, AT, "power on");
+    FenceCheckResult good =
+        new FenceCheckResult(ALICE, new DeviceId("pdu"), BOB, true, AT, "power on");
     commit(
         new LedgerEntry.AttributeChanged(
             AT, ALICE, good.attribute(), Optional.of(good.value()), "agent"));
@@ -241,7 +242,8 @@ final class AnswersTest extends HandlerScene {
 
   @Test
   void deviceThatWouldNotFenceIsAskedAgainSoon() {
-    FenceProof bad = new FenceProof(ALICE, new DeviceId("pdu"), BOB, false, AT, "no answer");
+    FenceCheckResult bad =
+        new FenceCheckResult(ALICE, new DeviceId("pdu"), BOB, false, AT, "no answer");
     commit(
         new LedgerEntry.AttributeChanged(
             AT, ALICE, bad.attribute(), Optional.of(bad.value()), "agent"));
@@ -257,7 +259,8 @@ final class AnswersTest extends HandlerScene {
   void whatKeepsAFencingFromItsEndIsSaidWhileItLasts() {
     commit(new LedgerEntry.NodeLost(AT, BOB, new Incarnation(1), "no beats"));
     commit(new LedgerEntry.FenceOrdered(AT, BOB, new Incarnation(1), "bob is lost"));
-    FenceProof bad = new FenceProof(ALICE, new DeviceId("pdu"), BOB, false, AT, "no answer");
+    FenceCheckResult bad =
+        new FenceCheckResult(ALICE, new DeviceId("pdu"), BOB, false, AT, "no answer");
     commit(
         new LedgerEntry.AttributeChanged(
             AT, ALICE, bad.attribute(), Optional.of(bad.value()), "agent"));

@@ -15,7 +15,7 @@ final class CallQueueTest {
 
   private boolean add(String author) {
     ApiCall call = new ApiCall("GET", Endpoints.STATUS.path(), "", "", author);
-    return queue.add(new CallQueue.Turn(0, call, Endpoints.STATUS, new MonoTime(0), 1));
+    return queue.add(new CallQueue.Queued(0, call, Endpoints.STATUS, new MonoTime(0), 1));
   }
 
   @Test

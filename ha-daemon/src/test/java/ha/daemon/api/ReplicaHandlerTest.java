@@ -335,7 +335,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     commit(new LedgerEntry.OverrideSet(AT, new ReplicaBehind(DISK, BOB, 1), "disk@alice", "cut"));
     says(ALICE, "role=Secondary disk=UpToDate peer=bob,StandAlone,Unknown,DUnknown");
     says(BOB, "role=Secondary disk=UpToDate peer=alice,StandAlone,Unknown,DUnknown");
-    new ReplicaNotes(situation(AT), definitions())
+    new OutdatedReplicas(situation(AT), definitions())
         .current(new Order.ReplicaCurrentOrder(DISK, BOB, "newer"), "root@bob")
         .forEach(this::commit);
 
@@ -353,7 +353,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
   @Test
   void aReplicaThatIsBehindKeepsItsResourceFromBeingRenamed() throws Refusal {
     commit(new LedgerEntry.OverrideSet(AT, new ReplicaBehind(DISK, BOB, 1), "disk@alice", "cut"));
-    ReplicaNotes notes = new ReplicaNotes(situation(AT), definitions());
+    OutdatedReplicas notes = new OutdatedReplicas(situation(AT), definitions());
 
     notes.requireRememberedBy(definitions());
     notes.requireRememberedBy(with("spare: {agent: dummy}"));

@@ -33,7 +33,7 @@ final class TicketHandlerTest extends HandlerScene {
 
   private Considered take(String ticket, State state, Optional<Instant> until) {
     try {
-      return new CommandHandler(leading(), definitions, "root@alice")
+      return new OrderHandler(leading(), definitions, "root@alice")
           .take(new Order.TicketOrder(ticket, state, until, "test"));
     } catch (Refusal e) {
       return new Considered.Refused(e.error());

@@ -63,8 +63,8 @@ final class LastingFailuresTest {
             "",
             false);
     ClusterRecord record = ClusterRecord.EMPTY.apply(new Position(Term.NONE, 1), failure);
-    Directory directory = new Directory(Samples.read(YAML).orElseThrow());
-    return FailureRules.lasting(ALICE, known, directory, record, EPOCH);
+    IndexedDefinitions indexed = new IndexedDefinitions(Samples.read(YAML).orElseThrow());
+    return FailureRules.lasting(ALICE, known, indexed, record, EPOCH);
   }
 
   @Test

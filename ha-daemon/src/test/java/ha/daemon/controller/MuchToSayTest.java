@@ -53,7 +53,7 @@ final class MuchToSayTest {
   @Test
   void aPlanIsToldByItsFirstTwentyThings() {
     List<String> names = IntStream.range(0, 1000).mapToObj(i -> "d" + i).toList();
-    assertThat(Results.few(names, ", ")).endsWith("d18, d19 and 980 more");
-    assertThat(Results.few(List.of("d0", "d1"), ", ")).isEqualTo("d0, d1");
+    assertThat(ResultWords.few(names, ", ")).endsWith("d18, d19 and 980 more");
+    assertThat(ResultWords.few(List.of("d0", "d1"), ", ")).isEqualTo("d0, d1");
   }
 }

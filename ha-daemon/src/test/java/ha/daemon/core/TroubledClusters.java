@@ -14,7 +14,7 @@ import ha.api.OrderRequest;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.ControllerEvent.FenceProgress;
 import ha.daemon.controller.CoreEvent;
-import ha.daemon.proof.FenceProof;
+import ha.daemon.controller.FenceCheckResult;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -120,8 +120,8 @@ final class TroubledClusters {
     all.status(bus);
 
     Bus well = cluster(THREE, ALICE, BOB, CAROL);
-    FenceProof proof =
-        new FenceProof(
+    FenceCheckResult proof =
+        new FenceCheckResult(
             ALICE, new DeviceId("pdu"), BOB, false, Instant.EPOCH, "BAD_PASSWORD (refused)");
     well.step(ALICE, new CoreEvent.AttributeSet(proof.attribute(), Optional.of(proof.value())));
     well.pass(Duration.ofSeconds(1));

@@ -9,7 +9,7 @@ import ha.api.WhatIfAnswer;
 import ha.api.WhatIfRequest;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.CoreEvent;
-import ha.daemon.proof.FenceProof;
+import ha.daemon.controller.FenceCheckResult;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.json.Json;
@@ -66,8 +66,8 @@ final class WhatIfTest {
   }
 
   private static void deviceFails(Bus bus, NodeName by, String target) {
-    FenceProof proof =
-        new FenceProof(
+    FenceCheckResult proof =
+        new FenceCheckResult(
             by, new DeviceId("pdu"), new NodeName(target), false, Instant.EPOCH, "no answer");
     bus.step(by, new CoreEvent.AttributeSet(proof.attribute(), Optional.of(proof.value())));
     bus.pass(Duration.ofSeconds(2));

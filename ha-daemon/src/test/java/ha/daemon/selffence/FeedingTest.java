@@ -17,7 +17,8 @@ final class FeedingTest {
   private Feeding.Verdict feed(long millis, boolean mayAct, boolean holding) {
     Holding held = holding ? Holding.SOMETHING : Holding.NOTHING;
     WatchdogFacts facts = new WatchdogFacts(mayAct, held, true, Optional.empty(), Optional.empty());
-    return feeding.at(at(millis), facts.guilt(WatchdogPromise.AUTHORITY, holding), facts.spared());
+    return feeding.at(
+        at(millis), facts.resetReason(WatchdogPromise.AUTHORITY, holding), facts.spared());
   }
 
   private static MonoTime at(long millis) {

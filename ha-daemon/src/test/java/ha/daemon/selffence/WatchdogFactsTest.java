@@ -7,8 +7,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class WatchdogFactsTest {
-  private static Optional<String> guilt(WatchdogPromise promise, boolean mayAct, boolean disks) {
-    return facts(mayAct, disks).guilt(promise, true);
+  private static Optional<String> resetReason(
+      WatchdogPromise promise, boolean mayAct, boolean disks) {
+    return facts(mayAct, disks).resetReason(promise, true);
   }
 
   private static WatchdogFacts facts(boolean mayAct, boolean disks) {
@@ -17,17 +18,18 @@ final class WatchdogFactsTest {
 
   @Test
   void authorityIsAllThatCountsWhereNoDiskCanTell() {
-    assertThat(guilt(WatchdogPromise.AUTHORITY, true, false)).isEmpty();
-    assertThat(guilt(WatchdogPromise.AUTHORITY, false, true)).isPresent();
-    assertThat(guilt(WatchdogPromise.NOTHING, false, false)).isEmpty();
+    assertThat(resetReason(WatchdogPromise.AUTHORITY, true, false)).isEmpty();
+    assertThat(resetReason(WatchdogPromise.AUTHORITY, false, true)).isPresent();
+    assertThat(resetReason(WatchdogPromise.NOTHING, false, false)).isEmpty();
   }
 
   @Test
   void aDiskThatIsLostIsDeadlyOnlyWithoutAuthority() {
-    assertThat(guilt(WatchdogPromise.DISK, false, true)).isEmpty();
-    assertThat(guilt(WatchdogPromise.DISK, true, false)).isEmpty();
-    assertThat(guilt(WatchdogPromise.DISK, false, false).orElseThrow()).contains("cannot read");
-    assertThat(facts(false, false).guilt(WatchdogPromise.DISK, false)).isEmpty();
+    assertThat(resetReason(WatchdogPromise.DISK, false, true)).isEmpty();
+    assertThat(resetReason(WatchdogPromise.DISK, true, false)).isEmpty();
+    assertThat(resetReason(WatchdogPromise.DISK, false, false).orElseThrow())
+        .contains("cannot read");
+    assertThat(facts(false, false).resetReason(WatchdogPromise.DISK, false)).isEmpty();
   }
 
   @Test
@@ -36,7 +38,8 @@ final class WatchdogFactsTest {
         new WatchdogFacts(
             true, Holding.NOTHING, true, Optional.empty(), Optional.of("bob wrote so"));
 
-    assertThat(told.guilt(WatchdogPromise.NOTHING, false).orElseThrow()).contains("bob wrote so");
+    assertThat(told.resetReason(WatchdogPromise.NOTHING, false).orElseThrow())
+        .contains("bob wrote so");
   }
 
   /** The others wait for the watchdog of a member as well, one whose stop failed for example. */
@@ -46,10 +49,10 @@ final class WatchdogFactsTest {
         new WatchdogFacts(
             true, Holding.SOMETHING, true, Optional.of("stop of web failed"), Optional.empty());
 
-    assertThat(ordered.guilt(WatchdogPromise.AUTHORITY, true).orElseThrow())
+    assertThat(ordered.resetReason(WatchdogPromise.AUTHORITY, true).orElseThrow())
         .contains("stop of web");
-    assertThat(ordered.guilt(WatchdogPromise.DISK, true)).isPresent();
-    assertThat(ordered.guilt(WatchdogPromise.NOTHING, true)).isEmpty();
-    assertThat(ordered.guilt(WatchdogPromise.AUTHORITY, false)).isEmpty();
+    assertThat(ordered.resetReason(WatchdogPromise.DISK, true)).isPresent();
+    assertThat(ordered.resetReason(WatchdogPromise.NOTHING, true)).isEmpty();
+    assertThat(ordered.resetReason(WatchdogPromise.AUTHORITY, false)).isEmpty();
   }
 }

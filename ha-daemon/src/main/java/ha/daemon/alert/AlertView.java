@@ -1,0 +1,71 @@
+package ha.daemon.alert;
+
+import ha.api.StatusProblem;
+import ha.daemon.api.AlertFailures;
+import ha.daemon.api.ApiView;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.Term;
+import ha.model.definition.Definitions;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The cluster at one moment, as far as alerts depend on it.
+ *
+ * @param others nodes that can be asked
+ * @param first no node that this one hears comes before it in the alphabet, witnesses last
+ * @param problems of the status, if this node leads or nobody does
+ */
+record AlertView(
+    MonoTime now,
+    Instant at,
+    NodeName self,
+    Term term,
+    Optional<NodeName> leader,
+    boolean settled,
+    List<NodeName> others,
+    boolean first,
+    List<StatusProblem> problems) {
+
+  static AlertView of(ApiView api, MonoTime now) {
+    Set<NodeName> witnesses = api.definitions().map(Definitions::witnesses).orElse(Set.of());
+    List<NodeName> missing = api.quorum().waiting().map(w -> w.nodes()).orElse(List.of());
+    List<NodeName> heard =
+        api.programs().keySet().stream()
+            .filter(node -> !missing.contains(node))
+            .sorted(Comparator.comparing(witnesses::contains))
+            .toList();
+    boolean follows = api.leader().filter(node -> !node.equals(api.self())).isPresent();
+    return new AlertView(
+        now,
+        api.at(),
+        api.self(),
+        api.term(),
+        api.leader(),
+        api.isSettled(),
+        heard.stream().filter(node -> !node.equals(api.self())).toList(),
+        heard.getFirst().equals(api.self()),
+        follows ? List.of() : api.problems());
+  }
+
+  /** Of a daemon that has left since. */
+  AlertView later(MonoTime then, Instant wall) {
+    return new AlertView(
+        then, wall, self, term, Optional.empty(), false, List.of(), true, List.of());
+  }
+
+  boolean leads() {
+    return leader.equals(Optional.of(self));
+  }
+
+  /** The same for a recipient, which need not be told that it cannot be told. */
+  AlertView by(String recipient) {
+    List<StatusProblem> rest =
+        problems.stream().filter(p -> !AlertFailures.isOf(recipient, p)).toList();
+    return new AlertView(now, at, self, term, leader, settled, others, first, rest);
+  }
+}

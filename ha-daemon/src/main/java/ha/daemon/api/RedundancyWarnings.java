@@ -1,0 +1,168 @@
+package ha.daemon.api;
+
+import ha.api.ResourceStatus.State;
+import ha.api.StatusProblem;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
+import ha.model.definition.NodeDefinition;
+import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition;
+import ha.model.history.OperationOutcome;
+import ha.model.ledger.NodeFact;
+import ha.model.ledger.OwedPower;
+import ha.model.plan.Problem.Severity;
+import ha.model.snapshot.OperationRecord;
+import ha.model.snapshot.Standing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What still works and would not survive the next blow: a resource whose agent finds it degraded,
+ * and a node that is off.
+ */
+record RedundancyWarnings(ApiView situation, Definitions definitions) {
+
+  List<StatusProblem> problems() {
+    List<StatusProblem> found = new ArrayList<>();
+    situation
+        .reports()
+        .forEach((node, report) ->
+            newestLooks(report.history()).values().stream()
+                .filter(OperationOutcome::isDegraded)
+                .forEach(look -> found.add(degraded(node, look))));
+    if (situation.leading().isPresent()) {
+      definitions.nodes().values().stream().flatMap(n -> off(n).stream()).forEach(found::add);
+      definitions.resources().values().stream()
+          .flatMap(r -> unpromoted(r).stream())
+          .forEach(found::add);
+    }
+    return found;
+  }
+
+  /** Of each instance the newest answer to whether it runs; what was stopped since says nothing. */
+  private static SortedMap<ResourceId, OperationRecord> newestLooks(List<OperationRecord> history) {
+    SortedMap<ResourceId, OperationRecord> looks = new TreeMap<>();
+    for (OperationRecord record : history) {
+      switch (record.operation()) {
+        case "monitor" -> looks.put(record.resource(), record);
+        case "stop", "start", "migrate_to" -> looks.remove(record.resource());
+        case String ignored -> {}
+      }
+    }
+    return looks;
+  }
+
+  private static StatusProblem degraded(NodeName node, OperationRecord look) {
+    String base = look.resource().base();
+    boolean replica = look.agent().type().equals("drbd");
+    return new StatusProblem(
+        Severity.WARNING,
+        Optional.of(new ResourceId(base)),
+        Optional.of(node),
+        // Told once, when it began: the agent may have other reasons by now.
+        base + " on " + node + " is degraded; at first: " + look.exitReason(),
+        look.lastChange(),
+        "it goes on as it is",
+        Optional.empty(),
+        replica ? "hactl drbd status" : "mend what it says");
+  }
+
+  private static StatusProblem awaited(NodeName name, NodeFact fact) {
+    return new StatusProblem(
+        Severity.WARNING,
+        Optional.empty(),
+        Optional.of(name),
+        name + " is not there yet: it was added to the definitions, and has never taken part",
+        Optional.of(fact.since()),
+        "it takes part once its daemon runs",
+        Optional.empty(),
+        "hactl init, which shows the hactl join to type on "
+            + name
+            + "; or take it out of the definitions");
+  }
+
+  /** Copies run, and none of them does what they are there for. */
+  private Optional<StatusProblem> unpromoted(ResourceDefinition resource) {
+    boolean promotable =
+        resource instanceof ResourceDefinition.Clone
+            && said(resource, OptionNames.Resource.PROMOTABLE).equals(Optional.of("true"))
+            && !said(resource, OptionNames.Resource.PROMOTED_MAX).equals(Optional.of("0"))
+            && said(resource, OptionNames.Resource.TARGET_ROLE)
+                .filter(role -> !role.equalsIgnoreCase("promoted"))
+                .filter(role -> !role.equalsIgnoreCase("started"))
+                .isEmpty();
+    if (!promotable || !situation.isSettled()) {
+      return Optional.empty();
+    }
+    String name = resource.primitives().getFirst().id().value();
+    List<State> states =
+        situation.reports().values().stream().map(r -> InstanceStates.of(r, name)).toList();
+    boolean runs = states.contains(State.STARTED) || states.contains(State.UNPROMOTED);
+    return !runs || states.contains(State.PROMOTED) || states.contains(State.UNKNOWN)
+        ? Optional.empty()
+        : Optional.of(
+            new StatusProblem(
+                Severity.WARNING,
+                Optional.of(new ResourceId(name)),
+                Optional.empty(),
+                name + " runs, but is promoted nowhere" + why(name),
+                Optional.empty(),
+                "it is promoted as soon as one of its copies may be",
+                Optional.empty(),
+                "hactl explain " + name));
+  }
+
+  private static Optional<String> said(ResourceDefinition resource, String option) {
+    return AttributeSet.first(resource.options(), option);
+  }
+
+  private String why(String name) {
+    return situation.plan().decisions().stream()
+        .filter(d -> d.resource().base().equals(name))
+        .flatMap(d -> d.reasons().stream())
+        .findFirst()
+        .map(reason -> ": " + reason.text())
+        .orElse("");
+  }
+
+  /** Who is away for maintenance, or on standby, is so by somebody's wish. */
+  private Optional<StatusProblem> off(NodeDefinition node) {
+    NodeName name = node.name();
+    NodeFact fact = situation.record().node(name);
+    boolean member = situation.reports().containsKey(name);
+    boolean lives = situation.diagnosis().oneWay(name).isPresent();
+    boolean off = fact.standing() == Standing.FENCED || fact.standing() == Standing.LEFT;
+    boolean meant =
+        situation.record().override("maintenance/" + name).isPresent()
+            || situation.record().override("standby/" + name).isPresent();
+    if (fact.isNewcomer() && !member && !lives) {
+      return Optional.of(awaited(name, fact));
+    }
+    return node.hasLinks() && off && !member && !meant && !lives
+        ? Optional.of(
+            new StatusProblem(
+                Severity.WARNING,
+                Optional.empty(),
+                Optional.of(name),
+                name
+                    + (fact.standing() == Standing.LEFT ? " has left" : " is off")
+                    + (node.kind() == NodeDefinition.Kind.WITNESS
+                        ? ": with another node the majority would be lost"
+                        : ": nothing can run there if another node fails")
+                    + OwedPower.staysOff(situation.record(), name)
+                        .map(why -> "; it was not switched on again: " + why)
+                        .orElse(""),
+                Optional.of(fact.since()),
+                OwedPower.isOwed(situation.record(), name)
+                    ? "it is being switched on again"
+                    : "it takes part again once its daemon runs",
+                Optional.empty(),
+                "if it does not come back by itself: switch it on, or start had there"))
+        : Optional.empty();
+  }
+}

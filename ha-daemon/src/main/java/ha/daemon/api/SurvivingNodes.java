@@ -1,0 +1,91 @@
+package ha.daemon.api;
+
+import ha.api.FenceChecks;
+import ha.api.NodeStatus;
+import ha.membership.ledger.Electorate;
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * The members that would be left if some died now, and what they could do about it.
+ *
+ * @param dead members until now
+ * @param unfenced those of the dead that none of the living could fence, each with the reason
+ */
+record SurvivingNodes(
+    SortedSet<NodeName> dead,
+    SortedMap<NodeName, String> unfenced,
+    Optional<String> noQuorum,
+    boolean ofTwo) {
+
+  /** Of a situation with a leader. */
+  static SurvivingNodes of(ApiView s, Definitions definitions, Collection<NodeName> lost) {
+    SortedSet<NodeName> living = new TreeSet<>(s.reports().keySet());
+    SortedSet<NodeName> dead = new TreeSet<>(lost);
+    dead.retainAll(living);
+    living.removeAll(dead);
+    PeerFencing options = new PeerFencing(Optional.of(definitions), s.record(), s.at());
+    Electorate electorate = Electorate.of(definitions);
+    boolean ofTwo = dead.stream().anyMatch(node -> electorate.otherOfTwo(node).isPresent());
+    SortedMap<NodeName, String> unfenced = new TreeMap<>();
+    for (NodeName node : dead) {
+      // Where a majority is left and nothing is to be fenced, the plan says what follows.
+      Optional<String> why =
+          options.refusal().isPresent()
+              ? options.refusal().filter(_ -> ofTwo)
+              : obstacle(new FenceView(s, definitions).checks(node), living);
+      why.filter(_ -> !electorate.isWitness(node))
+          .ifPresent(text -> unfenced.put(node, node + " cannot be fenced: " + text));
+    }
+    return new SurvivingNodes(dead, unfenced, noQuorum(electorate, living, dead, unfenced), ofTwo);
+  }
+
+  private static Optional<String> noQuorum(
+      Electorate electorate,
+      SortedSet<NodeName> living,
+      SortedSet<NodeName> dead,
+      Map<NodeName, String> unfenced) {
+    Function<NodeName, Optional<String>> notAlone =
+        node -> electorate.otherOfTwo(node).map(unfenced::get);
+    if (dead.isEmpty()) {
+      return Optional.empty(); // Whoever leads now goes on, also by a person's order.
+    } else if (living.stream().allMatch(electorate::isWitness)) {
+      return Optional.of("no node is left that could run anything");
+    } else if (electorate.hasQuorum(living, node -> notAlone.apply(node).isEmpty())) {
+      return Optional.empty();
+    }
+    String votes =
+        electorate.votesOf(living) + " of " + electorate.votesOf(electorate.voters()) + " votes";
+    return living.stream()
+        .flatMap(node -> notAlone.apply(node).stream())
+        .findFirst()
+        .or(() -> Optional.of("only " + votes + " are left"));
+  }
+
+  /** A device that nobody has looked at yet is taken to work. */
+  private static Optional<String> obstacle(FenceChecks checks, SortedSet<NodeName> living) {
+    Map<List<Object>, Optional<String>> ways = new LinkedHashMap<>();
+    for (FenceChecks.Check check : checks.checks()) {
+      if (living.contains(check.by())) {
+        Optional<String> fault =
+            Optional.of(check.device() + ": " + check.detail())
+                .filter(_ -> check.state() == NodeStatus.CheckState.FAILED);
+        ways.merge(List.of(check.by(), check.level()), fault, (a, b) -> a.or(() -> b));
+      }
+    }
+    return ways.isEmpty()
+        ? Optional.of("it has no fence device")
+        : ways.values().stream().min(Comparator.comparing(Optional::isPresent)).orElseThrow();
+  }
+}

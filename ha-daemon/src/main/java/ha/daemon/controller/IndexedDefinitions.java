@@ -1,0 +1,72 @@
+package ha.daemon.controller;
+
+import ha.model.ResourceId;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
+import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition;
+import ha.model.definition.ResourceDefinition.Clone;
+import ha.model.definition.ResourceDefinition.Primitive;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/**
+ * Definitions, with what is asked of them for each operation found once: how long it takes to look
+ * something up must not depend on how much is defined.
+ */
+final class IndexedDefinitions {
+  private final Definitions definitions;
+  private final TreeMap<String, Primitive> primitives = new TreeMap<>();
+  private final Map<String, Integer> promotedMax = new HashMap<>();
+  private final Priorities priorities;
+
+  IndexedDefinitions(Definitions definitions) {
+    this.definitions = definitions;
+    this.priorities = Priorities.in(definitions);
+    definitions.primitives().forEach(p -> primitives.putIfAbsent(p.id().value(), p));
+    for (ResourceDefinition resource : definitions.resources().values()) {
+      if (resource instanceof Clone clone) {
+        int most = promotedMax(clone);
+        clone.child().primitives().forEach(p -> promotedMax.merge(p.id().base(), most, Math::max));
+      }
+    }
+  }
+
+  Definitions definitions() {
+    return definitions;
+  }
+
+  Priorities priorities() {
+    return priorities;
+  }
+
+  /** Names of all primitives, without numbers of instances. */
+  SortedSet<String> names() {
+    return Collections.unmodifiableSortedSet(primitives.navigableKeySet());
+  }
+
+  /** The definition of what {@code instance} is one of. */
+  Optional<Primitive> primitive(ResourceId instance) {
+    return Optional.ofNullable(primitives.get(instance.base()));
+  }
+
+  /** How many of a primitive may be promoted, by the most generous rule; 1 if nothing is said. */
+  int promotedMax(String primitive) {
+    return promotedMax.getOrDefault(primitive, 1);
+  }
+
+  private static int promotedMax(Clone clone) {
+    int most = 1;
+    for (AttributeSet options : clone.options()) {
+      String value = options.values().get(OptionNames.Resource.PROMOTED_MAX);
+      if (value != null && value.matches("[0-9]{1,6}")) {
+        most = Math.max(most, Integer.parseInt(value));
+      }
+    }
+    return most;
+  }
+}

@@ -1,0 +1,164 @@
+package ha.daemon.controller;
+
+import ha.model.Incarnation;
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.Term;
+import ha.model.definition.NodeDefinition;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.NodeFact;
+import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.Position;
+import ha.model.plan.Decision;
+import ha.model.plan.Placement;
+import ha.model.plan.Plan;
+import ha.model.snapshot.Standing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+
+/** Lifts overrides that have done their work or have expired; a move leaves nothing behind. */
+final class OverrideLifter {
+  private Optional<Seen> judged = Optional.empty();
+
+  /** What a judgement on moves rests on; while it is the same, so is the judgement. */
+  private record Seen(Term term, long decisions, Position position) {}
+
+  void keep(Leadership leadership, View view, PendingPlans pendingPlans, Step step) {
+    if (pendingPlans.isWaiting(this)
+        || !view.isDefined()
+        || !step.mayAct()
+        || !leadership.entries().isEmpty()) {
+      return;
+    }
+    Seen seen = seen(leadership, view);
+    boolean news = leadership.isSettled() && !judged.equals(Optional.of(seen));
+    if (news) {
+      judged = Optional.of(seen);
+    }
+    List<LedgerEntry> entries = new ArrayList<>();
+    for (OverrideFact fact : view.record().overrides()) {
+      reasonToLift(fact, news, leadership, view, step.now())
+          .ifPresent(why -> entries.add(lifted(fact, why, step.now())));
+    }
+    if (!entries.isEmpty()) {
+      leadership.entries().append(entries, step);
+    } else if (news) {
+      for (OverrideFact fact : view.record().overrides()) {
+        if (fact.override() instanceof OperatorOverride.Move move
+            && !mayBePulledBack(move, leadership, view)) {
+          Supplier<PlanInputs> without = leadership.inputs(view, Optional.of(fact), step.wall());
+          pendingPlans.ask(this, without, judge(fact, move, seen, leadership), step);
+        }
+      }
+    }
+  }
+
+  private static Seen seen(Leadership leadership, View view) {
+    return new Seen(leadership.term(), leadership.decisions(), view.record().position());
+  }
+
+  private static LedgerEntry lifted(OverrideFact fact, String why, Now now) {
+    return new LedgerEntry.OverrideLifted(now.wall(), fact.override().key(), "cluster", why);
+  }
+
+  /** Who is away draws nothing, and may do so again when it is back. */
+  private static boolean mayBePulledBack(
+      OperatorOverride.Move move, Leadership leadership, View view) {
+    return view.definitions().nodes().values().stream()
+        .filter(node -> node.hasLinks() && node.kind() != NodeDefinition.Kind.WITNESS)
+        .map(NodeDefinition::name)
+        .anyMatch(node ->
+            !leadership.members().containsKey(node) && !move.to().equals(Optional.of(node)));
+  }
+
+  /** A move has done its work once everything stays where it is without it. */
+  private static PendingPlans.Then judge(
+      OverrideFact fact, OperatorOverride.Move move, Seen seen, Leadership leadership) {
+    return (without, view, step) -> {
+      if (step.mayAct() && seen.equals(seen(leadership, view)) && stays(without.plan())) {
+        String why = arrived(move, leadership.plan());
+        leadership.entries().append(lifted(fact, why, step.now()), step);
+      }
+    };
+  }
+
+  private static Optional<String> reasonToLift(
+      OverrideFact fact, boolean news, Leadership leadership, View view, Now now) {
+    if (!fact.override().isInForce(now.wall())) {
+      return DaemonAbsence.isBoundedBy(fact.override(), view.record())
+          ? Optional.empty()
+          : Optional.of("expired");
+    }
+    return switch (fact.override()) {
+      case OperatorOverride.Restart restart ->
+          news && isStopped(restart.resource(), leadership.plan())
+              ? Optional.of("stopped everywhere, starting again")
+              : Optional.empty();
+      case OperatorOverride.FenceWanted wanted ->
+          isFulfilled(view.record().node(wanted.node()), fact)
+              ? Optional.of("the life of the node that was meant is over")
+              : Optional.empty();
+      case OperatorOverride.ReplicaBehind behind ->
+          hasCaughtUp(behind, view)
+              ? Optional.of("the replica on " + behind.node() + " has caught up")
+              : Optional.empty();
+      case OperatorOverride ignored -> Optional.empty();
+    };
+  }
+
+  /** Whether the node has seen its replica in sync after it was declared to be behind. */
+  private static boolean hasCaughtUp(OperatorOverride.ReplicaBehind behind, View view) {
+    SortedMap<String, String> said = view.record().attributes().get(behind.node());
+    return said != null
+        && Long.toString(behind.epoch()).equals(said.get("replica-" + behind.resource()));
+  }
+
+  /** Whether the life of the node that the order to fence it meant is over. */
+  static boolean isFulfilled(NodeFact node, OverrideFact order) {
+    Optional<Incarnation> meant =
+        order.override() instanceof OperatorOverride.FenceWanted wanted
+            ? wanted.life()
+            : Optional.empty();
+    boolean began =
+        meant
+            .map(life -> node.incarnation().newerThan(life))
+            .orElseGet(() -> node.since().isAfter(order.since()));
+    return (node.standing() == Standing.MEMBER && began) || node.standing() == Standing.FENCED;
+  }
+
+  private static boolean stays(Plan plan) {
+    return plan.decisions().stream()
+        .allMatch(d ->
+            d.kind() == Decision.Kind.STAY
+                || d.kind() == Decision.Kind.REMAIN_STOPPED
+                || d.blocked());
+  }
+
+  private static String arrived(OperatorOverride.Move move, Plan plan) {
+    if (plan.placement().stream().noneMatch(p -> isOf(move.resource(), p))) {
+      return move.resource() + " stays where it is without it"; // A group has no place of its own.
+    }
+    return plan.placement().stream()
+        .filter(p -> isOf(move.resource(), p) && p.role().isActive())
+        .flatMap(p -> p.node().stream())
+        .findFirst()
+        .map(node -> move.resource() + " is on " + node)
+        .orElse(move.resource() + " could not be placed");
+  }
+
+  private static boolean isStopped(ResourceId resource, Plan plan) {
+    return plan.placement().stream()
+        .filter(p -> isOf(resource, p))
+        .allMatch(p -> p.role() == Role.STOPPED);
+  }
+
+  private static boolean isOf(ResourceId resource, Placement placement) {
+    return placement.resource().equals(resource)
+        || placement.base().equals(resource)
+        || placement.resource().base().equals(resource.value());
+  }
+}

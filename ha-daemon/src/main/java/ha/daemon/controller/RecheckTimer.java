@@ -1,0 +1,61 @@
+package ha.daemon.controller;
+
+import ha.model.definition.Definitions;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.Position;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Asks to be woken when time alone can change a decision: an override expires, a failure may have
+ * been forgiven, a rule speaks of dates.
+ */
+final class RecheckTimer {
+  private static final Duration RECHECK = Duration.ofSeconds(15);
+
+  private Optional<Instant> set = Optional.empty();
+  private Optional<TimedRules> rules = Optional.empty();
+
+  /** Up to where the record was looked through; empty if it has to be again. */
+  private Optional<Position> seen = Optional.empty();
+
+  /** These definitions are in force from now on. */
+  void defined(Optional<Definitions> definitions) {
+    rules = definitions.map(TimedRules::of);
+    seen = Optional.empty();
+  }
+
+  void rang() {
+    set = Optional.empty();
+    seen = Optional.empty();
+  }
+
+  void set(View view, Step step) {
+    Optional<Position> position = Optional.of(view.record().position());
+    if (seen.equals(position)) {
+      return;
+    }
+    seen = position;
+    Optional<Instant> next = next(view.record(), step.wall());
+    boolean earlier = next.isPresent() && set.map(next.get()::isBefore).orElse(true);
+    if (earlier) {
+      set = next;
+      step.add(new CoreEffect.WakeAt(next.get()));
+    }
+  }
+
+  /** Soonest of the expiries known exactly, and a regular recheck while failures are remembered. */
+  private Optional<Instant> next(ClusterRecord record, Instant now) {
+    List<Instant> moments = new ArrayList<>();
+    record.overrides().forEach(o -> o.override().expires().ifPresent(moments::add));
+    record.failures().forEach(f -> f.retryAt().ifPresent(moments::add));
+    rules.flatMap(r -> r.next(now)).ifPresent(moments::add);
+    if (!record.failures().isEmpty()) {
+      moments.add(now.plus(RECHECK));
+    }
+    return moments.stream().filter(now::isBefore).min(Instant::compareTo);
+  }
+}

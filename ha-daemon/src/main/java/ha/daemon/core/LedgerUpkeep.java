@@ -1,0 +1,99 @@
+package ha.daemon.core;
+
+import ha.membership.agreement.AgreementEvent;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.Position;
+import ha.model.ledger.Revision;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** What the ledger needs whoever leads: definitions to begin with, and a snapshot now and then. */
+final class LedgerUpkeep {
+  /** Entries after which the ledger is compacted. */
+  private static final long COMPACT_AFTER = 500;
+
+  /**
+   * Characters of definitions after which it is compacted as well: a daemon that starts reads them
+   * all, and one that joins gets them in one message.
+   */
+  private static final long COMPACT_AFTER_LENGTH = 1L << 20;
+
+  private static final long SEED_TOKEN = Long.MIN_VALUE;
+
+  private final NodeCore.Seed seed;
+  private boolean seeded;
+  private long snapshotAsked;
+  private long snapshotRevision;
+  private long seenRevision;
+
+  /**
+   * @param snapshot the one that the disk held
+   */
+  LedgerUpkeep(NodeCore.Seed seed, ClusterRecord snapshot) {
+    this.seed = seed;
+    this.snapshotAsked = snapshot.position().index();
+    this.snapshotRevision = revision(snapshot);
+    this.seenRevision = snapshotRevision;
+  }
+
+  private static long revision(ClusterRecord record) {
+    return record.revision().map(Revision::number).orElse(0L);
+  }
+
+  /** The first leader of an empty ledger writes the definitions that it was started with. */
+  Optional<AgreementEvent> seed(boolean leading, ClusterRecord record, Instant wall) {
+    if (!leading) {
+      seeded = false;
+      return Optional.empty();
+    }
+    if (record.revision().isPresent() || seeded || seed.yaml().isEmpty()) {
+      return Optional.empty();
+    }
+    seeded = true;
+    return Optional.of(
+        new AgreementEvent.Append(
+            SEED_TOKEN,
+            List.of(
+                new LedgerEntry.DefinitionsApplied(
+                    wall, seed.yaml(), seed.author(), "first definitions"))));
+  }
+
+  /** Whether the append that ended was the one of the first definitions. */
+  boolean ended(long token, boolean done) {
+    if (token == SEED_TOKEN) {
+      seeded = done;
+    }
+    return token == SEED_TOKEN;
+  }
+
+  /** Whether enough was written since the last snapshot for one of {@code record}. */
+  boolean isDue(ClusterRecord record, LongSupplier entriesSince) {
+    Position at = record.position();
+    boolean few =
+        at.index() < snapshotAsked + COMPACT_AFTER || entriesSince.getAsLong() < COMPACT_AFTER;
+    if (!isLong(record) && few) {
+      return false;
+    }
+    snapshotAsked = at.index();
+    snapshotRevision = seenRevision;
+    return true;
+  }
+
+  /** Whether the definitions since the last snapshot are long; asked anew for each revision. */
+  private boolean isLong(ClusterRecord record) {
+    long newest = revision(record);
+    if (newest == seenRevision) {
+      return false;
+    }
+    seenRevision = newest;
+    long length =
+        record.revisions().stream()
+            .filter(revision -> revision.number() > snapshotRevision)
+            .mapToLong(revision -> revision.yaml().length())
+            .sum();
+    return length > COMPACT_AFTER_LENGTH;
+  }
+}

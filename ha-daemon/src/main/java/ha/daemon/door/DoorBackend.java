@@ -1,0 +1,41 @@
+package ha.daemon.door;
+
+import ha.api.ApiError;
+import ha.daemon.api.Rights;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.model.NodeName;
+import ha.model.definition.AccessRole;
+import ha.model.definition.Definitions;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * What stands behind every door. Thread-safe.
+ *
+ * @param loop answers a call
+ * @param definitions those in force
+ */
+public record DoorBackend(
+    NodeName node,
+    Function<ApiCall, CompletableFuture<ApiReply>> loop,
+    Supplier<Definitions> definitions,
+    Callers callers,
+    Audit audit) {
+  /** Has somebody's call answered, under the eyes of the audit. */
+  public CompletableFuture<ApiReply> ask(ApiCall call) {
+    return audit.watched(call, loop);
+  }
+
+  /** What the caller is at this moment. */
+  public Optional<AccessRole> role(ApiCall call) {
+    return Rights.role(call, Optional.of(definitions.get()));
+  }
+
+  /** Why the loop would refuse this call at this moment. */
+  public Optional<ApiError> refusal(ApiCall call) {
+    return Rights.refusal(call, Optional.of(definitions.get()));
+  }
+}

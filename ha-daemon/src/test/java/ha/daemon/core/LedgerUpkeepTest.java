@@ -1,0 +1,46 @@
+package ha.daemon.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.model.Term;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.Position;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** When the ledger is compacted; that it is after many entries, whole nodes show. */
+class LedgerUpkeepTest {
+  private final LedgerUpkeep care =
+      new LedgerUpkeep(new NodeCore.Seed("", "root@alice"), ClusterRecord.EMPTY);
+  private ClusterRecord record = ClusterRecord.EMPTY;
+
+  private boolean isCompactedAfter(int length) {
+    Position next = new Position(new Term(1), record.position().index() + 1);
+    record =
+        record.apply(
+            next,
+            new LedgerEntry.DefinitionsApplied(
+                Instant.EPOCH, "x".repeat(length), "root@alice", ""));
+    return isCompacted();
+  }
+
+  private boolean isCompacted() {
+    return care.isDue(record, () -> record.position().index());
+  }
+
+  @Test
+  void longDefinitionsDoNotGatherUntilThereAreManyEntries() {
+    List<Boolean> compacted =
+        IntStream.range(0, 6).mapToObj(_ -> isCompactedAfter(400_000)).toList();
+    assertThat(compacted).containsExactly(false, false, true, false, false, true);
+    assertThat(isCompacted()).as("nothing was written since").isFalse();
+  }
+
+  @Test
+  void shortOnesWait() {
+    assertThat(IntStream.range(0, 100).filter(_ -> isCompactedAfter(1_000))).isEmpty();
+  }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package ha.daemon.proof;
-
-import org.jspecify.annotations.NullMarked;
