@@ -49,13 +49,14 @@ public final class ActionGraph {
     return withdrawn[r.index] == null ? places.assigned(r) : null;
   }
 
-  public Optional<Role> nextRole(Resource r) {
-    return withdrawn[r.index] == null ? places.nextRole(r) : Optional.of(Role.STOPPED);
+  /** The role that a primitive is to have. */
+  public Role nextRole(Resource r) {
+    return withdrawn[r.index] == null ? places.next(r).role() : Role.STOPPED;
   }
 
-  public Optional<Reason> nextRoleReason(Resource r) {
+  public Reason nextRoleReason(Resource r) {
     Reason why = withdrawn[r.index];
-    return why == null ? places.nextRoleReason(r) : Optional.of(why);
+    return why == null ? places.next(r).why() : why;
   }
 
   /** Where a resource will be: of a group where its first placed member will be. */
@@ -71,11 +72,10 @@ public final class ActionGraph {
 
   /** Where the container of a connection is, if that has no address of its own. */
   public Optional<Node> hostOf(Resource connection) {
-    return facts.connections.isConnection(connection)
-        ? facts
-            .connections
-            .containerOf(connection)
-            .filter(container -> container.parent != null && container.parent.isBundle())
+    return connection.isConnection()
+        ? connection
+            .container
+            .filter(container -> container.inBundle())
             .map(container ->
                 assigned(container) == null ? container.current() : assigned(container))
         : Optional.empty();

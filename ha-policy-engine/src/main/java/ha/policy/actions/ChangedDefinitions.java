@@ -26,7 +26,7 @@ public final class ChangedDefinitions {
 
   public static void apply(ActionGraph graph) {
     ChangedDefinitions changes = new ChangedDefinitions(graph);
-    for (DecisionFacts.History history : graph.facts.histories()) {
+    for (DecisionFacts.History history : graph.facts.histories) {
       Resource r = history.resource();
       Node node = history.node();
       boolean concerned =
@@ -58,7 +58,7 @@ public final class ChangedDefinitions {
     }
     Cleanup.changed(graph, r, node);
     Reason why = Reason.of("definition", "the definition of " + r.base() + " has changed");
-    if (r.isFenceDevice() && graph.facts.unfences()) {
+    if (r.isFenceDevice() && graph.facts.unfences) {
       graph.redefinitions.unfences.putIfAbsent(node, why);
     }
     if (verdict == Verdict.OTHER && recurs) {

@@ -39,12 +39,12 @@ public final class Cleanup {
         continue;
       }
       for (Node node : graph.facts.nodes) {
-        if (node.online && !node.unclean) {
+        if (node.sound()) {
           failures(graph, r, node);
         }
       }
     }
-    for (DecisionFacts.History history : graph.facts.histories()) {
+    for (DecisionFacts.History history : graph.facts.histories) {
       forgetForeign(graph, history);
     }
   }
@@ -81,7 +81,7 @@ public final class Cleanup {
 
   /** Whether the resource is, or of instances that are alike the one that the node knows. */
   private static boolean managed(ActionGraph graph, Resource r, Node node) {
-    return graph.facts.histories().stream()
+    return graph.facts.histories.stream()
         .filter(history -> history.node() == node && history.resource().base().equals(r.base()))
         .findFirst()
         .map(history -> history.resource().managed)

@@ -51,9 +51,7 @@ public final class FenceActions {
 
   private void guests(List<Action> fences) {
     for (Node node : graph.facts.nodes) {
-      if (node.kind == Node.Kind.GUEST
-          && graph.facts.connections.isDoubtful(node)
-          && graph.facts.canFence(node)) {
+      if (node.kind == Node.Kind.GUEST && node.doubtful && graph.facts.canFence(node)) {
         Action fence = GuestFencing.fence(graph, node);
         GuestFencing.withHost(graph, fence, fences);
         whatWaits(node, fence);
@@ -69,13 +67,7 @@ public final class FenceActions {
     fence.require(Reason.of("fencing", why));
     whatWaits(node, fence);
     forgottenAfter(graph, fence, node);
-    graph.facts.problem(
-        Problem.Severity.WARNING,
-        null,
-        node,
-        why.text(),
-        "it is fenced, then what ran there is recovered",
-        "");
+    graph.facts.warn(null, node, why.text(), "it is fenced, then what ran there is recovered", "");
     return fence;
   }
 
@@ -83,10 +75,8 @@ public final class FenceActions {
    * That the connection failed is forgotten when its node was fenced: then it may be tried again.
    */
   private static void forgottenAfter(ActionGraph graph, Action fence, Node node) {
-    graph
-        .facts
-        .connections
-        .of(node)
+    node
+        .connection
         .filter(connection -> RemoteFailures.reconnects(graph.facts, connection))
         .stream()
         .flatMap(connection -> graph.actions(connection).stream())
@@ -150,8 +140,7 @@ public final class FenceActions {
 
   /** Maintenance means no action at all; a node is fenced when it ends. */
   private void rests(Node node) {
-    graph.facts.problem(
-        Problem.Severity.WARNING,
+    graph.facts.warn(
         null,
         node,
         node.mustBeFenced().text() + "; the cluster is in maintenance",

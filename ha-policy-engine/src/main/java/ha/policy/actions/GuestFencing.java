@@ -1,6 +1,5 @@
 package ha.policy.actions;
 
-import ha.model.Role;
 import ha.model.plan.Meaning.Unavailable;
 import ha.model.plan.Meaning.Unavailable.Because;
 import ha.model.plan.PlannedAction.FenceMode;
@@ -18,11 +17,10 @@ final class GuestFencing {
 
   /** The moment at which the guest is certainly gone. Nothing is done at it. */
   static Action fence(ActionGraph graph, Node guest) {
-    Optional<Resource> container = graph.facts.connections.containerOf(guest);
+    Optional<Resource> container = guest.container();
     boolean comesBack =
         container
-            .filter(c ->
-                graph.assigned(c) != null && graph.nextRole(c).map(Role::isActive).orElse(false))
+            .filter(c -> graph.assigned(c) != null && graph.nextRole(c).isActive())
             .isPresent();
     FenceMode mode = comesBack ? FenceMode.REBOOT : FenceMode.OFF;
     Action fence = graph.make(Action.Kind.FENCE, null, mode.name(), Duration.ZERO, guest);
@@ -35,7 +33,7 @@ final class GuestFencing {
       graph.order(end, fence, Effect.THEN_TOO);
     }
     if (ends.isEmpty()) {
-      Optional<Resource> connection = graph.facts.connections.of(guest);
+      Optional<Resource> connection = guest.connection;
       connection.ifPresent(c -> graph.actions(c, "stop").forEach(s -> graph.order(s, fence)));
     }
     return fence;
@@ -47,7 +45,7 @@ final class GuestFencing {
     if (guest == null) {
       return;
     }
-    for (Resource container : graph.facts.connections.containerOf(guest).stream().toList()) {
+    for (Resource container : guest.container().stream().toList()) {
       for (Action end : graph.actions(container, "stop")) {
         for (Action other : others) {
           if (end.pseudo && other.node == end.node) {

@@ -40,7 +40,7 @@ public final class PrimitiveActions {
     for (Node node : r.dangling) {
       stop(node, true, Reason.of("migration", r + " was migrated away from " + node));
     }
-    for (Node node : graph.facts.connections.failedOn(r)) {
+    for (Node node : r.fillerFailedOn) {
       if (!r.active.contains(node)) {
         stop(node, true, Reason.of("container", "what lives in " + r + " failed on " + node));
       }
@@ -52,7 +52,7 @@ public final class PrimitiveActions {
   }
 
   private Role next() {
-    return graph.nextRole(r).orElse(Role.STOPPED);
+    return graph.nextRole(r);
   }
 
   private void judge() {
@@ -61,7 +61,7 @@ public final class PrimitiveActions {
     if (r.managed) {
       Optional.ofNullable(graph.redefinitions.restarts.get(r)).ifPresent(this::need);
     }
-    graph.facts.connections.restartReason(r).ifPresent(text -> need(Reason.of("container", text)));
+    r.restartReason.ifPresent(text -> need(Reason.of("container", text)));
     if (r.partialSent && !migrating) {
       need(Reason.of("migration", "the migration of " + r + " cannot be continued"));
     }
@@ -130,8 +130,7 @@ public final class PrimitiveActions {
     if (from == to) {
       return;
     }
-    Reason reason =
-        graph.nextRoleReason(r).orElseGet(() -> Reason.of("placement", r + " becomes " + to));
+    Reason reason = graph.nextRoleReason(r);
     switch (to) {
       case STOPPED -> {
         if (from == Role.PROMOTED) {
@@ -180,10 +179,7 @@ public final class PrimitiveActions {
       stop.require(reason);
     }
     if (!r.managed) {
-      stop.forbid(
-          r.blocked
-              ? Reason.of("blocked", r + " is blocked: " + r.blockReason)
-              : Reason.of("unmanaged", r + " is unmanaged"));
+      stop.forbid(r.blocked ? r.whyBlocked() : Reason.of("unmanaged", r + " is unmanaged"));
     }
     return stop;
   }
@@ -203,7 +199,7 @@ public final class PrimitiveActions {
 
   /** Nothing is done to what is unmanaged; but whoever waits for a state that it has, has it. */
   private void leave(Action action, boolean achieved) {
-    if (achieved && chosen != null && chosen.online && !chosen.unclean) {
+    if (achieved && chosen != null && chosen.sound()) {
       action.dropped = true;
     } else {
       action.forbid(Reason.of("unmanaged", r + " is unmanaged"));
@@ -217,10 +213,7 @@ public final class PrimitiveActions {
       leave(promote, r.role == Role.PROMOTED);
     }
     if (required) {
-      promote.require(
-          graph
-              .nextRoleReason(r)
-              .orElseGet(() -> Reason.of("promotion", r + " is to be promoted")));
+      promote.require(graph.nextRoleReason(r));
     }
   }
 
@@ -232,10 +225,7 @@ public final class PrimitiveActions {
         demote.forbid(Reason.of("unmanaged", r + " is unmanaged"));
       }
       if (required) {
-        demote.require(
-            needStop
-                ? why
-                : graph.nextRoleReason(r).orElseGet(() -> Reason.of("demote", r + " is demoted")));
+        demote.require(needStop ? why : graph.nextRoleReason(r));
       }
     }
   }

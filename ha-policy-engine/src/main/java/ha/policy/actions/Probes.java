@@ -31,7 +31,7 @@ public final class Probes {
     }
     Probes probes = new Probes(graph);
     for (Node node : graph.facts.nodes) {
-      if (node.online && !node.unclean && node.discovery) {
+      if (node.sound() && node.discovery) {
         for (Resource r : graph.places.resources) {
           probes.probe(r, node);
         }

@@ -51,9 +51,8 @@ public final class RecurringActions {
               && !OperationOptions.ambiguous(r, operation)
               && OperationOptions.enabled(options);
       for (Node node : whenStopped ? graph.facts.nodes : List.<Node>of()) {
-        boolean there =
-            node == graph.assigned(r) && graph.nextRole(r).map(Role::isActive).orElse(false);
-        if (!there && node.online && !node.unclean && !node.pending) {
+        boolean there = node == graph.assigned(r) && graph.nextRole(r).isActive();
+        if (!there && node.sound() && !node.pending) {
           whenStopped(r, node, operation);
         }
       }
@@ -76,7 +75,7 @@ public final class RecurringActions {
 
   private void wanted(Resource r) {
     Node node = graph.assigned(r);
-    Role next = graph.nextRole(r).orElse(Role.STOPPED);
+    Role next = graph.nextRole(r);
     boolean lost = node != null && node.unclean && !node.remote();
     if (node == null || lost || !next.isActive() || r.blocked) {
       return;
@@ -167,14 +166,14 @@ public final class RecurringActions {
   }
 
   private boolean reached(Node node) {
-    return graph.facts.connections.of(node).stream()
+    return node.connection.stream()
         .flatMap(connection -> connection.active.stream().limit(1))
         .allMatch(host -> host.online);
   }
 
   /** A connection into a bundle's container belongs to a node even where it is not to run. */
   private boolean intoBundle(Resource r) {
-    return graph.facts.connections.isConnection(r) && r.parent != null && r.parent.isBundle();
+    return r.isConnection() && r.inBundle();
   }
 
   private boolean enabled(Resource r, OperationDefinition operation) {
@@ -182,7 +181,7 @@ public final class RecurringActions {
   }
 
   private boolean forAnotherRole(Resource r, Node node, OperationDefinition operation) {
-    Role next = graph.nextRole(r).orElse(Role.STOPPED);
+    Role next = graph.nextRole(r);
     Map<String, String> options = OperationOptions.options(graph.facts, r, operation);
     return node == graph.assigned(r)
         && next.isActive()

@@ -1,7 +1,6 @@
 package ha.policy.actions;
 
 import ha.model.Role;
-import ha.policy.facts.BundlePlaces;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import java.util.Optional;
@@ -12,28 +11,26 @@ final class RemoteProbes {
 
   /** What lives in a container is looked for by what is inside, which is nothing of ours. */
   public static boolean possible(ActionGraph graph, Resource r, Node node) {
-    boolean contained =
-        graph.facts.connections.containerOf(r).isPresent()
-            && !graph.facts.connections.isConnection(r);
+    boolean contained = r.container.isPresent() && !r.isConnection();
     if (contained || !node.remote()) {
       return !contained;
     }
-    boolean nested = node.kind == Node.Kind.GUEST && graph.facts.connections.guestIn(r).isPresent();
-    boolean onlyOnMembers = r.isFenceDevice() || graph.facts.connections.isConnection(r) || nested;
-    return !onlyOnMembers && BundlePlaces.permit(graph.facts, r, node) && !fresh(graph, node);
+    boolean nested = node.kind == Node.Kind.GUEST && r.guest().isPresent();
+    boolean onlyOnMembers = r.isFenceDevice() || r.isConnection() || nested;
+    return !onlyOnMembers && graph.facts.bundles.permit(r, node) && !fresh(graph, node);
   }
 
   /** In a container that only just starts, or is about to, nothing runs yet. */
   private static boolean fresh(ActionGraph graph, Node node) {
-    Optional<Resource> found = graph.facts.connections.containerOf(node);
+    Optional<Resource> found = node.container();
     if (found.isEmpty()) {
       return false;
     }
     Resource container = found.get();
     return container.role == Role.STOPPED
         || container.failed
-        || graph.facts.connections.isDoubtful(node)
-        || graph.nextRole(container).equals(Optional.of(Role.STOPPED))
+        || node.doubtful
+        || graph.nextRole(container) == Role.STOPPED
         || (graph.assigned(container) != null
             && !container.active.contains(graph.assigned(container)));
   }

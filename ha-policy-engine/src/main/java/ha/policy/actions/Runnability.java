@@ -27,10 +27,9 @@ final class Runnability {
       return Optional.empty();
     }
     if (node == null) {
-      return Optional.of(
-          graph.nextRoleReason(r).orElseGet(() -> Reason.of("no-node", "no node may run " + r)));
+      return Optional.of(graph.nextRoleReason(r));
     }
-    boolean wakes = node.kind == Node.Kind.GUEST && !graph.facts.connections.isDoubtful(node);
+    boolean wakes = node.kind == Node.Kind.GUEST && !node.doubtful;
     if (!node.online && !wakes) {
       if (action.operation.equals("stop")
           && r.managed
@@ -59,9 +58,7 @@ final class Runnability {
     return switch (policy(graph, r)) {
       case IGNORE -> Optional.empty();
       case FREEZE -> {
-        boolean more =
-            !r.isActive()
-                || graph.nextRole(r).map(next -> next.compareTo(r.role) > 0).orElse(false);
+        boolean more = !r.isActive() || graph.nextRole(r).compareTo(r.role) > 0;
         yield more ? Optional.of(Reason.of("quorum", NoQuorum.NOTHING_STARTS)) : Optional.empty();
       }
       case STOP, DEMOTE, FENCE -> Optional.of(Reason.of("quorum", NoQuorum.NOTHING_RUNS));

@@ -22,10 +22,10 @@ public final class Starts {
     Action action = graph.operation(primitive, operation, graph.assigned(primitive));
     Runnability.check(graph, action);
     if (primitive.blocked) {
-      action.forbid(Reason.of("blocked", primitive + " is blocked: " + primitive.blockReason));
+      action.forbid(primitive.whyBlocked());
     }
     boolean promote = operation.equals("promote");
-    if (promote && graph.nextRole(primitive).map(r -> r != Role.PROMOTED).orElse(true)) {
+    if (promote && graph.nextRole(primitive) != Role.PROMOTED) {
       action.forbid(Reason.of("promotion", primitive + " is not going to be promoted"));
     }
     return action;

@@ -27,7 +27,7 @@ public final class Unfencing {
   }
 
   public static void create(ActionGraph graph) {
-    if (!graph.facts.unfences()) {
+    if (!graph.facts.unfences) {
       return;
     }
     Unfencing unfencing = new Unfencing(graph);
@@ -52,7 +52,7 @@ public final class Unfencing {
   }
 
   private void before(Action action, Resource r, Node node) {
-    if (!node.online || node.unclean || node.shutdown || !graph.facts.canFence(node)) {
+    if (!node.sound() || node.shutdown || !graph.facts.canFence(node)) {
       return;
     }
     Action unfence = of(node);

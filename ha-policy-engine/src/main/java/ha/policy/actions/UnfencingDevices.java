@@ -35,7 +35,7 @@ final class UnfencingDevices {
 
   private static boolean recorded(
       ActionGraph graph, Resource device, Node node, String all, String open) {
-    SortedMap<String, String> parameters = device.parameters(graph.facts.rules(), node);
+    SortedMap<String, String> parameters = device.parameters(graph.facts.rules, node);
     SortedMap<String, String> known = new TreeMap<>(parameters);
     known.keySet().removeAll(SECRET);
     return holds(graph, all, device, parameters) || holds(graph, open, device, known);

@@ -3,7 +3,6 @@ package ha.policy.facts;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
-import ha.model.definition.AgentRef;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.OperationDefinition;
 import ha.model.definition.OptionNames;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,12 +50,8 @@ public final class BundleParts {
   /** The replica's container. */
   public ResourceDefinition.Primitive container(int replica) {
     ResourceId id = new ResourceId(containerPrefix(bundle) + replica);
-    return primitive(
-        id,
-        "heartbeat:" + bundle.container().runtime(),
-        new ContainerParameters(bundle, replica).values(),
-        new TreeMap<>(),
-        List.of(monitor(id, Duration.ofSeconds(60), new TreeMap<>())));
+    return watched(
+        id, bundle.container().runtime(), new ContainerParameters(bundle, replica).values());
   }
 
   /** The replica's address. */
@@ -70,12 +64,7 @@ public final class BundleParts {
           Network network = bundle.network().orElseThrow();
           network.hostInterface().ifPresent(name -> parameters.put("nic", name));
           parameters.put("cidr_netmask", network.netmask().orElse("32"));
-          return primitive(
-              id,
-              "heartbeat:IPaddr2",
-              parameters,
-              new TreeMap<>(),
-              List.of(monitor(id, Duration.ofSeconds(60), new TreeMap<>())));
+          return watched(id, "IPaddr2", parameters);
         });
   }
 
@@ -88,19 +77,12 @@ public final class BundleParts {
     TreeMap<String, String> parameters = new TreeMap<>();
     ipAddress(bundle, replica).ifPresent(ip -> parameters.put("addr", ip));
     parameters.put("port", controlPort(bundle));
-    TreeMap<String, String> options = new TreeMap<>();
-    options.put(OptionNames.Resource.CONTAINER, containerPrefix(bundle) + replica);
+    Map<String, String> options =
+        Map.of(OptionNames.Resource.CONTAINER, containerPrefix(bundle) + replica);
+    OperationDefinition monitor = ImpliedResources.connectionMonitor(id);
     return Optional.of(
-        primitive(
-            id,
-            "pacemaker:remote",
-            parameters,
-            options,
-            List.of(
-                monitor(
-                    id,
-                    Duration.ofSeconds(30),
-                    new TreeMap<>(Map.of(OptionNames.Operation.TIMEOUT, "30s"))))));
+        ImpliedResources.primitive(
+            id, Reached.AGENT, parameters, options, bundle.position(), monitor));
   }
 
   /** The child as a clone with an instance for each container. */
@@ -164,30 +146,11 @@ public final class BundleParts {
     return third < 255 ? Optional.of(parts.group(1) + (third + 1) + ".1") : Optional.empty();
   }
 
-  private ResourceDefinition.Primitive primitive(
-      ResourceId id,
-      String agent,
-      SortedMap<String, String> parameters,
-      SortedMap<String, String> options,
-      List<OperationDefinition> operations) {
-    return new ResourceDefinition.Primitive(
-        id,
-        AgentRef.parse("ocf:" + agent),
-        List.of(AttributeSet.always(id + "-parameters", parameters)),
-        List.of(AttributeSet.always(id + "-options", options)),
-        List.of(),
-        operations,
-        Optional.empty(),
-        bundle.position());
-  }
-
-  private OperationDefinition monitor(
-      ResourceId id, Duration interval, SortedMap<String, String> options) {
-    return new OperationDefinition(
-        id + "-monitor",
-        "monitor",
-        interval,
-        List.of(AttributeSet.always(id + "-monitor-options", options)),
-        bundle.position());
+  private ResourceDefinition.Primitive watched(
+      ResourceId id, String type, Map<String, String> parameters) {
+    OperationDefinition monitor =
+        ImpliedResources.operation(id, "monitor", Duration.ofSeconds(60), Map.of());
+    return ImpliedResources.primitive(
+        id, "ocf:heartbeat:" + type, parameters, Map.of(), bundle.position(), monitor);
   }
 }

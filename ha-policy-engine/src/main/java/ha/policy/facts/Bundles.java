@@ -24,11 +24,6 @@ public final class Bundles {
     return List.copyOf(replicas.getOrDefault(bundle, List.of()));
   }
 
-  /** Whether there is no bundle with a replica. */
-  public boolean isEmpty() {
-    return replicas.isEmpty();
-  }
-
   public List<BundleReplica> all() {
     return replicas.values().stream().flatMap(List::stream).toList();
   }
@@ -41,5 +36,20 @@ public final class Bundles {
   /** The replica that has this container. */
   public Optional<BundleReplica> ofContainer(Resource container) {
     return Optional.ofNullable(byContainer.get(container));
+  }
+
+  /** In the container of a bundle runs its instance of the child, and nothing else. */
+  public boolean permit(Resource r, Node node) {
+    if (replicas.isEmpty()) {
+      return true;
+    }
+    BundleReplica replica = byGuest.get(node);
+    Resource clone = r.isClone() ? r : r.cloneOf().orElse(null);
+    if (clone == null || !clone.inBundle()) {
+      return replica == null;
+    }
+    return replica != null
+        && clone.parent == replica.bundle()
+        && (r.isClone() || replica.child().equals(Optional.of(r)));
   }
 }

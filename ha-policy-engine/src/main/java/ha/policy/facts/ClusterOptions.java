@@ -15,7 +15,12 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 
-/** Options of the cluster, read and typed. */
+/**
+ * Options of the cluster, read and typed.
+ *
+ * @param healthBase counts for one strategy only
+ * @param healthColours the score of each; empty where health does not count
+ */
 public record ClusterOptions(
     QuorumPolicy quorumPolicy,
     boolean symmetric,
@@ -30,11 +35,8 @@ public record ClusterOptions(
     boolean startFailureIsFatal,
     boolean probes,
     PlacementStrategy strategy,
-    String healthStrategy,
-    int healthGreen,
-    int healthYellow,
-    int healthRed,
     int healthBase,
+    Map<String, Integer> healthColours,
     boolean shutdownLock,
     Duration shutdownLockLimit,
     int defaultStickiness,
@@ -63,6 +65,7 @@ public record ClusterOptions(
     Written o =
         new Written(AttributeSets.values(definitions.clusterOptions(), RuleContext.at(now)));
     boolean fencing = o.flag(OptionNames.Cluster.FENCING);
+    String health = o.text(OptionNames.Cluster.NODE_HEALTH_STRATEGY).toLowerCase(Locale.ROOT);
     return new ClusterOptions(
         quorumPolicy(o.text(OptionNames.Cluster.NO_QUORUM_POLICY), fencing),
         o.flag(OptionNames.Cluster.SYMMETRIC),
@@ -79,11 +82,8 @@ public record ClusterOptions(
         o.flag(OptionNames.Cluster.START_FAILURE_IS_FATAL),
         o.flag(OptionNames.Cluster.ENABLE_PROBES),
         strategy(o.text(OptionNames.Cluster.PLACEMENT_STRATEGY)),
-        o.text(OptionNames.Cluster.NODE_HEALTH_STRATEGY),
-        o.score(OptionNames.Cluster.NODE_HEALTH_GREEN),
-        o.score(OptionNames.Cluster.NODE_HEALTH_YELLOW),
-        o.score(OptionNames.Cluster.NODE_HEALTH_RED),
-        o.score(OptionNames.Cluster.NODE_HEALTH_BASE),
+        health.equals("progressive") ? o.score(OptionNames.Cluster.NODE_HEALTH_BASE) : 0,
+        colours(health, o),
         o.flag(OptionNames.Cluster.SHUTDOWN_LOCK),
         Durations.readAny(o.text(OptionNames.Cluster.SHUTDOWN_LOCK_LIMIT)).orElse(Duration.ZERO),
         o.score(OptionNames.Cluster.DEFAULT_STICKINESS),
@@ -128,6 +128,19 @@ public record ClusterOptions(
       case "minimal" -> PlacementStrategy.MINIMAL;
       case "balanced" -> PlacementStrategy.BALANCED;
       default -> PlacementStrategy.DEFAULT;
+    };
+  }
+
+  private static Map<String, Integer> colours(String strategy, Written o) {
+    return switch (strategy) {
+      case "migrate-on-red" -> Map.of("green", 0, "yellow", 0, "red", -Scores.INFINITY);
+      case "only-green" -> Map.of("green", 0, "yellow", -Scores.INFINITY, "red", -Scores.INFINITY);
+      case "progressive", "custom" ->
+          Map.of(
+              "green", o.score(OptionNames.Cluster.NODE_HEALTH_GREEN),
+              "yellow", o.score(OptionNames.Cluster.NODE_HEALTH_YELLOW),
+              "red", o.score(OptionNames.Cluster.NODE_HEALTH_RED));
+      default -> Map.of();
     };
   }
 }

@@ -31,7 +31,7 @@ public final class Comparison {
         op.interval().isZero() && Fingerprint.isPacemaker(op.given().parametersDigest());
     String operation = asStart ? "start" : op.operation();
     this.extra = OperationOptions.parameters(facts, r, operation, op.interval(), node);
-    this.given = GivenParameters.of(facts, r, node, extra, host);
+    this.given = OperationOptions.given(facts, r, node, extra, host);
   }
 
   /** What a change amounts to. */

@@ -13,6 +13,7 @@ import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Snapshot;
 import ha.policy.options.OptionValues;
 import ha.policy.options.RuleContext;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -46,7 +47,6 @@ public final class DecisionFacts {
   /** What a definition means by a name; parts of clones stand for their clone. */
   public final Map<String, Resource> byName = new LinkedHashMap<>();
 
-  public final Connections connections = new Connections();
   public final Bundles bundles = new Bundles();
   public final Set<Problem> problems = new LinkedHashSet<>();
   public boolean haveFenceDevice;
@@ -64,9 +64,15 @@ public final class DecisionFacts {
   public final List<Obsolete> obsolete = new ArrayList<>();
 
   public final Fingerprints fingerprints = new Fingerprints();
-  private final List<History> histories = new ArrayList<>();
-  private final RuleContext rules;
-  private final boolean unfences;
+
+  /** Whose history each node has, in the order read. */
+  public final List<History> histories = new ArrayList<>();
+
+  /** Rules that see only the time. */
+  public final RuleContext rules;
+
+  /** Nodes have to be let at their disks before anything may run there. */
+  public final boolean unfences;
 
   /**
    * That a node has a history of a resource.
@@ -85,7 +91,7 @@ public final class DecisionFacts {
    * @param begun ordered, and nothing was heard of it yet
    */
   public record ActiveRecurring(
-      Resource resource, String operation, java.time.Duration interval, Node node, boolean begun) {}
+      Resource resource, String operation, Duration interval, Node node, boolean begun) {}
 
   public DecisionFacts(Definitions definitions, Snapshot snapshot, Instant now) {
     this.definitions = definitions;
@@ -97,25 +103,10 @@ public final class DecisionFacts {
     this.unfences = definitions.resources().values().stream().anyMatch(DecisionFacts::unfences);
   }
 
-  /** Records whose history a node has. */
-  public void remember(History history) {
-    histories.add(history);
-  }
-
-  /** Whose history each node has, in the order read. */
-  public List<History> histories() {
-    return List.copyOf(histories);
-  }
-
-  /** Rules that see only the time. */
-  public RuleContext rules() {
-    return rules;
-  }
-
   /** Attributes that count for the resource on the node: in a guest, if it says so, the host's. */
   public Map<String, String> attributes(Resource r, Node node) {
     boolean ofHost = "host".equals(r.options.get(OptionNames.Resource.CONTAINER_ATTRIBUTE_TARGET));
-    Optional<Resource> container = connections.containerOf(node);
+    Optional<Resource> container = node.container();
     if (!ofHost || container.isEmpty()) {
       return node.attributes;
     }
@@ -144,11 +135,6 @@ public final class DecisionFacts {
     return found;
   }
 
-  /** Whether nodes have to be let at their disks before anything may run there. */
-  public boolean unfences() {
-    return unfences;
-  }
-
   /** One that does it, or one that asks for it, is enough for the whole cluster. */
   private static boolean unfences(ResourceDefinition r) {
     boolean does =
@@ -169,7 +155,7 @@ public final class DecisionFacts {
     if (node.kind == Node.Kind.GUEST) {
       return canEnd(node);
     }
-    boolean forgotten = node.remote() && connections.of(node).isEmpty();
+    boolean forgotten = node.remote() && node.connection.isEmpty();
     if (!options.fencing() || !haveFenceDevice || forgotten) {
       return false;
     }
@@ -181,52 +167,42 @@ public final class DecisionFacts {
 
   /** A guest ends with its container; so whoever may still run that must be fenced. */
   private boolean canEnd(Node guest) {
-    return connections
-        .containerOf(guest)
+    return guest
+        .container()
         .map(container -> container.active.stream().allMatch(host -> host.online || canFence(host)))
         .orElse(false);
   }
 
-  /** Concludes that the node must be fenced. The first reason stays. */
+  /**
+   * Concludes that the node must be fenced, a guest by ending its container. The first reason
+   * stays.
+   */
   public void mustFence(Node node, String why) {
-    if (node.remote()) {
-      mustReset(node, why);
-      return;
-    }
-    fence(node, why);
-  }
-
-  /** A remote node is fenced like any other; a guest by ending its container. */
-  private void mustReset(Node node, String why) {
-    Optional<Resource> connection = connections.of(node);
-    Optional<Resource> container = connections.containerOf(node);
-    if (container.isPresent()) {
-      if (!container.get().failed && container.get().managed) {
-        connections.doubt(node);
-        container.get().failed = true;
-        container.get().stopNeeded = true;
+    Resource container = node.container().orElse(null);
+    if (container != null) {
+      if (!container.failed && container.managed) {
+        node.doubtful = true;
+        container.failAndStop();
       }
-    } else if (connection.isEmpty() || connection.get().managed) {
-      connections.doubt(node);
-      fence(node, why);
+    } else if (node.connection.map(connection -> connection.managed).orElse(true)) {
+      node.doubtful |= node.remote();
+      node.unclean = true;
+      if (node.fenceReason == null) {
+        node.fenceReason = why;
+      }
     }
   }
 
-  private void fence(Node node, String why) {
-    if (node.fenceReason == null) {
-      node.fenceReason = why;
-    }
-    node.unclean = true;
+  /** Tells of what is not as it should be, what happens next, and what a person can do. */
+  public void warn(
+      @Nullable Resource r, @Nullable Node node, String text, String next, String remedy) {
+    problem(Problem.Severity.WARNING, r, node, text, next, Optional.empty(), remedy);
   }
 
-  public void problem(
-      Problem.Severity severity,
-      @Nullable Resource resource,
-      @Nullable Node node,
-      String text,
-      String next,
-      String remedy) {
-    problem(severity, resource, node, text, next, Optional.empty(), remedy);
+  /** The same of what somebody has to see to. */
+  public void error(
+      @Nullable Resource r, @Nullable Node node, String text, String next, String remedy) {
+    problem(Problem.Severity.ERROR, r, node, text, next, Optional.empty(), remedy);
   }
 
   /** The same with the time at which the cluster does something about it. */

@@ -50,7 +50,7 @@ public final class DefinedResources {
     for (ResourceDefinition.Primitive connection : ConnectionReader.implied(facts)) {
       facts.resources.add(reader.build(connection, null, -1));
     }
-    ConnectionReader.link(facts);
+    facts.all.forEach(r -> ConnectionReader.link(facts, r));
     facts.haveFenceDevice =
         !facts.definitions.fenceDevices().isEmpty()
             || facts.options.haveWatchdog()
@@ -102,7 +102,9 @@ public final class DefinedResources {
           r.children.add(build(clone.child(), r, i));
         }
         if (r.children.isEmpty()) {
-          r.children.add(unwanted(clone.child(), r));
+          // By this one histories know what still runs of a clone that shall have no instance.
+          r.children.add(build(clone.child(), r, 0));
+          r.children.getFirst().makeOrphan();
         }
         yield r;
       }
@@ -112,14 +114,6 @@ public final class DefinedResources {
         yield r;
       }
     };
-  }
-
-  /** The one of a clone that shall have none: histories know by it what still runs. */
-  private Resource unwanted(ResourceDefinition definition, Resource clone) {
-    Resource instance = build(definition, clone, 0);
-    instance.orphan = true;
-    instance.primitives().forEach(p -> p.orphan = true);
-    return instance;
   }
 
   /** A resource with its options, without what is in it. */
@@ -153,7 +147,7 @@ public final class DefinedResources {
       Resource container = part(whole, parts.container(i));
       container.instance = i;
       Optional<Resource> connection = parts.connection(i).map(remote -> part(whole, remote));
-      connection.ifPresent(c -> facts.connections.allowAnyHost(container));
+      container.anyHost = connection.isPresent();
       Optional<Node> guest =
           connection.flatMap(c -> Optional.ofNullable(facts.node(parts.guest(number))));
       facts.bundles.add(new BundleReplica(whole, i, container, address, connection, guest, inside));
@@ -185,7 +179,7 @@ public final class DefinedResources {
 
   private void options(Resource r) {
     Map<String, String> options = new TreeMap<>();
-    RuleContext context = facts.rules();
+    RuleContext context = facts.rules;
     if (r.definition instanceof ResourceDefinition.Primitive primitive) {
       context = context.forAgent(primitive.agent());
     }
@@ -280,7 +274,7 @@ public final class DefinedResources {
     boolean quorumIsEnough = r.isFenceDevice() || (r.isPrimitive() && Reached.connects(r.agent()));
     return quorumIsEnough || !facts.options.fencing()
         ? Resource.Requires.QUORUM
-        : facts.unfences() ? Resource.Requires.UNFENCING : Resource.Requires.FENCING;
+        : facts.unfences ? Resource.Requires.UNFENCING : Resource.Requires.FENCING;
   }
 
   private void targetRole(Resource r, String text) {
@@ -288,25 +282,15 @@ public final class DefinedResources {
         r.inPromotable()
             || (r.isClone()
                 && OptionValues.flag(r.options, OptionNames.Resource.PROMOTABLE, false));
-    switch (text.toLowerCase(Locale.ROOT)) {
-      case "stopped" -> {
-        r.targetRole = Optional.of(Role.STOPPED);
-        r.setNextRole(Role.STOPPED, Reason.of("target-role", "the operator wants it stopped"));
-      }
-      case "unpromoted", "slave" -> {
-        if (promotable) {
-          r.targetRole = Optional.of(Role.UNPROMOTED);
-          r.setNextRole(
-              Role.UNPROMOTED, Reason.of("target-role", "the operator wants it unpromoted"));
-        }
-      }
-      case "promoted", "master" -> {
-        if (promotable) {
-          r.targetRole = Optional.of(Role.PROMOTED);
-        }
-      }
-      default -> r.targetRole = Optional.empty();
-    }
+    r.targetRole =
+        OperationOptions.role(text)
+            .filter(role -> role == Role.STOPPED || (promotable && role.ofPromotable()));
+    r.targetRole
+        .filter(role -> role != Role.PROMOTED)
+        .ifPresent(role -> {
+          String why = "the operator wants it " + role.name().toLowerCase(Locale.ROOT);
+          r.setNextRole(role, Reason.of("target-role", why));
+        });
   }
 
   private void cloneSettings(Resource r) {
@@ -329,7 +313,7 @@ public final class DefinedResources {
       return;
     }
     Map<String, String> values =
-        AttributeSets.values(primitive.utilization(), facts.rules().forAgent(primitive.agent()));
+        AttributeSets.values(primitive.utilization(), facts.rules.forAgent(primitive.agent()));
     values.forEach((k, v) -> r.utilization.put(k, OptionValues.amount(v)));
     if (!values.containsKey(ToldMemory.KIND)) {
       ToldMemory.of(primitive.id(), attributes, memories)

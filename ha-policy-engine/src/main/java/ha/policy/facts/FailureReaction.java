@@ -1,7 +1,6 @@
 package ha.policy.facts;
 
 import ha.model.Role;
-import ha.model.plan.Problem;
 import ha.model.plan.Reason;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
@@ -64,8 +63,7 @@ final class FailureReaction {
       case STANDBY -> {
         node.standby = true;
         node.standbyOnFail = true;
-        facts.problem(
-            Problem.Severity.WARNING,
+        facts.warn(
             r,
             node,
             what + "; the node is put on standby",
@@ -75,10 +73,7 @@ final class FailureReaction {
       case MIGRATE ->
           r.scores.add(node.index, -Scores.INFINITY, Reason.of("on-fail", what + ": move away"));
       case RESTART_CONTAINER ->
-          facts
-              .connections
-              .containerOf(r)
-              .ifPresent(container -> facts.connections.restart(container, r, node, what));
+          r.container.ifPresent(container -> container.restartFor(r, node, what));
       case RESET_REMOTE -> resetRemote(facts, r, what);
       case IGNORE, STAY, DEMOTE, RESTART, BLOCK, STOP -> {}
     }
@@ -86,12 +81,9 @@ final class FailureReaction {
 
   /** A remote node whose connection was lost may be anything until it was fenced. */
   private static void resetRemote(DecisionFacts facts, Resource r, String what) {
-    r.failed = true;
-    r.stopNeeded = true;
+    r.failAndStop();
     if (facts.options.fencing()) {
-      facts
-          .connections
-          .nodeOf(r)
+      r.remoteNode
           .filter(remote -> remote.standing != Standing.FENCED)
           .ifPresent(remote -> facts.mustFence(remote, what));
     }
@@ -114,8 +106,7 @@ final class FailureReaction {
     }
     String why = what(r, node, reader) + "; " + r + " goes on there";
     Staying.hold(r, node, why);
-    facts.problem(
-        Problem.Severity.WARNING,
+    facts.warn(
         r,
         node,
         why,
@@ -128,11 +119,8 @@ final class FailureReaction {
   }
 
   private static void block(DecisionFacts facts, Resource r, Node node, OperationResults reader) {
-    r.managed = false;
-    r.blocked = true;
-    r.blockReason = what(r, node, reader);
-    facts.problem(
-        Problem.Severity.ERROR,
+    r.block(what(r, node, reader));
+    facts.error(
         r,
         node,
         r.blockReason + "; " + r + " is blocked",

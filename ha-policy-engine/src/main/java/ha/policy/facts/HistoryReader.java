@@ -2,7 +2,6 @@ package ha.policy.facts;
 
 import ha.model.ResourceId;
 import ha.model.Role;
-import ha.model.plan.Problem;
 import ha.model.plan.Reason;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
@@ -87,8 +86,7 @@ public final class HistoryReader {
     }
     facts.nothingToFenceWith = true;
     facts.all.forEach(r -> r.managed = false);
-    facts.problem(
-        Problem.Severity.ERROR,
+    facts.error(
         null,
         null,
         "nothing is started or stopped: fencing is on, but no fence device is defined",
@@ -153,7 +151,7 @@ public final class HistoryReader {
 
   private void resource(Node node, ResourceId id, List<OperationRecord> operations) {
     Resource r = instances.named(node, id, operations.getFirst());
-    facts.remember(
+    facts.histories.add(
         new DecisionFacts.History(
             r, node, operations.getLast().agent(), RecurringOperations.presentLife(operations)));
     Role saved = r.role;
@@ -172,7 +170,7 @@ public final class HistoryReader {
     settle(r, node, role.orElse(Role.STOPPED), reader);
     r.targetRole.ifPresent(target -> {
       boolean limits = target == Role.STOPPED || target == Role.UNPROMOTED;
-      if (limits && r.nextRole.map(next -> target.compareTo(next) < 0).orElse(true)) {
+      if (limits && r.next.map(next -> target.compareTo(next.role()) < 0).orElse(true)) {
         r.setNextRole(
             target,
             Reason.of("target-role", "the operator wants " + r + " no further than " + target));
@@ -202,13 +200,12 @@ public final class HistoryReader {
       boolean ours = !node.maintenance && r.managed;
       boolean guest = node.kind == Node.Kind.GUEST;
       if (ours && node.standing != Standing.FENCED && (facts.options.fencing() || guest)) {
-        boolean failedConnection = facts.connections.of(node).map(c -> c.failed).orElse(false);
+        boolean failedConnection = node.connection.map(c -> c.failed).orElse(false);
         if (node.kind == Node.Kind.REMOTE && !failedConnection) {
           node.unseen = true;
         }
         if (guest) {
-          r.failed = true;
-          r.stopNeeded = true;
+          r.failAndStop();
         }
         facts.mustFence(node, r + " is thought to be active there");
       }
@@ -251,8 +248,7 @@ public final class HistoryReader {
   }
 
   private static void multiplyActive(DecisionFacts facts, Resource r) {
-    facts.problem(
-        Problem.Severity.ERROR,
+    facts.error(
         r,
         null,
         r + " is active on " + r.active.size() + " nodes at once: " + r.active,
@@ -277,9 +273,7 @@ public final class HistoryReader {
                 ? r.parent.children
                 : List.of(r);
         for (Resource member : blocked) {
-          member.managed = false;
-          member.blocked = true;
-          member.blockReason = r + " is active more than once";
+          member.block(r + " is active more than once");
         }
       }
     }

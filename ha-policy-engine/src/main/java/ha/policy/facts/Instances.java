@@ -35,10 +35,7 @@ final class Instances {
   /** Guests that nobody defines any longer live where history says. */
   void linkForgotten() {
     forgottenContainers.forEach((connection, id) ->
-        facts
-            .named(id.value())
-            .filter(Resource::isPrimitive)
-            .ifPresent(container -> facts.connections.contain(connection, container)));
+        facts.named(id.value()).filter(Resource::isPrimitive).ifPresent(connection::liveIn));
   }
 
   private Optional<Resource> find(Node node, ResourceId id) {
@@ -88,7 +85,7 @@ final class Instances {
    * container has its own, and what runs elsewhere is left from when there were more containers.
    */
   private Resource anonymousInstance(Resource clone, Node node, String base) {
-    if (clone.parent != null && clone.parent.isBundle()) {
+    if (clone.inBundle()) {
       return facts
           .bundles
           .in(node)
@@ -129,7 +126,7 @@ final class Instances {
   /** What needs no fencing is not waited for; another instance may take its place elsewhere. */
   private boolean lostWithoutLoss(Resource clone, Resource member, Node node) {
     boolean everywhere = clone.limits.all() >= facts.nodes.size();
-    return !member.needsFencing() && (!node.online || node.unclean) && !everywhere;
+    return !member.needsFencing() && !node.sound() && !everywhere;
   }
 
   private static @Nullable Resource member(Resource instance, String base) {
@@ -143,8 +140,7 @@ final class Instances {
 
   /** The member of an instance that nobody wants. */
   private static Resource orphaned(Resource instance, String base) {
-    instance.primitives().forEach(primitive -> primitive.orphan = true);
-    instance.orphan = true;
+    instance.makeOrphan();
     Resource found = member(instance, base);
     return found == null ? instance.primitives().getFirst() : found;
   }
@@ -171,7 +167,7 @@ final class Instances {
     sample
         .imported()
         .container()
-        .filter(c -> facts.connections.isConnection(orphan))
+        .filter(c -> orphan.isConnection())
         .ifPresent(container -> forgottenContainers.put(orphan, container));
     return orphan;
   }

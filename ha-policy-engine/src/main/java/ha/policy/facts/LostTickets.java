@@ -4,7 +4,6 @@ import ha.model.Role;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.LossPolicy;
 import ha.model.definition.Constraint.ResourceSet;
-import ha.model.plan.Problem;
 import ha.model.snapshot.TicketState;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -55,11 +54,8 @@ public final class LostTickets {
               facts.mustFence(
                   node, "ticket " + ticket.ticket() + " was lost while " + r + " ran there"));
       case FREEZE -> {
-        r.managed = false;
-        r.blocked = true;
-        r.blockReason = "ticket " + ticket.ticket() + " was lost";
-        facts.problem(
-            Problem.Severity.ERROR,
+        r.block("ticket " + ticket.ticket() + " was lost");
+        facts.error(
             r,
             null,
             r + " is frozen: ticket " + ticket.ticket() + " was lost",

@@ -51,6 +51,12 @@ public final class Node {
   public boolean shutdown;
   public boolean unseen;
 
+  /** The connection through which it is reached. */
+  public Optional<Resource> connection = Optional.empty();
+
+  /** What ran there is not certain to be gone before it was fenced or its container ended. */
+  public boolean doubtful;
+
   /** Whether resources are looked for there. */
   public boolean discovery = true;
 
@@ -99,6 +105,16 @@ public final class Node {
   /** Whether it is reached through a connection. */
   public boolean remote() {
     return kind != Kind.MEMBER;
+  }
+
+  /** The container in which this guest lives; none of any other node. */
+  public Optional<Resource> container() {
+    return connection.flatMap(through -> through.container);
+  }
+
+  /** Whether it can be told something and is not going to be fenced. */
+  public boolean sound() {
+    return online && !unclean;
   }
 
   /** Whether resources may run there at all. */

@@ -51,9 +51,10 @@ public final class NodeStandings {
               definition);
       facts.nodes.add(node);
       facts.nodesByName.put(name, node);
-      attributes(facts, node);
+      state.ifPresent(known -> node.attributes.putAll(said(known)));
+      defined(facts, node);
       standing(facts, node);
-      health(facts, node);
+      node.health = health(facts.options, node);
     }
   }
 
@@ -67,7 +68,7 @@ public final class NodeStandings {
     node.shutdown = false;
     node.discovery = true;
     defined(facts, node);
-    health(facts, node);
+    node.health = health(facts.options, node);
   }
 
   /** Whether the attribute {@code terminate} says yes, or since when. */
@@ -92,19 +93,13 @@ public final class NodeStandings {
     return said;
   }
 
-  private static void attributes(DecisionFacts facts, Node node) {
-    node.state.ifPresent(state -> node.attributes.putAll(said(state)));
-    defined(facts, node);
-  }
-
   private static void defined(DecisionFacts facts, Node node) {
     node.attributes.put("#uname", node.name.value());
     node.attributes.put("#kind", kindWord(node));
     // Rules within what a node is given do not see what it has.
     node.definition.ifPresent(d -> {
-      AttributeSets.addMissing(node.attributes, d.attributes(), facts.rules());
-      Map<String, String> capacity = new TreeMap<>();
-      AttributeSets.addMissing(capacity, d.utilization(), facts.rules());
+      AttributeSets.addMissing(node.attributes, d.attributes(), facts.rules);
+      Map<String, String> capacity = AttributeSets.values(d.utilization(), facts.rules);
       capacity.forEach((k, v) -> node.capacity.put(k, OptionValues.amount(v)));
     });
     String site = node.attributes.get("site-name");
@@ -176,21 +171,13 @@ public final class NodeStandings {
         && OptionValues.flag(node.attributes, HAD_QUORUM, false);
   }
 
-  /** The base counts for one strategy only; a number that an agent sets counts for all. */
-  private static void health(DecisionFacts facts, Node node) {
-    String strategy = facts.options.healthStrategy().toLowerCase(Locale.ROOT);
-    node.health =
-        switch (strategy) {
-          case "migrate-on-red" -> health(node, 0, colours(0, 0, -Scores.INFINITY));
-          case "only-green" -> health(node, 0, colours(0, -Scores.INFINITY, -Scores.INFINITY));
-          case "progressive" -> health(node, facts.options.healthBase(), colours(facts.options));
-          case "custom" -> health(node, 0, colours(facts.options));
-          default -> 0;
-        };
-  }
-
-  private static int health(Node node, int base, Map<String, Integer> colours) {
-    int sum = base;
+  /** A number that an agent sets counts for every strategy. */
+  private static int health(ClusterOptions options, Node node) {
+    Map<String, Integer> colours = options.healthColours();
+    if (colours.isEmpty()) {
+      return 0;
+    }
+    int sum = options.healthBase();
     for (Map.Entry<String, String> attribute : node.attributes.entrySet()) {
       if (attribute.getKey().startsWith("#health")) {
         String value = attribute.getValue().toLowerCase(Locale.ROOT);
@@ -199,13 +186,5 @@ public final class NodeStandings {
       }
     }
     return sum;
-  }
-
-  private static Map<String, Integer> colours(ClusterOptions options) {
-    return colours(options.healthGreen(), options.healthYellow(), options.healthRed());
-  }
-
-  private static Map<String, Integer> colours(int green, int yellow, int red) {
-    return Map.of("green", green, "yellow", yellow, "red", red);
   }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,7 @@ public final class OperationOptions {
     if (own.isEmpty() && defaults.isEmpty()) {
       return Map.of();
     }
-    RuleContext context = facts.rules().forAgent(r.agent()).forOperation(name, interval);
+    RuleContext context = facts.rules.forAgent(r.agent()).forOperation(name, interval);
     Map<String, String> values = new TreeMap<>();
     AttributeSets.addMissing(values, own, context);
     AttributeSets.addMissing(values, defaults, context);
@@ -88,8 +89,26 @@ public final class OperationOptions {
       return Map.of();
     }
     RuleContext context =
-        facts.rules().forAgent(r.agent()).forOperation(name, interval).onNode(node.attributes);
+        facts.rules.forAgent(r.agent()).forOperation(name, interval).onNode(node.attributes);
     return AttributeSets.values(operation.get().parameters(), context);
+  }
+
+  /**
+   * All that the agent is given: the parameters that hold on the node, under those that the
+   * operation has itself. Not to be changed.
+   *
+   * @param host of a connection into a container without an address of its own: where that is
+   */
+  public static SortedMap<String, String> given(
+      DecisionFacts facts, Resource r, Node node, Map<String, String> own, Optional<Node> host) {
+    SortedMap<String, String> defined = r.parameters(facts.rules, node);
+    if (own.isEmpty() && host.isEmpty()) {
+      return defined;
+    }
+    SortedMap<String, String> parameters = new TreeMap<>(defined);
+    host.ifPresent(at -> parameters.putIfAbsent("addr", at.name.value()));
+    parameters.putAll(own);
+    return parameters;
   }
 
   /**
@@ -206,10 +225,10 @@ public final class OperationOptions {
 
   private static OnFail usual(DecisionFacts facts, Resource r, String name, Duration interval) {
     boolean probe = name.equals("monitor") && interval.isZero();
-    if (facts.connections.containerOf(r).isPresent()) {
+    if (r.container.isPresent()) {
       return OnFail.RESTART_CONTAINER;
     }
-    if (facts.connections.isRemoteConnection(r) && !probe && !name.equals("start")) {
+    if (r.isRemoteConnection() && !probe && !name.equals("start")) {
       return r.managed ? OnFail.RESET_REMOTE : OnFail.STOP;
     }
     if (name.equals("stop")) {

@@ -176,7 +176,11 @@ final class OperationResults {
     state = state.after(op, outcome).failing(Optional.of(op));
     onFail = onFail.or(reaction);
     switch (op.operation()) {
-      case "stop" -> ban(Reason.of("failed-stop", "stopping " + r + " on " + node + " failed"));
+      case "stop" ->
+          r.scores.add(
+              node.index,
+              -Scores.INFINITY,
+              Reason.of("failed-stop", "stopping " + r + " on " + node + " failed"));
       case "demote" -> {
         if (reaction == OnFail.BLOCK) {
           state = state.in(Role.PROMOTED);
@@ -220,16 +224,18 @@ final class OperationResults {
       r.setNextRole(
           Role.STOPPED,
           Reason.of("on-fail", op.operation() + " of " + r + " on " + node + " failed: stop"));
-      banned(r).scores.forbidAll(Reason.of("on-fail", "a failure of " + r + " says stop"));
+      r.orAnonymousClone()
+          .scores
+          .forbidAll(Reason.of("on-fail", "a failure of " + r + " says stop"));
     }
     String words = r + " cannot run: " + op.operation() + " on " + node + " said " + words(op);
     if (op.operation().equals("start") && Retries.isDue(facts, r, node)) {
       return;
     }
     if (outcome == OperationOutcome.FAILED_HERE) {
-      banned(r).scores.add(node.index, -Scores.INFINITY, Reason.of("hard-error", words));
+      r.orAnonymousClone().scores.add(node.index, -Scores.INFINITY, Reason.of("hard-error", words));
     } else if (outcome == OperationOutcome.FAILED_EVERYWHERE) {
-      banned(r).scores.forbidAll(Reason.of("fatal-error", words));
+      r.orAnonymousClone().scores.forbidAll(Reason.of("fatal-error", words));
     }
   }
 
@@ -253,14 +259,5 @@ final class OperationResults {
     return op.exitReason().isEmpty()
         ? "exit code " + OperationOutcome.exitCode(op)
         : "'" + op.exitReason() + "'";
-  }
-
-  /** Where instances are alike, what holds for one on a node holds for all. */
-  private static Resource banned(Resource r) {
-    return r.unique ? r : r.top();
-  }
-
-  private void ban(Reason why) {
-    r.scores.add(node.index, -Scores.INFINITY, why);
   }
 }

@@ -20,7 +20,7 @@ public final class OutdatedFailures {
   private OutdatedFailures() {}
 
   static void read(DecisionFacts facts, Resource r, Node node, OperationRecord op) {
-    boolean placeMatters = facts.connections.isConnection(r) && r.parent != null;
+    boolean placeMatters = r.isConnection() && r.parent != null;
     if (!placeMatters) {
       find(facts, r, node, op, Optional.empty(), facts.obsolete);
     }
@@ -58,7 +58,7 @@ public final class OutdatedFailures {
       OperationRecord op,
       Optional<Node> host,
       List<Obsolete> found) {
-    if (!node.online || node.unclean || node.pending || node.maintenance) {
+    if (!node.sound() || node.pending || node.maintenance) {
       return;
     }
     boolean ours = !HistoryReader.isPacemakers(node.attributes);

@@ -38,7 +38,7 @@ public final class Reached {
   }
 
   static Reached of(DecisionFacts facts) {
-    Reached reached = new Reached(facts.rules());
+    Reached reached = new Reached(facts.rules);
     facts.definitions.resources().values().forEach(reached::add);
     reached.forgotten(facts);
     return reached;

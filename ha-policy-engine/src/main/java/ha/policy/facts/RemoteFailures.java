@@ -20,18 +20,14 @@ public final class RemoteFailures {
     boolean watched = op.operation().equals("monitor") && !op.interval().isZero();
     return watched
         && facts.options.fencing()
-        && facts.connections.isRemoteConnection(connection)
+        && connection.isRemoteConnection()
         && reconnects(facts, connection)
-        && facts
-            .connections
-            .nodeOf(connection)
-            .map(node -> node.standing != Standing.FENCED)
-            .orElse(false);
+        && connection.remoteNode.map(node -> node.standing != Standing.FENCED).orElse(false);
   }
 
   /** How long to wait before a failed connection is tried again; zero: not at all. */
   static Duration reconnectInterval(DecisionFacts facts, Resource connection) {
-    String text = connection.parameters(facts.rules(), null).get("reconnect_interval");
+    String text = connection.parameters(facts.rules, null).get("reconnect_interval");
     return text == null ? Duration.ZERO : Durations.readAny(text).orElse(Duration.ZERO);
   }
 }

@@ -12,7 +12,7 @@ public final class RemoteStatus {
   /** Before histories are read: a remote node that was never seen may hold anything. */
   public static void unseen(DecisionFacts facts) {
     for (Node node : facts.nodes) {
-      boolean reached = node.kind == Node.Kind.REMOTE && facts.connections.of(node).isPresent();
+      boolean reached = node.kind == Node.Kind.REMOTE && node.connection.isPresent();
       if (reached && node.unseen && facts.options.startupFencing() && facts.options.fencing()) {
         node.unclean = true;
         node.fenceReason = "it was never seen since the cluster came up";
@@ -22,64 +22,61 @@ public final class RemoteStatus {
 
   /** Whether enough is known of others' histories to read the node's own. */
   public static boolean reached(DecisionFacts facts, Node node) {
-    Optional<Resource> connection = facts.connections.of(node);
+    Optional<Resource> connection = node.connection;
     return connection.filter(c -> c.role == Role.STARTED).isPresent()
-        && facts.connections.containerOf(node).map(c -> c.role == Role.STARTED).orElse(true);
+        && node.container().map(c -> c.role == Role.STARTED).orElse(true);
   }
 
   /** Whether operations can be run on the node now. */
   public static void judge(DecisionFacts facts, Node node) {
-    Optional<Resource> found = facts.connections.of(node);
+    Optional<Resource> found = node.connection;
     if (found.isEmpty()) {
       node.online = false;
       return;
     }
     Resource connection = found.get();
-    @Nullable Resource container = facts.connections.containerOf(connection).orElse(null);
+    @Nullable Resource container = connection.container.orElse(null);
     @Nullable Node host =
         container != null && container.active.size() == 1 ? container.active.getFirst() : null;
     if (connection.role == Role.STARTED) {
       node.online = true;
-      if (connection.nextRole.equals(Optional.of(Role.STOPPED))) {
+      if (connection.isToStop()) {
         node.shutdown = true;
       }
     }
     if (container != null && container.failed) {
       node.online = false;
-      facts.connections.doubt(node);
+      node.doubtful = true;
     } else if (connection.failed) {
       node.online = false;
     } else if (connection.role == Role.STOPPED
         || (container != null && container.role == Role.STOPPED)) {
       node.online = false;
-      facts.connections.trust(node);
+      node.doubtful = false;
     } else if (host != null && !host.online && host.unclean) {
       node.online = false;
-      facts.connections.doubt(node);
+      node.doubtful = true;
     }
     if (!connection.managed || connection.maintenance) {
       node.maintenance = true;
     }
-    if (node.shutdown && !connection.nextRole.equals(Optional.of(Role.STOPPED))) {
+    if (node.shutdown && !connection.isToStop()) {
       connection.setNextRole(Role.STOPPED, Reason.of("leave", "node " + node + " asked to leave"));
     }
   }
 
   /** A node is there while the connection to it is, which is known once that has its place. */
   public static void placed(DecisionFacts facts, Resource connection, boolean comesUp) {
-    facts
-        .connections
-        .nodeOf(connection)
-        .ifPresent(node -> {
-          if (!comesUp) {
-            node.shutdown = true;
-            return;
-          }
-          node.online = true;
-          if (node.unseen && !connection.failed) {
-            node.unclean = false;
-            node.fenceReason = null;
-          }
-        });
+    connection.remoteNode.ifPresent(node -> {
+      if (!comesUp) {
+        node.shutdown = true;
+        return;
+      }
+      node.online = true;
+      if (node.unseen && !connection.failed) {
+        node.unclean = false;
+        node.fenceReason = null;
+      }
+    });
   }
 }

@@ -100,6 +100,25 @@ public final class Resource {
 
   public boolean promotable;
 
+  // remote nodes, guests and containers
+  /** Of a connection: the node that is reached through it. */
+  public Optional<Node> remoteNode = Optional.empty();
+
+  /** The container in which it lives. */
+  public Optional<Resource> container = Optional.empty();
+
+  /** What lives in it, connections included. */
+  public List<Resource> fillers = List.of();
+
+  /** It may run on remote nodes, though it holds a guest. */
+  public boolean anyHost;
+
+  /** Why it stops and starts again for what lives in it; empty where it need not. */
+  public Optional<String> restartReason = Optional.empty();
+
+  /** Where something failed that lives in it: it may be there, whatever is known. */
+  public List<Node> fillerFailedOn = List.of();
+
   // what history says
   public Role role = Role.STOPPED;
   public final List<Node> active = new ArrayList<>();
@@ -129,9 +148,7 @@ public final class Resource {
   public final Scores scores;
 
   /** The role to come, as far as it follows from that and from the operator's wishes. */
-  public Optional<Role> nextRole = Optional.empty();
-
-  public Optional<Reason> nextRoleReason = Optional.empty();
+  public Optional<NextRole> next = Optional.empty();
 
   /** Options of the operations that were asked for. */
   public final IdentityHashMap<OperationDefinition, Map<String, String>> operationOptions =
@@ -190,6 +207,53 @@ public final class Resource {
     return isPrimitive() && agent().standard().equals("fence");
   }
 
+  public boolean isConnection() {
+    return remoteNode.isPresent();
+  }
+
+  /** The connection to a remote node, not to a guest. */
+  public boolean isRemoteConnection() {
+    return isConnection() && container.isEmpty();
+  }
+
+  /** Whether it is a part of a bundle itself, and not of that one's child. */
+  public boolean inBundle() {
+    return parent != null && parent.isBundle();
+  }
+
+  /** The guest that this container holds. */
+  public Optional<Node> guest() {
+    return fillers.isEmpty()
+        ? Optional.empty()
+        : fillers.stream().flatMap(filler -> filler.remoteNode.stream()).findFirst();
+  }
+
+  /** The container with which it comes and goes; what runs in a guest follows that. */
+  public Optional<Resource> followedContainer() {
+    return container.filter(c -> isConnection() || c.guest().isEmpty());
+  }
+
+  void liveIn(Resource holder) {
+    if (container.isEmpty() || container.get() != holder) {
+      container.ifPresent(former -> former.fillers.remove(this));
+      container = Optional.of(holder);
+      holder.fillers = new ArrayList<>(holder.fillers);
+      holder.fillers.add(this);
+    }
+  }
+
+  /**
+   * This container stops and starts again because something in it failed on the node. The first
+   * reason stays. The connection into a bundle's container need not be where that is.
+   */
+  void restartFor(Resource filler, Node node, String why) {
+    restartReason = restartReason.or(() -> Optional.of(why));
+    if (!filler.inBundle() && !fillerFailedOn.contains(node)) {
+      fillerFailedOn = new ArrayList<>(fillerFailedOn);
+      fillerFailedOn.add(node);
+    }
+  }
+
   /** The outermost resource that this is a part of; a bundle's parts stand for themselves. */
   public Resource top() {
     Resource top = this;
@@ -197,6 +261,11 @@ public final class Resource {
       top = top.parent;
     }
     return top;
+  }
+
+  /** Where instances are alike, what holds for one on a node holds for all: for their clone. */
+  public Resource orAnonymousClone() {
+    return unique ? this : top();
   }
 
   /** The clone that this is an instance of, or part of an instance of. */
@@ -292,7 +361,7 @@ public final class Resource {
     }
     List<Node> sound = new ArrayList<>(active.size());
     for (Node node : active) {
-      if (node.online && !node.unclean) {
+      if (node.sound()) {
         sound.add(node);
       }
     }
@@ -312,9 +381,35 @@ public final class Resource {
   }
 
   /** Decides the role to come. */
-  public void setNextRole(Role next, Reason why) {
-    nextRole = Optional.of(next);
-    nextRoleReason = Optional.of(why);
+  void setNextRole(Role role, Reason why) {
+    next = Optional.of(new NextRole(role, why));
+  }
+
+  boolean isToStop() {
+    return next.isPresent() && next.get().role() == Role.STOPPED;
+  }
+
+  /** Nobody wants this instance, nor anything in it. */
+  void makeOrphan() {
+    orphan = true;
+    primitives().forEach(primitive -> primitive.orphan = true);
+  }
+
+  /** It has failed in a way that only a stop makes up for. */
+  void failAndStop() {
+    failed = true;
+    stopNeeded = true;
+  }
+
+  /** Nothing is done to it until somebody has seen to it. */
+  void block(String why) {
+    managed = false;
+    blocked = true;
+    blockReason = why;
+  }
+
+  public Reason whyBlocked() {
+    return Reason.of("blocked", this + " is blocked: " + blockReason);
   }
 
   /** Every primitive in it, in the order written. */

@@ -34,6 +34,13 @@ public final class Scores {
     this.allowed = allowed;
   }
 
+  /** Every node allowed, and none preferred. */
+  public static Scores level(int nodes) {
+    Scores level = new Scores(nodes);
+    Arrays.fill(level.allowed, true);
+    return level;
+  }
+
   /** Sum with Pacemaker's infinities: −INFINITY wins, then INFINITY. */
   public static int sum(int a, int b) {
     if (a <= -INFINITY || b <= -INFINITY) {

@@ -23,9 +23,7 @@ final class Staying {
 
   /** Leaves the resource alone, on that node. */
   static void hold(Resource r, Node node, String why) {
-    r.managed = false;
-    r.blocked = true;
-    r.blockReason = why;
+    r.block(why);
     r.staysOn = node;
   }
 

@@ -15,7 +15,7 @@ public final class ContainerOrderings {
 
   public static void apply(ActionGraph graph) {
     for (Resource r : graph.facts.all) {
-      Optional<Resource> container = graph.facts.connections.followedBy(r);
+      Optional<Resource> container = r.followedContainer();
       container.ifPresent(c -> order(graph, r, c));
     }
   }
@@ -43,17 +43,16 @@ public final class ContainerOrderings {
    * start: so it does not start while it may still run inside.
    */
   public static void afterStops(ActionGraph graph) {
-    if (graph.facts.connections.isEmpty()) {
+    if (graph.facts.nodes.stream().allMatch(node -> node.connection.isEmpty())) {
       return;
     }
     for (Resource r : graph.facts.all) {
-      boolean onMembersOnly =
-          graph.facts.connections.isConnection(r) || graph.facts.connections.guestIn(r).isPresent();
+      boolean onMembersOnly = r.isConnection() || r.guest().isPresent();
       if (r.isPrimitive() && !onMembersOnly) {
         Resource whole = r.cloneOf().orElse(r);
         graph.facts.nodes.stream()
             .filter(node -> graph.places.allows(r, node))
-            .flatMap(guest -> graph.facts.connections.containerOf(guest).stream())
+            .flatMap(guest -> guest.container().stream())
             .flatMap(container -> graph.actions(container, "stop").stream())
             .forEach(
                 stop -> graph.actions(whole, "start").forEach(start -> graph.order(stop, start)));

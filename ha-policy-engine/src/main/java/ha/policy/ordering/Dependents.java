@@ -6,7 +6,6 @@ import ha.policy.actions.ActionGraph;
 import ha.policy.actions.Edge.Effect;
 import ha.policy.actions.Milestones;
 import ha.policy.facts.Resource;
-import ha.policy.facts.Scores;
 import ha.policy.placement.Colocation;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +16,7 @@ public final class Dependents {
 
   public static void link(ActionGraph graph) {
     for (Colocation c : graph.places.colocations) {
-      if (c.score() >= Scores.INFINITY && c.kind().equals("colocation")) {
+      if (c.mandatory() && c.kind().equals("colocation")) {
         boolean promoted = c.primaryRole().equals(Optional.of(Role.PROMOTED));
         link(graph, c, promoted ? "promote" : "start");
       }
@@ -25,7 +24,7 @@ public final class Dependents {
   }
 
   private static void link(ActionGraph graph, Colocation c, String operation) {
-    String blocked = c.dependentRole().equals(Optional.of(Role.PROMOTED)) ? "promote" : "start";
+    String blocked = c.ofPromoted() ? "promote" : "start";
     Resource primary = c.primary();
     if (primary.isMultiple()
         && primary.primitives().stream().anyMatch(member -> heldBack(graph, member))) {

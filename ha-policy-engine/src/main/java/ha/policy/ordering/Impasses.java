@@ -1,6 +1,5 @@
 package ha.policy.ordering;
 
-import ha.model.plan.Problem;
 import ha.model.plan.Reason;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
@@ -21,8 +20,7 @@ public final class Impasses {
       String text =
           "these wait for each other without end: "
               + circle.stream().map(Action::describe).collect(Collectors.joining(", then "));
-      graph.facts.problem(
-          Problem.Severity.ERROR,
+      graph.facts.error(
           circle.getFirst().resource,
           null,
           text,

@@ -8,7 +8,6 @@ import ha.policy.actions.Edge.Effect;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,15 +50,12 @@ public final class Migrations {
         && !r.failed
         && r.pendingStart == null
         && source != null
-        && source.online
-        && !source.unclean
+        && source.sound()
         && graph.assigned(r) != null
         && graph.assigned(r) != source
         && r.dangling.isEmpty()
         && r.role.isActive()
-        && graph
-            .nextRole(r)
-            .equals(Optional.of(r.role)) // one that is promoted or demoted begins anew
+        && graph.nextRole(r) == r.role // one that is promoted or demoted begins anew
         && (r.active.size() == 1 || partial);
   }
 

@@ -108,11 +108,7 @@ public final class Notifications {
 
   /** Whether the instance on the node can be told anything. */
   private boolean hears(Resource r, Node node) {
-    return r.managed
-        && node.online
-        && !node.pending
-        && !node.unclean
-        && !graph.facts.connections.isDoubtful(node);
+    return r.managed && node.online && !node.pending && !node.unclean && !node.doubtful;
   }
 
   private void around(String operation, Action begin) {

@@ -41,9 +41,7 @@ public final class RemoteOrderings {
   public static void apply(ActionGraph graph) {
     RemoteOrderings orders = new RemoteOrderings(graph);
     orders.lost();
-    graph.facts.all.stream()
-        .filter(graph.facts.connections::isConnection)
-        .forEach(orders::clearedFirst);
+    graph.facts.all.stream().filter(Resource::isConnection).forEach(orders::clearedFirst);
     for (Action action : List.copyOf(graph.actions())) {
       Node node = action.node;
       Resource r = action.resource;
@@ -73,7 +71,7 @@ public final class RemoteOrderings {
     for (Node node : graph.facts.nodes) {
       boolean unknown =
           node.kind == Node.Kind.REMOTE && !node.online && graph.facts.options.probes();
-      Optional<Resource> connection = graph.facts.connections.of(node);
+      Optional<Resource> connection = node.connection;
       if (unknown && connection.isPresent() && link(node, connection.get()) == Link.FAILED) {
         graph.facts.mustFence(node, "its connection is lost");
       }
@@ -81,14 +79,14 @@ public final class RemoteOrderings {
   }
 
   private void across(Action action, Resource r, Node node) {
-    Optional<Resource> connection = graph.facts.connections.of(node);
+    Optional<Resource> connection = node.connection;
     if (connection.isEmpty()) {
       return;
     }
     if (action.operation.equals("start") && action.interval.isZero() && action.runnable) {
       leaveLate(r, node, connection.get());
     }
-    Optional<Resource> container = graph.facts.connections.containerOf(node);
+    Optional<Resource> container = node.container();
     if (container.isPresent()) {
       inGuest(action, connection.get(), container.get());
     } else {
@@ -161,7 +159,7 @@ public final class RemoteOrderings {
   }
 
   private void stop(Action stop, Node node, Resource connection, Link link) {
-    boolean goesDown = graph.nextRole(connection).equals(Optional.of(Role.STOPPED));
+    boolean goesDown = graph.nextRole(connection) == Role.STOPPED;
     if (link == Link.FAILED) {
       graph.facts.mustFence(node, "resources are active there, and its connection is lost");
     } else if (link == Link.ALIVE || goesDown) {
@@ -174,8 +172,7 @@ public final class RemoteOrderings {
   private Link link(Node node, Resource connection) {
     @Nullable Node host = graph.places.current(connection);
     boolean goesDown =
-        graph.assigned(connection) == null
-            || graph.nextRole(connection).equals(Optional.of(Role.STOPPED));
+        graph.assigned(connection) == null || graph.nextRole(connection) == Role.STOPPED;
     if (goesDown) {
       if (host != null && host.unclean) {
         return Link.FAILED;
@@ -184,7 +181,7 @@ public final class RemoteOrderings {
         return Link.STOPPED;
       }
       boolean triedAgainLater =
-          graph.nextRole(connection).equals(Optional.of(Role.STOPPED))
+          graph.nextRole(connection) == Role.STOPPED
               && RemoteFailures.reconnects(graph.facts, connection)
               && node.standing == Standing.FENCED;
       return triedAgainLater ? Link.UNKNOWN : Link.FAILED;

@@ -38,7 +38,7 @@ final class ClonePlacer {
 
     int placed = 0;
     for (Resource instance : instances) {
-      Node home = placed < clone.limits.all() ? home(places, clone, instance, fairShare) : null;
+      Node home = placed < clone.limits.all() ? home(clone, instance, fairShare) : null;
       if (home != null && placeInstance(clone, instance, home, stuck) != null) {
         placed += counts(instance);
       }
@@ -48,7 +48,9 @@ final class ClonePlacer {
         continue;
       }
       if (placed >= clone.limits.all()) {
-        ban(instance, "clone-max", clone + " has its " + clone.limits.all() + " instances already");
+        Reason full =
+            Reason.of("clone-max", clone + " has its " + clone.limits.all() + " instances already");
+        places.facts.nodes.forEach(node -> places.banWhole(instance, node, full));
       }
       if (placeInstance(clone, instance, null, stuck) != null) {
         placed += counts(instance);
@@ -68,15 +70,12 @@ final class ClonePlacer {
   }
 
   /** The node where an instance runs and may stay. */
-  private static @Nullable Node home(
-      Placements places, Resource clone, Resource instance, int fairShare) {
+  private @Nullable Node home(Resource clone, Resource instance, int fairShare) {
     Node node = instance.current();
-    boolean sound =
-        node != null
-            && places.of(instance).provisional
-            && !instance.anyFailed()
-            && node.available();
-    if (!sound || node == null) {
+    if (node == null
+        || !places.of(instance).provisional
+        || instance.anyFailed()
+        || !node.available()) {
       return null;
     }
     boolean room =
@@ -93,17 +92,17 @@ final class ClonePlacer {
       return null;
     }
     for (Node node : places.facts.nodes) {
-      Meaning obstacle = obstacle(places, clone, instance, node, stuck);
+      Meaning obstacle = obstacle(clone, instance, node, stuck);
       if (obstacle != null) {
         ban(instance, node, obstacle);
       }
     }
-    List<Scores> before = home == null ? List.of() : save(places, instance);
+    List<Scores> before = home == null ? List.of() : save(instance);
     places.of(instance).attempts++;
     Node chosen = placer.place(instance, home);
     if (home != null && chosen != null && chosen != home) {
       placer.unplace(instance);
-      restore(places, instance, before);
+      restore(instance, before);
       return null;
     }
     if (chosen != null) {
@@ -112,8 +111,8 @@ final class ClonePlacer {
     return chosen;
   }
 
-  private static @Nullable Meaning obstacle(
-      Placements places, Resource clone, Resource instance, Node node, List<Resource> stuck) {
+  private @Nullable Meaning obstacle(
+      Resource clone, Resource instance, Node node, List<Resource> stuck) {
     if (instance.orphan) {
       return new Sentence(
           instance + " is more than the " + clone.limits.all() + " instances wanted");
@@ -125,7 +124,7 @@ final class ClonePlacer {
       return new Sentence(clone + " may not run on " + node);
     }
     boolean full =
-        places.of(clone).instancesOn[node.index] + held(places, instance, node, stuck)
+        places.of(clone).instancesOn[node.index] + held(instance, node, stuck)
             >= clone.limits.perNode();
     return full
         ? new Sentence(
@@ -134,7 +133,7 @@ final class ClonePlacer {
   }
 
   /** How many of those that are not placed yet hold their room on the node against a newcomer. */
-  private static int held(Placements places, Resource instance, Node node, List<Resource> stuck) {
+  private int held(Resource instance, Node node, List<Resource> stuck) {
     if (stuck.isEmpty() || instance.active.contains(node)) {
       return 0;
     }
@@ -147,15 +146,6 @@ final class ClonePlacer {
     return held;
   }
 
-  private void ban(Resource instance, String rule, String why) {
-    for (Node node : places.facts.nodes) {
-      places.ban(instance, node, Reason.of(rule, why));
-    }
-    for (Resource child : instance.children) {
-      ban(child, rule, why);
-    }
-  }
-
   private void ban(Resource instance, Node node, Meaning why) {
     if (places.score(instance, node) > -Scores.INFINITY) {
       places.ban(instance, node, Reason.of("clone", why));
@@ -165,7 +155,7 @@ final class ClonePlacer {
     }
   }
 
-  private static List<Scores> save(Placements places, Resource instance) {
+  private List<Scores> save(Resource instance) {
     List<Scores> saved = new ArrayList<>();
     saved.add(places.scores(instance).copy());
     for (Resource child : instance.children) {
@@ -174,7 +164,7 @@ final class ClonePlacer {
     return saved;
   }
 
-  private static void restore(Placements places, Resource instance, List<Scores> saved) {
+  private void restore(Resource instance, List<Scores> saved) {
     places.scores(instance).restore(saved.getFirst());
     for (int i = 0; i < instance.children.size(); i++) {
       places.scores(instance.children.get(i)).restore(saved.get(i + 1));

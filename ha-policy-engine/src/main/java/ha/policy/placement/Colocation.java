@@ -23,6 +23,36 @@ public record Colocation(
   /** Kind of a colocation of what lives in a container with it. */
   public static final String CONTAINER = "container";
 
+  /** One that follows from how resources are put together: on one node, in whatever role. */
+  static Colocation implied(
+      String id,
+      String kind,
+      Resource dependent,
+      Resource primary,
+      int score,
+      boolean influence,
+      SourcePosition position) {
+    Optional<Role> any = Optional.empty();
+    return new Colocation(
+        id, kind, dependent, any, primary, any, score, NODE_NAME, influence, position);
+  }
+
+  /** What lives in a container is where that is. */
+  static Colocation within(Resource filler, Resource container, int score) {
+    return implied(
+        filler + " in " + container, CONTAINER, filler, container, score, true, filler.position());
+  }
+
+  /** Whether they must be together. */
+  public boolean mandatory() {
+    return score >= Scores.INFINITY;
+  }
+
+  /** Whether it is said of the dependent's promoted instances only. */
+  public boolean ofPromoted() {
+    return dependentRole.orElse(null) == Role.PROMOTED;
+  }
+
   /** Whether the dependent's wishes count when the primary is placed: they may not move it. */
   public boolean influences() {
     boolean cheapToMove = kind.equals(CONTAINER) && score < Scores.INFINITY;

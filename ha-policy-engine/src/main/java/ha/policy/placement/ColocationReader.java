@@ -3,6 +3,7 @@ package ha.policy.placement;
 import ha.model.Role;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.ResourceSet;
+import ha.policy.facts.BundleReplica;
 import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
 import java.util.List;
@@ -10,6 +11,9 @@ import java.util.Optional;
 
 /** Phase: pairs of resources that want to be together or apart. */
 public final class ColocationReader {
+  /** Where a container may run on a remote node, its connection starts from elsewhere. */
+  private static final int STRONG = 10_000;
+
   private final Placements places;
 
   private ColocationReader(Placements places) {
@@ -30,24 +34,30 @@ public final class ColocationReader {
         reader.members(r);
       }
     }
-    ContainerColocations.of(places).forEach(reader::add);
+    reader.containers();
   }
 
   private void members(Resource group) {
+    String id = group.id + " members";
     for (int i = 1; i < group.children.size(); i++) {
       Resource member = group.children.get(i);
-      add(
-          new Colocation(
-              group.id + " members",
-              "group",
-              member,
-              Optional.empty(),
-              group.children.get(i - 1),
-              Optional.empty(),
-              Scores.INFINITY,
-              Colocation.NODE_NAME,
-              member.critical,
-              group.position()));
+      Resource before = group.children.get(i - 1);
+      places.add(
+          Colocation.implied(
+              id, "group", member, before, Scores.INFINITY, member.critical, group.position()));
+    }
+  }
+
+  private void containers() {
+    for (Resource r : places.facts.all) {
+      r.followedContainer()
+          .ifPresent(
+              c -> places.add(Colocation.within(r, c, c.anyHost ? STRONG : Scores.INFINITY)));
+    }
+    for (BundleReplica replica : places.facts.bundles.all()) {
+      replica
+          .address()
+          .ifPresent(ip -> places.add(Colocation.within(ip, replica.container(), Scores.INFINITY)));
     }
   }
 
@@ -57,7 +67,7 @@ public final class ColocationReader {
     }
     for (Resource dependent : find(c.dependent())) {
       for (Resource primary : find(c.with())) {
-        add(
+        places.add(
             new Colocation(
                 c.id(),
                 "colocation",
@@ -102,12 +112,8 @@ public final class ColocationReader {
     }
   }
 
-  private int score(Constraint.ColocationSets constraint, ResourceSet set) {
-    return set.score().orElse(constraint.score()).value();
-  }
-
   private void within(Constraint.ColocationSets constraint, ResourceSet set) {
-    int score = score(constraint, set);
+    int score = set.score().orElse(constraint.score()).value();
     List<Resource> members = places.facts.expand(set.members());
     if (score == 0 || !set.sequential()) {
       return;
@@ -150,7 +156,7 @@ public final class ColocationReader {
       Resource primary,
       ResourceSet primarySet,
       int score) {
-    add(
+    places.add(
         new Colocation(
             constraint.id(),
             "colocation",
@@ -162,11 +168,5 @@ public final class ColocationReader {
             Colocation.NODE_NAME,
             constraint.influence().orElse(dependent.critical),
             constraint.position()));
-  }
-
-  private void add(Colocation colocation) {
-    places.colocations.add(colocation);
-    places.of(colocation.dependent()).colocatedWith.addFirst(colocation);
-    places.of(colocation.primary()).dependents.addFirst(colocation);
   }
 }

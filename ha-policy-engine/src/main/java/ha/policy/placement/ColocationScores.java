@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What colocations do to the scores of a dependent whose primary has its place already. */
 final class ColocationScores {
@@ -50,7 +51,7 @@ final class ColocationScores {
 
   /** Members that are on several nodes cannot all be followed; each may attract, or repel. */
   private void followMembers(Resource dependent, Resource group, Colocation c) {
-    boolean strict = c.score() >= Scores.INFINITY;
+    boolean strict = c.mandatory();
     if (group.together) {
       followAny(dependent, strict ? group.children.getLast() : group.children.getFirst(), c);
     } else if (!strict) {
@@ -63,9 +64,7 @@ final class ColocationScores {
       return;
     }
     boolean promoted = c.primaryRole().isPresent() && clone.promotable;
-    if (promoted
-        && !places.of(dependent).provisional
-        && c.dependentRole().equals(Optional.of(Role.PROMOTED))) {
+    if (promoted && !places.of(dependent).provisional && c.ofPromoted()) {
       promotedTogether(dependent, clone, c);
       return;
     }
@@ -74,16 +73,16 @@ final class ColocationScores {
       return;
     }
     if (pairs(dependent, clone, c)) {
-      Resource partner = Pairing.byWishes(places, dependent, clone);
+      Resource partner = partner(dependent, clone);
       if (partner != null) {
         followAny(dependent, partner, c);
-      } else if (c.score() >= Scores.INFINITY) {
+      } else if (c.mandatory()) {
         Reason none = reason(c, clone, Relation.NO_COPY_TO_PAIR_WITH, -Scores.INFINITY);
         keepOnly(dependent, new boolean[places.facts.nodes.size()], none);
       }
       return;
     }
-    if (c.score() >= Scores.INFINITY) {
+    if (c.mandatory()) {
       boolean[] there = new boolean[places.facts.nodes.size()];
       for (Resource instance : clone.copies()) {
         Node node = places.placeOf(instance);
@@ -103,22 +102,31 @@ final class ColocationScores {
         && c.score() > 0;
   }
 
+  /** Of an interleaved clone the instance on the best node that the dependent may have. */
+  private @Nullable Resource partner(Resource dependent, Resource clone) {
+    Node place = places.placeOf(dependent);
+    for (Node node : place == null ? NodeComparator.sorted(places, dependent) : List.of(place)) {
+      Resource partner = places.instanceOn(clone, node);
+      if (partner != null) {
+        return partner;
+      }
+    }
+    return null;
+  }
+
   /** Why a placed instance may not stay: its clone interleaves, and it has no partner there. */
   Optional<Reason> withoutPartner(Resource dependent, Colocation c) {
     Resource clone = c.primary();
     Node place = places.assigned(dependent);
-    boolean inRole =
-        c.primaryRole().isPresent()
-            && clone.promotable
-            && c.dependentRole().equals(Optional.of(Role.PROMOTED));
+    boolean inRole = c.primaryRole().isPresent() && clone.promotable && c.ofPromoted();
     boolean alone =
         place != null
             && clone.isMultiple()
             && !places.of(clone).provisional
             && !inRole
-            && c.score() >= Scores.INFINITY
+            && c.mandatory()
             && pairs(dependent, clone, c)
-            && Pairing.onNode(places, clone, place) == null;
+            && places.instanceOn(clone, place) == null;
     return alone
         ? Optional.of(reason(c, clone, Relation.NO_COPY_TO_PAIR_WITH, -Scores.INFINITY))
         : Optional.empty();
@@ -153,9 +161,8 @@ final class ColocationScores {
                     places.placeOf(i) == place
                         && c.primaryRole().map(roleOf(i)::equals).orElse(true));
     if (together) {
-      places.of(dependent).promotionPriority =
-          Scores.sum(places.of(dependent).promotionPriority, c.score());
-    } else if (c.score() >= Scores.INFINITY) {
+      places.of(dependent).addPriority(c.score());
+    } else if (c.mandatory()) {
       places.of(dependent).promotionPriority = -Scores.INFINITY;
     }
   }
@@ -166,12 +173,12 @@ final class ColocationScores {
       Node node = places.placeOf(instance);
       if (node != null && c.primaryRole().map(roleOf(instance)::equals).orElse(true)) {
         there[node.index] = true;
-        if (c.score() < Scores.INFINITY) {
+        if (!c.mandatory()) {
           addWhereAlike(dependent, node, c);
         }
       }
     }
-    if (c.score() >= Scores.INFINITY && !c.dependentRole().equals(Optional.of(Role.PROMOTED))) {
+    if (c.mandatory() && !c.ofPromoted()) {
       keepOnly(dependent, alike(there, c.attribute()), notInRole(clone, c));
     }
   }
@@ -244,14 +251,14 @@ final class ColocationScores {
       if (place == null) {
         work.set(node.index, Scores.sum(score, -c.score()));
       } else if (sameValue(node, place, c.attribute())) {
-        if (c.score() < Scores.INFINITY) {
+        if (!c.mandatory()) {
           work.set(node.index, Scores.sum(score, c.score()));
         }
-      } else if (c.score() >= Scores.INFINITY) {
+      } else if (c.mandatory()) {
         work.set(node.index, -Scores.INFINITY);
       }
     }
-    boolean strict = c.score() >= Scores.INFINITY || c.score() <= -Scores.INFINITY;
+    boolean strict = c.mandatory() || c.score() <= -Scores.INFINITY;
     if (strict || anyAvailable(places, work)) {
       Relation bond = place == null ? Relation.NOWHERE : Relation.ELSEWHERE;
       String where = place == null ? "" : place.name.value();
@@ -291,7 +298,7 @@ final class ColocationScores {
       return;
     }
     if (!sameValue(mine, other, c.attribute())) {
-      if (c.score() >= Scores.INFINITY && c.dependentRole().equals(Optional.of(Role.PROMOTED))) {
+      if (c.mandatory() && c.ofPromoted()) {
         places.of(dependent).promotionPriority = -Scores.INFINITY;
       }
       return;
@@ -300,8 +307,7 @@ final class ColocationScores {
       return;
     }
     int sign = c.dependentRole().equals(Optional.of(Role.UNPROMOTED)) ? -1 : 1;
-    places.of(dependent).promotionPriority =
-        Scores.sum(places.of(dependent).promotionPriority, sign * c.score());
+    places.of(dependent).addPriority(sign * c.score());
   }
 
   /** Whether a resource could run somewhere with these scores. */

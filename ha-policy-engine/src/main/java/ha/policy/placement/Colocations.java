@@ -1,7 +1,6 @@
 package ha.policy.placement;
 
 import ha.policy.facts.Resource;
-import ha.policy.facts.Scores;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,10 +40,10 @@ final class Colocations {
     boolean leads = true;
     for (Resource up = r.parent; up != null; up = up.parent) {
       if (up.isGroup()) {
-        boolean counts = places.of(up).assigning || !places.of(up).provisional;
+        boolean counts = places.of(up).begun();
         leads = up.children.getFirst() == below && counts;
         for (Colocation c : places.of(up).colocatedWith) {
-          if (leads || (counts && up.together && c.score() >= Scores.INFINITY)) {
+          if (leads || (counts && up.together && c.mandatory())) {
             list.add(c);
           }
         }
@@ -69,9 +68,7 @@ final class Colocations {
     boolean ends = true;
     for (Resource up = r.parent; up != null && ends; up = up.parent) {
       if (up.isGroup()) {
-        ends =
-            up.children.getLast() == below
-                && (places.of(up).assigning || !places.of(up).provisional);
+        ends = up.children.getLast() == below && places.of(up).begun();
         if (ends) {
           list.addAll(places.of(up).dependents);
         }
@@ -97,9 +94,8 @@ final class Colocations {
    * place it (measured with 2.1.5).
    */
   private static int times(Placements places, Resource instance) {
-    return places.of(instance).attempts > 0
-        ? places.of(instance).attempts
-        : places.of(instance).assigning || !places.of(instance).provisional ? 1 : 0;
+    Place place = places.of(instance);
+    return Math.max(place.attempts, place.begun() ? 1 : 0);
   }
 
   /**
@@ -109,7 +105,7 @@ final class Colocations {
   private static void addShared(
       Placements places, List<Colocation> list, Resource clone, boolean leads) {
     for (Colocation c : places.of(clone).colocatedWith) {
-      boolean strict = c.score() >= Scores.INFINITY;
+      boolean strict = c.mandatory();
       if (strict || (leads && (places.of(clone).fewerThanNodes || c.score() < 0))) {
         list.add(c);
       }

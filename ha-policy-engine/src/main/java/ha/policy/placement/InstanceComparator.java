@@ -39,7 +39,7 @@ final class InstanceComparator implements Comparator<Resource> {
     if (order == 0 && nodeA != null && nodeB != null && usable(nodeA)) {
       order = compareActive(a, nodeA, b, nodeB);
     }
-    order = order != 0 ? order : compareScores(a, b);
+    order = order != 0 ? order : Integer.compare(best(b), best(a));
     order = order != 0 ? order : Boolean.compare(reachable(nodeB), reachable(nodeA));
     return order != 0 ? order : Integer.compare(a.instance, b.instance);
   }
@@ -52,11 +52,6 @@ final class InstanceComparator implements Comparator<Resource> {
     return node != null && !node.unclean;
   }
 
-  /** The one that is wanted more where it is wanted most. */
-  private int compareScores(Resource a, Resource b) {
-    return Integer.compare(best(b), best(a));
-  }
-
   private int compareActive(Resource a, Node nodeA, Resource b, Node nodeB) {
     int[] given = places.of(clone).instancesOn;
     int order = Boolean.compare(places.allows(clone, nodeB), places.allows(clone, nodeA));
@@ -65,6 +60,7 @@ final class InstanceComparator implements Comparator<Resource> {
     return order != 0 ? order : Integer.compare(pull(b, nodeB), pull(a, nodeA));
   }
 
+  /** How much it is wanted where it is wanted most. */
   private int best(Resource instance) {
     int best = -Scores.INFINITY;
     for (Node node : places.facts.nodes) {
@@ -77,29 +73,19 @@ final class InstanceComparator implements Comparator<Resource> {
 
   /** How strongly colocations and the instance's own scores draw it to where it is. */
   private int pull(Resource instance, Node node) {
-    int shared =
-        pull.computeIfAbsent(
-            node,
-            n -> {
-              Scores table = new Scores(places.facts.nodes.size());
-              for (Node any : places.facts.nodes) {
-                table.allow(any.index);
-              }
-              for (Colocation c : Colocations.of(places, clone)) {
-                table = wishes(table, c.primary(), c, true);
-              }
-              for (Colocation c : Colocations.dependingOn(places, clone)) {
-                if (c.influences()) {
-                  table = wishes(table, c.dependent(), c, false);
-                }
-              }
-              return table.get(n.index);
-            });
-    return Scores.sum(shared, places.score(instance, node));
+    return Scores.sum(pull.computeIfAbsent(node, this::pullOfClone), places.score(instance, node));
   }
 
-  private Scores wishes(Scores table, Resource other, Colocation c, boolean upward) {
-    return wishes.add(
-        other, table, c.attribute(), c.score() / (double) Scores.INFINITY, !upward, false, upward);
+  private int pullOfClone(Node node) {
+    Scores table = Scores.level(places.facts.nodes.size());
+    for (Colocation c : Colocations.of(places, clone)) {
+      table = wishes.add(c.primary(), table, c, 1, false, false, true);
+    }
+    for (Colocation c : Colocations.dependingOn(places, clone)) {
+      if (c.influences()) {
+        table = wishes.add(c.dependent(), table, c, 1, true, false, false);
+      }
+    }
+    return table.get(node.index);
   }
 }

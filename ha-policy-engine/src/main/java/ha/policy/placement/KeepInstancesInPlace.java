@@ -1,7 +1,6 @@
 package ha.policy.placement;
 
-import ha.model.Role;
-import ha.model.plan.Reason;
+import ha.policy.facts.NextRole;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import java.util.List;
@@ -46,17 +45,14 @@ final class KeepInstancesInPlace {
     List<Resource> partsA = a.primitives();
     List<Resource> partsB = b.primitives();
     for (int i = 0; i < partsA.size(); i++) {
-      Resource x = partsA.get(i);
-      Resource y = partsB.get(i);
-      @Nullable Node node = places.assigned(x);
-      Optional<Role> role = places.nextRole(x);
-      Optional<Reason> reason = places.nextRoleReason(x);
-      places.of(x).assigned = places.assigned(y);
-      places.of(x).nextRole = places.nextRole(y);
-      places.of(x).nextRoleReason = places.nextRoleReason(y);
-      places.of(y).assigned = node;
-      places.of(y).nextRole = role;
-      places.of(y).nextRoleReason = reason;
+      Place x = places.of(partsA.get(i));
+      Place y = places.of(partsB.get(i));
+      @Nullable Node node = x.assigned;
+      Optional<NextRole> next = x.next;
+      x.assigned = y.assigned;
+      x.next = y.next;
+      y.assigned = node;
+      y.next = next;
     }
   }
 }

@@ -7,7 +7,6 @@ import ha.model.definition.Constraint.Discovery;
 import ha.model.definition.Constraint.Preference;
 import ha.model.definition.Constraint.Selector;
 import ha.model.plan.Reason;
-import ha.policy.facts.BundlePlaces;
 import ha.policy.facts.BundleReplica;
 import ha.policy.facts.Node;
 import ha.policy.facts.Reached;
@@ -32,7 +31,7 @@ public final class Locations {
   }
 
   /** One node's score from one location definition. */
-  private record NodeScore(Node node, int score, Optional<Role> role) {}
+  private record NodeScore(Node node, int score) {}
 
   public static void apply(Placements places) {
     Locations locations = new Locations(places);
@@ -59,8 +58,7 @@ public final class Locations {
    */
   public static void allowParts(Placements places) {
     for (Resource r : places.facts.all) {
-      if (places.facts.connections.isConnection(r)
-          && places.facts.connections.containerOf(r).isPresent()) {
+      if (r.isConnection() && r.container.isPresent()) {
         places.facts.nodes.stream()
             .filter(n -> !n.remote())
             .forEach(n -> places.scores(r).allow(n.index));
@@ -78,7 +76,7 @@ public final class Locations {
 
   /** Whether it can be there, whatever is wished. */
   static boolean possible(Placements places, Resource r, Node node) {
-    return (!node.remote() || !r.isFenceDevice()) && BundlePlaces.permit(places.facts, r, node);
+    return (!node.remote() || !r.isFenceDevice()) && places.facts.bundles.permit(r, node);
   }
 
   private void apply(Constraint.Location location) {
@@ -100,7 +98,7 @@ public final class Locations {
   }
 
   private void apply(Constraint.Location location, Pattern pattern, boolean negated) {
-    for (Resource r : List.copyOf(places.resources)) {
+    for (Resource r : places.resources) {
       Matcher matcher = pattern.matcher(r.id.value());
       if (matcher.find() != negated) {
         apply(location, r, negated ? List.of() : groups(matcher));
@@ -119,34 +117,27 @@ public final class Locations {
   }
 
   private void apply(Constraint.Location location, Resource r, List<String> groups) {
-    for (List<NodeScore> list : scores(location, r, groups)) {
-      Optional<Role> role = list.stream().findFirst().flatMap(NodeScore::role).or(location::role);
-      apply(location, r, list, role, true);
-    }
-  }
-
-  private List<List<NodeScore>> scores(
-      Constraint.Location location, Resource r, List<String> groups) {
-    return switch (location.preference()) {
+    switch (location.preference()) {
       case Preference.OfNode of -> {
         Node node = places.facts.node(of.node());
-        yield node == null
-            ? List.of()
-            : List.of(List.of(new NodeScore(node, of.score().value(), location.role())));
+        if (node != null) {
+          apply(
+              location, r, List.of(new NodeScore(node, of.score().value())), location.role(), true);
+        }
       }
       case Preference.ByRule rules -> {
-        List<List<NodeScore>> lists = new ArrayList<>();
         for (Preference.ScoredRule rule : rules.rules()) {
-          lists.add(byRule(rule, r, groups));
+          List<NodeScore> list = byRule(rule, r, groups);
+          Optional<Role> own = list.isEmpty() ? Optional.empty() : rule.rule().role();
+          apply(location, r, list, own.or(location::role), true);
         }
-        yield lists;
       }
-    };
+    }
   }
 
   private List<NodeScore> byRule(Preference.ScoredRule rule, Resource r, List<String> groups) {
     List<NodeScore> list = new ArrayList<>();
-    RuleContext rules = places.facts.rules();
+    RuleContext rules = places.facts.rules;
     for (Node node : places.facts.nodes) {
       RuleContext context = rules.forResource(groups, r.parameters(rules, node), r.options);
       if (Rules.holds(rule.rule(), context.onNode(node.attributes))) {
@@ -155,7 +146,7 @@ public final class Locations {
                 .map(name -> Rules.expand(name, context))
                 .map(name -> OptionValues.score(node.attributes.get(name), -Scores.INFINITY))
                 .orElse(rule.score().value());
-        list.add(new NodeScore(node, score, rule.rule().role()));
+        list.add(new NodeScore(node, score));
       }
     }
     return list;

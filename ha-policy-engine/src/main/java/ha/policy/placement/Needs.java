@@ -3,7 +3,6 @@ package ha.policy.placement;
 import ha.model.plan.Reason;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
-import ha.policy.facts.Scores;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
@@ -73,13 +72,13 @@ final class Needs {
       primitives.addAll(onOneNode(next, primitives));
       for (Resource level = next; level != null; level = level.parent) {
         for (Colocation c : places.of(level).colocatedWith) {
-          if (c.score() >= Scores.INFINITY && seen.add(c.primary())) {
+          if (c.mandatory() && seen.add(c.primary())) {
             open.add(c.primary());
           }
         }
         for (Colocation c : places.of(level).dependents) {
           boolean unsure = next.isClone() && !c.dependent().isClone();
-          if (c.score() >= Scores.INFINITY && !unsure && seen.add(c.dependent())) {
+          if (c.mandatory() && !unsure && seen.add(c.dependent())) {
             open.add(c.dependent());
           }
         }

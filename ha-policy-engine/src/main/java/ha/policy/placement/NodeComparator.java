@@ -40,14 +40,14 @@ final class NodeComparator implements Comparator<Node> {
   }
 
   /** The nodes that the resource may have, best first. */
-  public static List<Node> sorted(Placements places, Resource r, @Nullable Node active) {
+  public static List<Node> sorted(Placements places, Resource r) {
     List<Node> nodes = new ArrayList<>(places.facts.nodes.size());
     for (Node node : places.facts.nodes) {
       if (places.allows(r, node)) {
         nodes.add(node);
       }
     }
-    nodes.sort(new NodeComparator(places, places.scores(r), active));
+    nodes.sort(new NodeComparator(places, places.scores(r), null));
     return nodes;
   }
 

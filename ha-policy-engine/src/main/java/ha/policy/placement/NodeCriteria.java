@@ -3,6 +3,7 @@ package ha.policy.placement;
 import ha.model.Durations;
 import ha.model.Score;
 import ha.model.definition.Constraint.Discovery;
+import ha.model.definition.OptionNames;
 import ha.model.plan.Problem;
 import ha.model.plan.Reason;
 import ha.policy.facts.FailCounts;
@@ -10,7 +11,7 @@ import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import ha.policy.facts.Retries;
 import ha.policy.facts.Scores;
-import java.util.List;
+import ha.policy.options.OptionValues;
 
 /**
  * Phase: what follows for each node from where resources are, how often they failed, its health.
@@ -26,7 +27,11 @@ public final class NodeCriteria {
         exclusiveDiscovery(places, r);
       }
     }
-    HealthScores.apply(places);
+    for (Node node : places.facts.nodes) {
+      if (node.health != 0) {
+        health(places, node);
+      }
+    }
   }
 
   private static void stickiness(Placements places, Resource r) {
@@ -37,6 +42,30 @@ public final class NodeCriteria {
     if (places.facts.options.symmetric() || places.allows(r, node)) {
       String text = r + " is on " + node + " and " + (r.stickiness > 0 ? "stays" : "leaves");
       places.scores(r).add(node.index, r.stickiness, reason("stickiness", text, r.stickiness));
+    }
+  }
+
+  /** It counts for each resource as if a location constraint said it of the whole. */
+  private static void health(Placements places, Node node) {
+    Reason reason = reason("health", "health of " + node, node.health);
+    for (Resource r : places.resources) {
+      // One that finds out what ails nodes has to run on unhealthy ones as well.
+      if (node.health > 0
+          || !OptionValues.flag(r.options, OptionNames.Resource.ALLOW_UNHEALTHY_NODES, false)) {
+        health(places, r, node, reason);
+      }
+    }
+  }
+
+  private static void health(Placements places, Resource r, Node node, Reason reason) {
+    if (Locations.possible(places, r, node)) {
+      places.scores(r).add(node.index, node.health, reason);
+    }
+    for (Resource part : Locations.parts(r, false)) {
+      health(places, part, node, reason);
+      if (r.together) {
+        return; // the others follow the first
+      }
     }
   }
 
@@ -57,16 +86,16 @@ public final class NodeCriteria {
     if (r.migrationThreshold == 0 || r.failureIgnored || (!r.managed && !r.blocked)) {
       return;
     }
-    List<Resource> fillers = places.facts.connections.fillersOf(r);
+
     for (Node node : places.facts.nodes) {
-      int count = withFillers(places, r, fillers, node);
+      int count = withFillers(places, r, node);
       if (count <= 0
           || count < r.migrationThreshold
           || forgiven(places, r, node)
           || Retries.mayRun(places.facts, r, node)) {
         continue;
       }
-      Resource banned = r.unique ? r : r.top();
+
       String text =
           count >= Scores.INFINITY
               ? r.base()
@@ -82,7 +111,7 @@ public final class NodeCriteria {
                   + " (threshold "
                   + Score.of(r.migrationThreshold)
                   + ")";
-      ban(places, banned, node, Reason.of("failures", text));
+      places.banWhole(r.orAnonymousClone(), node, Reason.of("failures", text));
       places.facts.problem(
           Problem.Severity.WARNING,
           r,
@@ -111,19 +140,12 @@ public final class NodeCriteria {
   }
 
   /** What fails in a container counts as a failure of the container. */
-  private static int withFillers(Placements places, Resource r, List<Resource> fillers, Node node) {
+  private static int withFillers(Placements places, Resource r, Node node) {
     int count = FailCounts.effective(places.facts, r, node);
-    for (int i = 0; i < fillers.size(); i++) {
-      count = Scores.sum(count, FailCounts.effective(places.facts, fillers.get(i), node));
+    for (int i = 0; i < r.fillers.size(); i++) {
+      count = Scores.sum(count, FailCounts.effective(places.facts, r.fillers.get(i), node));
     }
     return count;
-  }
-
-  private static void ban(Placements places, Resource r, Node node, Reason reason) {
-    places.ban(r, node, reason);
-    for (Resource child : r.children) {
-      ban(places, child, node, reason);
-    }
   }
 
   private static Reason reason(String rule, String text, int score) {

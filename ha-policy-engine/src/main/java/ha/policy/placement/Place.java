@@ -3,6 +3,7 @@ package ha.policy.placement;
 import ha.model.Role;
 import ha.model.Score;
 import ha.model.plan.Reason;
+import ha.policy.facts.NextRole;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
@@ -30,8 +31,7 @@ final class Place {
   /** The instance that was given this one's place: they are alike, and each stays where it was. */
   Resource standsFor;
 
-  Optional<Role> nextRole;
-  Optional<Reason> nextRoleReason;
+  Optional<NextRole> next;
   boolean exclusiveDiscovery;
 
   /** Fewer instances are wanted than nodes are available. */
@@ -53,8 +53,7 @@ final class Place {
   Place(Resource r) {
     this.scores = r.scores.copy();
     this.standsFor = r;
-    this.nextRole = r.nextRole;
-    this.nextRoleReason = r.nextRoleReason;
+    this.next = r.next;
     this.instancesOn = r.isMultiple() ? new int[scores.size()] : NOWHERE;
   }
 
@@ -67,9 +66,22 @@ final class Place {
     promotionReasons.add(why.scoring(Score.of(priority)));
   }
 
+  void addPriority(int score) {
+    promotionPriority = Scores.sum(promotionPriority, score);
+  }
+
   /** Decides the role to come. */
-  void setNextRole(Role next, Reason why) {
-    nextRole = Optional.of(next);
-    nextRoleReason = Optional.of(why);
+  void setNextRole(Role role, Reason why) {
+    next = Optional.of(new NextRole(role, why));
+  }
+
+  /** Whether this is decided to be the role to come. */
+  boolean becomes(Role role) {
+    return next.isPresent() && next.get().role() == role;
+  }
+
+  /** Whether it has its place, or is being given one. */
+  boolean begun() {
+    return assigning || !provisional;
   }
 }

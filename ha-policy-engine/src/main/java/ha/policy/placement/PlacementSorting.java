@@ -21,10 +21,10 @@ final class PlacementSorting {
     for (Resource r : places.resources) {
       wanted.put(r, wishes.ranking(r));
     }
-    Scores level = new Scores(places.facts.nodes.size());
+
     List<Node> nodes = new ArrayList<>(places.facts.nodes);
-    nodes.forEach(node -> level.allow(node.index));
-    nodes.sort(new NodeComparator(places, level, null));
+
+    nodes.sort(new NodeComparator(places, Scores.level(nodes.size()), null));
     places.resources.sort(
         Comparator.comparingInt((Resource r) -> -r.priority)
             .thenComparing((a, b) -> compare(places, a, b, wanted, nodes)));

@@ -5,6 +5,7 @@ import ha.model.Score;
 import ha.model.definition.Constraint.Discovery;
 import ha.model.plan.Reason;
 import ha.policy.facts.DecisionFacts;
+import ha.policy.facts.NextRole;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
@@ -43,6 +44,12 @@ public final class Placements {
     return rooms.get(node.index);
   }
 
+  void add(Colocation colocation) {
+    colocations.add(colocation);
+    of(colocation.dependent()).colocatedWith.addFirst(colocation);
+    of(colocation.primary()).dependents.addFirst(colocation);
+  }
+
   /** The node that the resource is given; null if it is given none. */
   public @Nullable Node assigned(Resource r) {
     return of(r).assigned;
@@ -62,12 +69,24 @@ public final class Placements {
     return null;
   }
 
-  public Optional<Role> nextRole(Resource r) {
-    return of(r).nextRole;
+  /** The instance of the clone that will be on the node. */
+  @Nullable Resource instanceOn(Resource clone, Node node) {
+    for (Resource instance : clone.copies()) {
+      if (placeOf(instance) == node) {
+        return instance;
+      }
+    }
+    return null;
   }
 
-  public Optional<Reason> nextRoleReason(Resource r) {
-    return of(r).nextRoleReason;
+  /** The role to come of a primitive: each has one when placement is over. */
+  public NextRole next(Resource primitive) {
+    return of(primitive).next.orElseThrow();
+  }
+
+  /** The role to come, as far as it is decided. */
+  Optional<Role> nextRole(Resource r) {
+    return of(r).next.map(NextRole::role);
   }
 
   Scores scores(Resource r) {
@@ -78,6 +97,14 @@ public final class Placements {
   void ban(Resource r, Node node, Reason why) {
     Reason scored = why.score().isPresent() ? why : why.scoring(Score.MINUS_INFINITY);
     scores(r).add(node.index, -Scores.INFINITY, scored);
+  }
+
+  /** The same with all its parts. */
+  void banWhole(Resource r, Node node, Reason why) {
+    ban(r, node, why);
+    for (Resource child : r.children) {
+      banWhole(child, node, why);
+    }
   }
 
   /** Whether the resource may have the node, however much it wants that. */

@@ -12,8 +12,6 @@ import ha.policy.facts.Node;
 import ha.policy.facts.RemoteStatus;
 import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
-import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Phase: gives every resource its node. */
@@ -37,12 +35,12 @@ public final class Placer {
     if (places.facts.options.strategy() != PlacementStrategy.DEFAULT) {
       PlacementSorting.sort(places, placer.wishes);
     }
-    for (Resource r : List.copyOf(places.resources)) {
-      if (places.facts.connections.isConnection(r)) {
+    for (Resource r : places.resources) {
+      if (r.isConnection()) {
         placer.place(r, r.partialTarget);
       }
     }
-    for (Resource r : List.copyOf(places.resources)) {
+    for (Resource r : places.resources) {
       placer.place(r, null);
     }
     for (Resource r : places.facts.all) {
@@ -55,7 +53,7 @@ public final class Placer {
   /** What else follows once all have their nodes. */
   private void settle(Resource r, Place place) {
     Node node = place.assigned;
-    if (place.nextRole.isEmpty()) {
+    if (place.next.isEmpty()) {
       place.setNextRole(
           node == null ? Role.STOPPED : r.startedRole(),
           Reason.of("placement", node == null ? r + " has no node" : r + " belongs on " + node));
@@ -63,7 +61,7 @@ public final class Placer {
     boolean demoted =
         !places.facts.quorate
             && places.facts.options.quorumPolicy() == QuorumPolicy.DEMOTE
-            && place.nextRole.equals(Optional.of(Role.PROMOTED))
+            && place.becomes(Role.PROMOTED)
             && r.role.ofPromotable()
             && r.requires != Resource.Requires.NOTHING;
     if (demoted) {
@@ -114,11 +112,7 @@ public final class Placer {
     if (clone.promotable) {
       promotion.addScores(clone);
     }
-    for (Colocation c : Colocations.of(places, clone)) {
-      place(c.primary(), null);
-    }
-    wishes.listen(clone, true);
-    clones.distribute(clone);
+    distribute(clone);
     KeepInstancesInPlace.keep(places, clone);
     places.of(clone).provisional = false;
     if (clone.promotable) {
@@ -128,11 +122,7 @@ public final class Placer {
   }
 
   private @Nullable Node placeBundle(Resource bundle) {
-    for (Colocation c : Colocations.of(places, bundle)) {
-      place(c.primary(), null);
-    }
-    wishes.listen(bundle, true);
-    clones.distribute(bundle);
+    distribute(bundle);
     for (BundleReplica replica : places.facts.bundles.of(bundle)) {
       replica.address().ifPresent(address -> place(address, null));
       replica
@@ -150,19 +140,21 @@ public final class Placer {
     return null;
   }
 
+  private void distribute(Resource whole) {
+    for (Colocation c : Colocations.of(places, whole)) {
+      place(c.primary(), null);
+    }
+    wishes.listen(whole, true);
+    clones.distribute(whole);
+  }
+
   /** A container on a remote node is reached from where the connection to that node is. */
   private void withHost(Resource connection, Resource container) {
     Node host = places.assigned(container);
-    if (host == null || !host.remote()) {
-      return;
+    if (host != null) {
+      host.connection.ifPresent(
+          outer -> places.add(Colocation.within(connection, outer, Scores.INFINITY)));
     }
-    Optional<Resource> hostConnection = places.facts.connections.of(host);
-    hostConnection.ifPresent(outer -> {
-      Colocation nested = ContainerColocations.nested(connection, outer);
-      places.colocations.add(nested);
-      places.of(connection).colocatedWith.addFirst(nested);
-      places.of(outer).dependents.addFirst(nested);
-    });
   }
 
   /** An instance of a bundle's child belongs in its container, come what may. */
@@ -178,12 +170,8 @@ public final class Placer {
       follow(r, c);
     }
     wishes.listen(r, false);
-    if (places.nextRole(r).equals(Optional.of(Role.STOPPED))) {
-      Reason why =
-          places
-              .nextRoleReason(r)
-              .orElseGet(() -> Reason.of("target-role", r + " is to be stopped"));
-      banEverywhere(r, why);
+    if (places.of(r).becomes(Role.STOPPED)) {
+      banEverywhere(r, places.next(r).why());
     }
     Node wanted = preferred;
     if (places.facts.options.strategy() != PlacementStrategy.DEFAULT) {
@@ -191,30 +179,22 @@ public final class Placer {
       wanted = preferred == null ? roomiest : preferred;
     }
     choose(r, wanted);
-    boolean comesUp =
-        places.assigned(r) != null && !places.nextRole(r).equals(Optional.of(Role.STOPPED));
+    boolean comesUp = places.assigned(r) != null && !places.of(r).becomes(Role.STOPPED);
     RemoteStatus.placed(places.facts, r, comesUp);
     places.of(r).provisional = false;
     return places.assigned(r);
   }
 
   private void follow(Resource r, Colocation c) {
-    boolean mayYield =
-        c.dependentRole().equals(Optional.of(Role.PROMOTED))
-            || (c.score() < 0 && c.score() > -Scores.INFINITY);
+    boolean mayYield = c.ofPromoted() || (c.score() < 0 && c.score() > -Scores.INFINITY);
     place(c.primary(), null);
-    Scores before = mayYield ? places.scores(r).copy() : places.scores(r);
+    Scores scores = places.scores(r);
+    Scores before = mayYield ? scores.copy() : scores;
     colocation.follow(r, c);
-    if (mayYield && !ColocationScores.anyAvailable(places, places.scores(r))) {
-      places
-          .scores(r)
-          .adopt(
-              before,
-              (node, difference) ->
-                  Reason.of(
-                          "colocation", "colocation " + c.id() + " yields: it would leave no node")
-                      .by(c.id(), c.position())
-                      .scoring(difference));
+    if (mayYield && !ColocationScores.anyAvailable(places, scores)) {
+      String text = "colocation " + c.id() + " yields: it would leave no node";
+      Reason yields = Reason.of("colocation", text).by(c.id(), c.position());
+      scores.adopt(before, (node, difference) -> yields.scoring(difference));
     }
   }
 
@@ -229,7 +209,7 @@ public final class Placer {
 
   private Reason leftAlone(Resource r) {
     if (r.blocked) {
-      return Reason.of("blocked", r + " is blocked: " + r.blockReason);
+      return r.whyBlocked();
     }
     if (places.facts.nothingToFenceWith) {
       return Reason.of("no-fence-device", "fencing is on, but no fence device is defined");
@@ -257,7 +237,7 @@ public final class Placer {
     if (best == null
         || places.score(r, best) < 0
         || !(best.available() || best.kind == Node.Kind.GUEST)) {
-      if (!places.nextRole(r).equals(Optional.of(Role.STOPPED))) {
+      if (!places.of(r).becomes(Role.STOPPED)) {
         places.of(r).setNextRole(Role.STOPPED, Reason.of("no-node", "no node may run " + r));
       }
       return;

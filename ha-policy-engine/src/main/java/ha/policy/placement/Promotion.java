@@ -53,13 +53,9 @@ final class Promotion {
   public void addScores(Resource clone) {
     for (Resource instance : clone.children) {
       for (Node node : places.facts.nodes) {
-        if (!places.allows(instance, node) || places.score(instance, node) < 0) {
-          continue;
-        }
-        int score = score(instance, node).orElse(0);
+        int score = places.score(instance, node) < 0 ? 0 : score(instance, node).orElse(0);
         if (score > 0) {
-          Reason why = reason("promotion", new Sentence("promotion score"), score);
-          places.scores(instance).add(node.index, score, why);
+          places.scores(instance).add(node.index, score, reason("promotion score", score));
         }
       }
     }
@@ -76,46 +72,37 @@ final class Promotion {
         places.scores(clone).set(node.index, wanted.get(node.index));
       }
     }
-    Map<Resource, Integer> rank = rank(places, clone, wanted);
+    Map<Resource, Integer> rank = rank(clone, wanted);
     List<Resource> order = new ArrayList<>(clone.children);
     order.sort(new Precedence(places, clone, rank));
     int[] promotedOn = new int[places.facts.nodes.size()];
     int promoted = 0;
     for (Resource instance : order) {
-      Optional<Reason> refusal =
-          promoted >= clone.limits.promoted()
-              ? Optional.of(
-                  Reason.of(
-                      "promoted-max", clone + " has its " + clone.limits.promoted() + " promoted"))
-              : refusal(clone, instance, wanted, promotedOn);
+      Optional<Reason> refusal = refusal(clone, instance, wanted, promoted, promotedOn);
       if (refusal.isEmpty()) {
         Node node = places.placeOf(instance);
         if (node != null) {
           promotedOn[node.index]++;
         }
         promoted++;
-        setRole(places, instance, Role.PROMOTED, promotionReason(instance));
+        Reason best =
+            reason(
+                instance + " has the best promotion score", places.of(instance).promotionPriority);
+        setRole(instance, Role.PROMOTED, best);
       } else if (places.placeOf(instance) != null) {
-        setRole(places, instance, Role.UNPROMOTED, refusal.get());
+        setRole(instance, Role.UNPROMOTED, refusal.get());
       }
     }
   }
 
-  private Reason promotionReason(Resource instance) {
-    return reason(
-        "promotion",
-        new Sentence(instance + " has the best promotion score"),
-        places.of(instance).promotionPriority);
-  }
-
-  private static void setRole(Placements places, Resource r, Role role, Reason why) {
+  private void setRole(Resource r, Role role, Reason why) {
     if (r.isPrimitive()) {
-      if (places.nextRole(r).equals(Optional.of(Role.STOPPED)) && places.assigned(r) == null) {
+      if (places.of(r).becomes(Role.STOPPED) && places.assigned(r) == null) {
         return;
       }
       places.of(r).setNextRole(role, why);
     }
-    r.children.forEach(child -> setRole(places, child, role, why));
+    r.children.forEach(child -> setRole(child, role, why));
   }
 
   /** Sums what speaks for promoting an instance where it was placed. */
@@ -146,7 +133,7 @@ final class Promotion {
     place.promote(score.orElse(-1), Reason.of("promotion", says));
     for (Place.PromotedScore location : place.promotedLocations) {
       if (location.node() == node) {
-        place.promotionPriority = Scores.sum(place.promotionPriority, location.score());
+        place.addPriority(location.score());
         place.promotionReasons.add(location.reason());
       }
     }
@@ -192,36 +179,20 @@ final class Promotion {
       }
     }
     for (Colocation c : Colocations.of(places, clone)) {
-      if (c.dependentRole().equals(Optional.of(Role.PROMOTED))) {
-        table =
-            wishes.add(
-                c.primary(),
-                table,
-                c.attribute(),
-                c.score() / (double) Scores.INFINITY,
-                false,
-                c.score() < Scores.INFINITY,
-                false);
+      if (c.ofPromoted()) {
+        table = wishes.add(c.primary(), table, c, 1, false, !c.mandatory(), false);
       }
     }
     for (Colocation c : Colocations.dependingOn(places, clone)) {
       if (c.primaryRole().equals(Optional.of(Role.PROMOTED)) && c.influences()) {
-        table =
-            wishes.add(
-                c.dependent(),
-                table,
-                c.attribute(),
-                c.score() / (double) Scores.INFINITY,
-                true,
-                true,
-                false);
+        table = wishes.add(c.dependent(), table, c, 1, true, true, false);
       }
     }
     return table;
   }
 
   /** The instances' priorities with how much their nodes are wanted. */
-  private static Map<Resource, Integer> rank(Placements places, Resource clone, Scores wanted) {
+  private Map<Resource, Integer> rank(Resource clone, Scores wanted) {
     Map<Resource, Integer> rank = new LinkedHashMap<>();
     for (Resource instance : clone.children) {
       Node node = places.placeOf(instance);
@@ -241,7 +212,11 @@ final class Promotion {
 
   /** Why the instance cannot be promoted; empty if it can. */
   private Optional<Reason> refusal(
-      Resource clone, Resource instance, Scores wanted, int[] promotedOn) {
+      Resource clone, Resource instance, Scores wanted, int promoted, int[] promotedOn) {
+    if (promoted >= clone.limits.promoted()) {
+      return Optional.of(
+          Reason.of("promoted-max", clone + " has its " + clone.limits.promoted() + " promoted"));
+    }
     Node node = places.placeOf(instance);
     boolean incomplete = instance.primitives().stream().anyMatch(p -> places.assigned(p) == null);
     if (node == null || incomplete) {
@@ -264,7 +239,7 @@ final class Promotion {
     if (!node.available()) {
       return node.unavailability().map(meaning -> Reason.of("node", meaning));
     }
-    Optional<Resource> container = places.facts.connections.containerOf(node);
+    Optional<Resource> container = node.container();
     if (container.isPresent() && places.assigned(container.get()) == null) {
       return Optional.of(Reason.of("no-node", "no node may run what holds " + node));
     }
@@ -351,7 +326,7 @@ final class Promotion {
         .orElse(instance.id.value());
   }
 
-  private static Reason reason(String rule, Meaning meaning, int score) {
-    return Reason.of(rule, meaning).scoring(Score.of(score));
+  private static Reason reason(String text, int score) {
+    return Reason.of("promotion", text).scoring(Score.of(score));
   }
 }

@@ -1,7 +1,6 @@
 package ha.policy.placement;
 
 import ha.model.plan.Reason;
-import ha.policy.facts.Connections;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 
@@ -10,21 +9,20 @@ public final class RemotePlacement {
   private RemotePlacement() {}
 
   public static void apply(Placements places) {
-    Connections connections = places.facts.connections;
+
     for (Resource r : places.facts.all) {
       if (!r.isPrimitive()) {
         continue;
       }
-      if (connections.isConnection(r)) {
+      if (r.isConnection()) {
         keepOffRemoteNodes(places, r, "a connection starts from a member");
       }
-      if (connections.guestIn(r).isPresent() && !connections.mayRunAnywhere(r)) {
+      if (r.guest().isPresent() && !r.anyHost) {
         keepOffRemoteNodes(places, r, "what holds a guest runs on a member");
       }
-      connections
-          .containerOf(r)
-          .filter(container -> !connections.isConnection(r))
-          .flatMap(connections::guestIn)
+      r.container
+          .filter(container -> !r.isConnection())
+          .flatMap(Resource::guest)
           .ifPresent(guest -> keepInside(places, r, guest));
     }
   }
@@ -32,7 +30,7 @@ public final class RemotePlacement {
   private static void keepOffRemoteNodes(Placements places, Resource r, String why) {
     for (Node node : places.facts.nodes) {
       if (node.remote()) {
-        ban(places, r, node, r + " does not run on " + node + ": " + why);
+        places.ban(r, node, Reason.of("container", r + " does not run on " + node + ": " + why));
       }
     }
   }
@@ -40,12 +38,8 @@ public final class RemotePlacement {
   private static void keepInside(Placements places, Resource r, Node guest) {
     for (Node node : places.facts.nodes) {
       if (node != guest) {
-        ban(places, r, node, r + " lives in " + guest);
+        places.ban(r, node, Reason.of("container", r + " lives in " + guest));
       }
     }
-  }
-
-  private static void ban(Placements places, Resource r, Node node, String why) {
-    places.ban(r, node, Reason.of("container", why));
   }
 }

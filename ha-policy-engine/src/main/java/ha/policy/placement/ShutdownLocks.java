@@ -24,7 +24,7 @@ public final class ShutdownLocks {
           r.isPrimitive()
               && r.cloneOf().isEmpty()
               && !r.isFenceDevice()
-              && !places.facts.connections.isConnection(r)
+              && !r.isConnection()
               && (r.parent == null || r.parent.isGroup());
       if (lockable) {
         node(places, r).ifPresent(node -> bind(places, r, node));

@@ -25,40 +25,28 @@ final class Wishes {
   public void listen(Resource r, boolean onlyNonNegative) {
     for (Colocation c : Colocations.dependingOn(places, r)) {
       if (c.influences()) {
-        listen(r, c.dependent(), c, onlyNonNegative);
-      }
-    }
-  }
-
-  private void listen(Resource r, Resource dependent, Colocation c, boolean onlyNonNegative) {
-    Scores work =
-        add(
-            dependent,
-            places.scores(r),
-            c.attribute(),
-            c.score() / (double) Scores.INFINITY,
-            onlyNonNegative,
-            true,
-            false);
-    places
-        .scores(r)
-        .adopt(
-            work,
+        Scores scores = places.scores(r);
+        Resource dependent = c.dependent();
+        scores.adopt(
+            add(dependent, scores, c, 1, onlyNonNegative, true, false),
             (node, difference) ->
                 ColocationScores.reason(c, dependent, Relation.WISHES, difference.value()));
+      }
+    }
   }
 
   /**
    * The table with the wishes of {@code r} and of all that depend on it (or, {@code upward}, that
    * it depends on) added.
    *
+   * @param sign by which the score of the colocation is multiplied
    * @param rollback give the table back unchanged if it would leave no node
    */
   public Scores add(
       Resource r,
       Scores table,
-      String attribute,
-      double factor,
+      Colocation c,
+      int sign,
       boolean onlyNonNegative,
       boolean rollback,
       boolean upward) {
@@ -66,18 +54,16 @@ final class Wishes {
       return table;
     }
     asked.set(r.index);
+    double factor = (double) sign * c.score() / Scores.INFINITY;
     try {
       if (r.isGroup() && !r.children.isEmpty()) {
         Resource first = r.children.getFirst();
-        Scores work = add(first, table, attribute, factor, onlyNonNegative, rollback, upward);
-        boolean apart =
-            upward
-                && !places.of(r).assigning
-                && places.of(r).provisional; // else it passed these to the first
+        Scores work = add(first, table, c, sign, onlyNonNegative, rollback, upward);
+        boolean apart = upward && !places.of(r).begun(); // else it passed these to the first
         return apart ? settled(others(r, work, factor, onlyNonNegative, rollback, true)) : work;
       }
       Scores work = table.workingCopy();
-      addMatching(work, r, attribute, factor, onlyNonNegative);
+      addMatching(work, r, c.attribute(), factor, onlyNonNegative);
       if (!ColocationScores.anyAvailable(places, work)) {
         return rollback ? table : work;
       }
@@ -122,15 +108,8 @@ final class Wishes {
     Scores work = table;
     for (Colocation c : list) {
       if (upward || c.influences()) {
-        work =
-            add(
-                upward ? c.primary() : c.dependent(),
-                work,
-                c.attribute(),
-                (factor < 0 ? -1.0 : 1.0) * c.score() / Scores.INFINITY,
-                onlyNonNegative,
-                rollback,
-                upward);
+        Resource other = upward ? c.primary() : c.dependent();
+        work = add(other, work, c, factor < 0 ? -1 : 1, onlyNonNegative, rollback, upward);
       }
     }
     return work;

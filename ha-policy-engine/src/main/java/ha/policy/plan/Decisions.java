@@ -34,7 +34,7 @@ final class Decisions {
     this.verdicts = verdicts;
     this.r = r;
     this.from = r.role;
-    this.to = graph.nextRole(r).orElse(Role.STOPPED);
+    this.to = graph.nextRole(r);
     this.current = graph.places.current(r);
     this.next = graph.assigned(r);
     this.start = graph.action(r, "start", next);
@@ -60,7 +60,7 @@ final class Decisions {
       }
       add(reasons, because.reason);
     }
-    add(reasons, graph.nextRoleReason(r).orElse(null));
+    add(reasons, graph.nextRoleReason(r));
     boolean goes = verdict.kind() == Kind.STOP || verdict.kind() == Kind.REMAIN_STOPPED;
     return new Decision(
         r.id,

@@ -2,7 +2,6 @@ package ha.policy.plan;
 
 import ha.model.definition.OperationDefinition;
 import ha.policy.actions.ActionGraph;
-import ha.policy.facts.GivenParameters;
 import ha.policy.facts.Node;
 import ha.policy.facts.OperationOptions;
 import ha.policy.facts.Resource;
@@ -56,13 +55,13 @@ final class Inputs {
         OperationOptions.parameters(graph.facts, r, operation, interval, node);
     return new Input(
         OperationOptions.run(graph.facts, r, operation, interval),
-        GivenParameters.of(graph.facts, r, node, own, graph.hostOf(r)),
+        OperationOptions.given(graph.facts, r, node, own, graph.hostOf(r)),
         new TreeMap<>(own));
   }
 
   private boolean sameEverywhere(Resource r, String operation, Duration interval) {
     return !r.hasRuledParameters()
-        && !graph.facts.connections.isConnection(r)
+        && !r.isConnection()
         && OperationOptions.find(r, operation, interval)
             .map(OperationDefinition::parameters)
             .filter(AttributeSets::haveRules)

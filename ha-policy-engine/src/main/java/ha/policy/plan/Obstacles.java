@@ -5,7 +5,6 @@ import ha.model.Score;
 import ha.model.plan.Decision;
 import ha.model.plan.Meaning.Unavailable;
 import ha.model.plan.NodeVerdict;
-import ha.model.plan.Problem;
 import ha.model.plan.Reason;
 import ha.policy.actions.ActionGraph;
 import ha.policy.facts.Resource;
@@ -33,8 +32,7 @@ final class Obstacles {
               + decision.to().or(decision::from).map(n -> " on " + n).orElse("")
               + " but cannot: "
               + decision.reasons().stream().findFirst().map(Reason::text).orElse("it is blocked");
-      graph.facts.problem(
-          Problem.Severity.ERROR,
+      graph.facts.error(
           r,
           null,
           text,
@@ -50,16 +48,14 @@ final class Obstacles {
     }
     boolean nowhere = graph.assigned(r) == null;
     if (nowhere) {
-      graph.facts.problem(
-          Problem.Severity.WARNING,
+      graph.facts.warn(
           r,
           null,
           "no node may run " + r + ": " + obstacles(decision.nodes()),
           "it starts as soon as a node may run it",
           remedy(decision));
     } else {
-      graph.facts.problem(
-          Problem.Severity.WARNING,
+      graph.facts.warn(
           r,
           null,
           r

@@ -151,7 +151,7 @@ public final class PlanWriter {
 
   /** The end of a guest comes with that of its container. */
   private PlannedAction guestFence(Action a, Reason reason) {
-    Optional<Resource> held = graph.facts.connections.containerOf(node(a));
+    Optional<Resource> held = node(a).container();
     ResourceId container = held.map(r -> r.id).orElse(new ResourceId(node(a).name.value()));
     return new PlannedAction.Milestone(
         container,
