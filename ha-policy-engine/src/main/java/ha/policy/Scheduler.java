@@ -20,11 +20,10 @@ import ha.policy.facts.HistoryReader;
 import ha.policy.facts.LostTickets;
 import ha.policy.facts.NodeStandings;
 import ha.policy.facts.Resource;
-import ha.policy.ordering.ApartOrderings;
+import ha.policy.ordering.Circles;
+import ha.policy.ordering.ColocationOrderings;
 import ha.policy.ordering.ConstraintOrderings;
 import ha.policy.ordering.ContainerOrderings;
-import ha.policy.ordering.Dependents;
-import ha.policy.ordering.Impasses;
 import ha.policy.ordering.LoadOrderings;
 import ha.policy.ordering.Migrations;
 import ha.policy.ordering.Notifications;
@@ -119,8 +118,7 @@ public final class Scheduler {
     RemoteOrderings.apply(graph);
     Unfencing.create(graph);
     FenceActions.create(graph);
-    Dependents.link(graph);
-    ApartOrderings.apply(graph);
+    ColocationOrderings.apply(graph);
     ContainerOrderings.afterStops(graph);
     ProbeOrderings.apply(graph);
     Migrations.mark(graph);
@@ -131,7 +129,7 @@ public final class Scheduler {
     LoadOrderings.apply(graph);
     Notifications.create(graph);
     ContainerOrderings.untangle(graph);
-    Impasses.open(graph);
+    Circles.open(graph);
     return graph;
   }
 }

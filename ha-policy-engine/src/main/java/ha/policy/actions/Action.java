@@ -1,5 +1,6 @@
 package ha.policy.actions;
 
+import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.plan.Reason;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
@@ -60,7 +61,7 @@ public final class Action {
   public int requiredRunnable;
   public @Nullable Node migrationSource;
   public @Nullable Node migrationTarget;
-  public @Nullable String fenceMode;
+  public FenceMode fenceMode = FenceMode.REBOOT;
   private @Nullable SortedMap<String, String> environment;
 
   /** Why it is required. */

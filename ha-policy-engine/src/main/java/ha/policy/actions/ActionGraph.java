@@ -75,9 +75,8 @@ public final class ActionGraph {
     return connection.isConnection()
         ? connection
             .container
-            .filter(container -> container.inBundle())
-            .map(container ->
-                assigned(container) == null ? container.current() : assigned(container))
+            .filter(Resource::inBundle)
+            .map(c -> assigned(c) == null ? c.current() : assigned(c))
         : Optional.empty();
   }
 
@@ -94,6 +93,20 @@ public final class ActionGraph {
   /** The resource's actions for this operation that do not recur, as they are at this moment. */
   public List<Action> actions(Resource r, String operation) {
     return List.copyOf(of(r).once(operation));
+  }
+
+  /** The same of several resources, one after the other. */
+  public List<Action> actions(List<Resource> resources, String operation) {
+    List<Action> all = new ArrayList<>();
+    for (Resource r : resources) {
+      all.addAll(of(r).once(operation));
+    }
+    return all;
+  }
+
+  /** Those with which the operation is complete: of what has parts, a milestone. */
+  public List<Action> ends(Resource r, String operation) {
+    return actions(r, r.isPrimitive() ? operation : Milestones.end(operation));
   }
 
   /** Where the resource is going to be looked for: it may be found. */
@@ -130,6 +143,16 @@ public final class ActionGraph {
     return there != null ? there : make(Action.Kind.MILESTONE, r, name, Duration.ZERO, null);
   }
 
+  /** The milestone at which the operation is complete for all parts. */
+  public Action end(Resource whole, String operation) {
+    return milestone(whole, Milestones.end(operation));
+  }
+
+  /** The milestone at which everybody was told that the operation is complete. */
+  public Action told(Resource clone, String operation) {
+    return milestone(clone, Milestones.told(operation));
+  }
+
   /**
    * An operation that will not be done, made where there is none, so that what would wait for it is
    * known.
@@ -159,6 +182,25 @@ public final class ActionGraph {
     order(first, then, "", SourcePosition.NONE, effects);
   }
 
+  /** Orders each of the first before each of the others. */
+  public void order(List<Action> firsts, List<Action> thens, Edge.Effect... effects) {
+    order(firsts, thens, "", SourcePosition.NONE, effects);
+  }
+
+  /** The same because a definition says so. */
+  public void order(
+      List<Action> firsts,
+      List<Action> thens,
+      String definition,
+      SourcePosition position,
+      Edge.Effect... effects) {
+    for (int i = 0; i < firsts.size(); i++) {
+      for (int j = 0; j < thens.size(); j++) {
+        order(firsts.get(i), thens.get(j), definition, position, effects);
+      }
+    }
+  }
+
   /** Orders two actions because a definition says so. */
   public void order(
       Action first,
@@ -176,7 +218,7 @@ public final class ActionGraph {
 
   /** Takes an order back. */
   public void waive(Edge edge) {
-    edge.first().outgoing.remove(edge);
-    edge.then().incoming.remove(edge);
+    edge.first.outgoing.remove(edge);
+    edge.then.incoming.remove(edge);
   }
 }

@@ -3,52 +3,34 @@ package ha.policy.actions;
 import ha.policy.actions.Edge.Effect;
 import ha.policy.facts.BundleReplica;
 import ha.policy.facts.Resource;
-import java.util.ArrayList;
-import java.util.List;
 
 /** How the parts of a bundle wait for each other. */
 public final class BundleActions {
-  private final ActionGraph graph;
-  private final Resource bundle;
-
-  private BundleActions(ActionGraph graph, Resource bundle) {
-    this.graph = graph;
-    this.bundle = bundle;
-  }
+  private BundleActions() {}
 
   /** Orders addresses before containers, and the child within the milestones of the bundle. */
   public static void order(ActionGraph graph, Resource bundle) {
-    BundleActions actions = new BundleActions(graph, bundle);
+
     for (BundleReplica replica : graph.facts.bundles.of(bundle)) {
-      replica.address().ifPresent(address -> actions.address(address, replica.container()));
+      replica.address().ifPresent(address -> address(graph, address, replica.container()));
     }
-    bundle.children.stream().filter(Resource::isClone).forEach(actions::child);
+    bundle.children.stream()
+        .filter(Resource::isClone)
+        .forEach(clone -> child(graph, bundle, clone));
   }
 
-  private void address(Resource address, Resource container) {
-    for (Action up : graph.actions(address, "start")) {
-      for (Action start : graph.actions(container, "start")) {
-        graph.order(up, start, Effect.NEEDS_FIRST);
-      }
-    }
-    for (Action stop : graph.actions(container, "stop")) {
-      for (Action down : graph.actions(address, "stop")) {
-        graph.order(stop, down);
-      }
-    }
+  private static void address(ActionGraph graph, Resource address, Resource container) {
+    graph.order(
+        graph.actions(address, "start"), graph.actions(container, "start"), Effect.NEEDS_FIRST);
+    graph.order(graph.actions(container, "stop"), graph.actions(address, "stop"));
   }
 
-  private void child(Resource clone) {
-    List<String> operations = new ArrayList<>(List.of("start", "stop"));
-    if (bundle.promotable) {
-      operations.addAll(List.of("promote", "demote"));
-    }
-    for (String operation : operations) {
-      String end = Milestones.end(operation);
-      String told = clone.notify ? Milestones.told(operation) : end;
+  private static void child(ActionGraph graph, Resource bundle, Resource clone) {
+    for (String operation : Milestones.operations(bundle.promotable)) {
       graph.order(
           graph.milestone(bundle, operation), graph.milestone(clone, operation), Effect.FIRST_TOO);
-      graph.order(graph.milestone(clone, told), graph.milestone(bundle, end), Effect.THEN_TOO);
+      Action done = clone.notify ? graph.told(clone, operation) : graph.end(clone, operation);
+      graph.order(done, graph.end(bundle, operation), Effect.THEN_TOO);
     }
   }
 
@@ -58,13 +40,9 @@ public final class BundleActions {
    */
   public static void orderProbes(ActionGraph graph) {
     for (BundleReplica replica : graph.facts.bundles.all()) {
-      replica
-          .connection()
-          .ifPresent(connection -> {
-            for (Action probe : graph.actions(connection, "monitor")) {
-              afterContainer(graph, replica.container(), probe);
-            }
-          });
+      for (Action probe : graph.actions(replica.connection().stream().toList(), "monitor")) {
+        afterContainer(graph, replica.container(), probe);
+      }
       if (replica.bundle().limits.perNode() == 1) {
         beforeOthers(graph, replica);
       }

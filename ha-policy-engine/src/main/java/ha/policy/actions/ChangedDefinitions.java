@@ -52,7 +52,7 @@ public final class ChangedDefinitions {
     if (recurs && OperationOptions.find(r, op.operation(), op.interval()).isEmpty()) {
       return;
     }
-    Verdict verdict = Comparison.of(graph.facts, r, node, op, graph.hostOf(r));
+    Verdict verdict = verdict(history, op);
     if (verdict == Verdict.SAME || isTakenOver(history, op)) {
       return;
     }
@@ -83,13 +83,11 @@ public final class ChangedDefinitions {
             .filter(other -> other.operation().equals(Reloads.RELOAD))
             .filter(
                 reload -> reload.given().parametersDigest().equals(op.given().parametersDigest()))
-            .map(reload ->
-                Comparison.of(
-                    graph.facts,
-                    history.resource(),
-                    history.node(),
-                    reload,
-                    graph.hostOf(history.resource())))
-            .anyMatch(verdict -> verdict == Verdict.SAME);
+            .anyMatch(reload -> verdict(history, reload) == Verdict.SAME);
+  }
+
+  private Verdict verdict(DecisionFacts.History history, OperationRecord op) {
+    Resource r = history.resource();
+    return Comparison.of(graph.facts, r, history.node(), op, graph.hostOf(r));
   }
 }

@@ -62,18 +62,13 @@ public final class Cleanup {
     if ((!r.unique && r.instance > 0) || !managed(graph, r, node)) {
       return;
     }
-    Action clear =
-        clear(
-            graph,
-            r,
-            node,
-            Reason.of(
-                "failures",
-                gone
-                    ? r + " is not defined any longer"
-                    : over
-                        ? r.base() + " was tried again on " + node + ", and runs"
-                        : "the failures of " + r.base() + " on " + node + " have expired"));
+    String why =
+        gone
+            ? r + " is not defined any longer"
+            : over
+                ? r.base() + " was tried again on " + node + ", and runs"
+                : "the failures of " + r.base() + " on " + node + " have expired";
+    Action clear = clear(graph, r, node, Reason.of("failures", why));
     if (gone) {
       graph.actions(r, "stop").forEach(stop -> graph.order(clear, stop));
     }

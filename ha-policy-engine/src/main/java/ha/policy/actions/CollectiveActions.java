@@ -35,16 +35,11 @@ public final class CollectiveActions {
   }
 
   private static void milestones(ActionGraph graph, Resource r, boolean promotable) {
-    List<String> operations =
-        promotable ? List.of("start", "stop", "promote", "demote") : List.of("start", "stop");
-    for (String operation : operations) {
-      graph.order(graph.milestone(r, operation), graph.milestone(r, Milestones.end(operation)));
+    for (String operation : Milestones.operations(promotable)) {
+      graph.order(graph.milestone(r, operation), graph.end(r, operation));
       if (r.isClone() && r.notify) {
         graph.order(
-            graph.milestone(r, Milestones.end(operation)),
-            graph.milestone(r, Milestones.told(operation)),
-            Effect.THEN_TOO,
-            Effect.NEEDS_FIRST);
+            graph.end(r, operation), graph.told(r, operation), Effect.THEN_TOO, Effect.NEEDS_FIRST);
       }
     }
     graph.order(graph.milestone(r, "stopped"), graph.milestone(r, "start"));
@@ -84,20 +79,18 @@ public final class CollectiveActions {
   /** A member starts after the one before it, and stops before it. */
   private static void chain(ActionGraph graph, Resource group, Resource previous, Resource member) {
     String id = group.definition.id().value();
-    for (Action start : graph.actions(member, "start")) {
-      graph.order(
-          Starts.of(graph, previous),
-          start,
-          id,
-          group.position(),
-          Effect.THEN_TOO,
-          Effect.NEEDS_FIRST);
-    }
-    for (Action promote : graph.actions(member, "promote")) {
-      for (Action before : graph.actions(previous, "promote")) {
-        graph.order(before, promote, Effect.THEN_TOO, Effect.NEEDS_FIRST);
-      }
-    }
+    graph.order(
+        List.of(Starts.of(graph, previous)),
+        graph.actions(member, "start"),
+        id,
+        group.position(),
+        Effect.THEN_TOO,
+        Effect.NEEDS_FIRST);
+    graph.order(
+        graph.actions(previous, "promote"),
+        graph.actions(member, "promote"),
+        Effect.THEN_TOO,
+        Effect.NEEDS_FIRST);
     downChain(graph, group, previous, member);
   }
 
@@ -105,11 +98,13 @@ public final class CollectiveActions {
       ActionGraph graph, Resource group, Resource previous, Resource member) {
     String id = group.definition.id().value();
     for (String down : List.of("stop", "demote")) {
-      for (Action first : graph.actions(member, down)) {
-        for (Action then : graph.actions(previous, down)) {
-          graph.order(first, then, id, group.position(), Effect.FIRST_TOO, Effect.NEEDS_FIRST_DONE);
-        }
-      }
+      graph.order(
+          graph.actions(member, down),
+          graph.actions(previous, down),
+          id,
+          group.position(),
+          Effect.FIRST_TOO,
+          Effect.NEEDS_FIRST_DONE);
     }
   }
 
@@ -137,10 +132,7 @@ public final class CollectiveActions {
 
   /** Who waits for a promotion waits in vain where nothing is promoted. */
   private static void neverPromoted(ActionGraph graph, Resource whole) {
-    boolean any =
-        whole.acting("promote").stream()
-            .anyMatch(part -> !graph.actions(part, "promote").isEmpty());
-    if (whole.promotable && !any) {
+    if (whole.promotable && graph.actions(whole.acting("promote"), "promote").isEmpty()) {
       graph
           .milestone(whole, "promoted")
           .forbid(Reason.of("no-instance", "no instance of " + whole + " can be promoted"));
@@ -153,23 +145,13 @@ public final class CollectiveActions {
       Resource later = instances.get(i);
       for (Resource earlier : instances.subList(0, i)) {
         for (String up : List.of("start", "promote")) {
-          before(graph, earlier, later, up);
+          graph.order(graph.ends(earlier, up), graph.actions(later, up));
         }
         for (String down : List.of("stop", "demote")) {
-          before(graph, later, earlier, down);
+          graph.order(graph.ends(later, down), graph.actions(earlier, down));
         }
       }
     }
-  }
-
-  private static void before(ActionGraph graph, Resource one, Resource other, String operation) {
-    for (Action first : ends(graph, one, operation)) {
-      graph.actions(other, operation).forEach(then -> graph.order(first, then));
-    }
-  }
-
-  private static List<Action> ends(ActionGraph graph, Resource part, String operation) {
-    return graph.actions(part, part.isPrimitive() ? operation : Milestones.end(operation));
   }
 
   private static boolean up(
@@ -178,24 +160,18 @@ public final class CollectiveActions {
     for (Action begin : begins) {
       graph.order(graph.milestone(whole, operation), begin, Effect.FIRST_TOO, Effect.NEEDS_FIRST);
     }
-    for (Action end : ends(graph, part, operation)) {
-      graph.order(
-          end, graph.milestone(whole, Milestones.end(operation)), Effect.THEN_TOO, completeness);
+    for (Action end : graph.ends(part, operation)) {
+      graph.order(end, graph.end(whole, operation), Effect.THEN_TOO, completeness);
     }
     return !begins.isEmpty();
   }
 
   private static void down(ActionGraph graph, Resource whole, Resource part, String operation) {
-    List<Action> begins = graph.actions(part, operation);
-    for (Action begin : begins) {
+    for (Action begin : graph.actions(part, operation)) {
       graph.order(graph.milestone(whole, operation), begin, Effect.FIRST_TOO);
     }
-    for (Action end : ends(graph, part, operation)) {
-      graph.order(
-          end,
-          graph.milestone(whole, Milestones.end(operation)),
-          Effect.THEN_TOO,
-          Effect.NEEDS_FIRST_DONE);
+    for (Action end : graph.ends(part, operation)) {
+      graph.order(end, graph.end(whole, operation), Effect.THEN_TOO, Effect.NEEDS_FIRST_DONE);
     }
   }
 }

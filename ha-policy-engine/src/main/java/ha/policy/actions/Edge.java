@@ -4,15 +4,19 @@ import ha.model.definition.SourcePosition;
 
 /** {@code first} ends before {@code then} begins, if both are done; and what more follows. */
 public final class Edge {
-  private final Action first;
-  private final Action then;
-  private final Effect[] effects;
+  public final Action first;
+  public final Action then;
+
+  /** In the order in which they are applied. Not to be changed. */
+  public final Effect[] effects;
+
+  /** The id of the definition that says so; empty where none does. */
+  public final String definition;
+
+  public final SourcePosition position;
 
   /** The effects as bits: nothing is asked for as often. */
   private final int bits;
-
-  private final String definition;
-  private final SourcePosition position;
 
   Edge(Action first, Action then, Effect[] effects, String definition, SourcePosition position) {
     this.first = first;
@@ -57,33 +61,6 @@ public final class Edge {
     Effect(int bit) {
       this.bit = bit;
     }
-  }
-
-  public Action first() {
-    return first;
-  }
-
-  public Action then() {
-    return then;
-  }
-
-  /** How many effects follow. */
-  public int effects() {
-    return effects.length;
-  }
-
-  /** The effect that is applied as the one with this number, from 0. */
-  public Effect effect(int number) {
-    return effects[number];
-  }
-
-  /** The id of the definition that says so; empty where none does. */
-  public String definition() {
-    return definition;
-  }
-
-  public SourcePosition position() {
-    return position;
   }
 
   /** Whether the plan keeps the order, if both are done. */

@@ -53,20 +53,21 @@ public final class FenceActions {
     for (Node node : graph.facts.nodes) {
       if (node.kind == Node.Kind.GUEST && node.doubtful && graph.facts.canFence(node)) {
         Action fence = GuestFencing.fence(graph, node);
-        GuestFencing.withHost(graph, fence, fences);
+        GuestFencing.withHost(graph, node, fence, fences);
         whatWaits(node, fence);
       }
     }
   }
 
   private Action fence(Node node) {
-    String mode = graph.facts.options.fenceMode() == FenceMode.OFF ? "off" : "reboot";
-    Action fence = graph.make(Action.Kind.FENCE, null, mode, Duration.ZERO, node);
+    FenceMode mode = graph.facts.options.fenceMode();
+    String name = mode == FenceMode.OFF ? "off" : "reboot";
+    Action fence = graph.make(Action.Kind.FENCE, null, name, Duration.ZERO, node);
     fence.fenceMode = mode;
     Unavailable why = node.mustBeFenced();
     fence.require(Reason.of("fencing", why));
     whatWaits(node, fence);
-    forgottenAfter(graph, fence, node);
+    forgottenAfter(fence, node);
     graph.facts.warn(null, node, why.text(), "it is fenced, then what ran there is recovered", "");
     return fence;
   }
@@ -74,7 +75,7 @@ public final class FenceActions {
   /**
    * That the connection failed is forgotten when its node was fenced: then it may be tried again.
    */
-  private static void forgottenAfter(ActionGraph graph, Action fence, Node node) {
+  private void forgottenAfter(Action fence, Node node) {
     node
         .connection
         .filter(connection -> RemoteFailures.reconnects(graph.facts, connection))
@@ -96,10 +97,7 @@ public final class FenceActions {
   /** What a fenced node was to stop is stopped by the fence. */
   private void implied(Resource r, Node node, Action fence) {
     boolean failedHere = node.online && r.failed && r.active.contains(node);
-    boolean waits =
-        failedHere
-            || r.requires == Resource.Requires.FENCING
-            || r.requires == Resource.Requires.UNFENCING;
+    boolean waits = failedHere || r.needsFencing();
     for (String operation : List.of("stop", "demote")) {
       for (Action action : graph.actions(r, operation)) {
         if (action.node == node) {

@@ -24,34 +24,27 @@ final class GuestFencing {
             .isPresent();
     FenceMode mode = comesBack ? FenceMode.REBOOT : FenceMode.OFF;
     Action fence = graph.make(Action.Kind.FENCE, null, mode.name(), Duration.ZERO, guest);
-    fence.fenceMode = mode.name().toLowerCase(java.util.Locale.ROOT);
+    fence.fenceMode = mode;
     fence.pseudo = true;
     fence.require(Reason.of("fencing", new Unavailable(guest.name, Because.LOST_GUEST)));
     List<Action> ends =
         container.filter(Resource::isActive).map(c -> graph.actions(c, "stop")).orElse(List.of());
-    for (Action end : ends) {
-      graph.order(end, fence, Effect.THEN_TOO);
-    }
+    graph.order(ends, List.of(fence), Effect.THEN_TOO);
     if (ends.isEmpty()) {
-      Optional<Resource> connection = guest.connection;
-      connection.ifPresent(c -> graph.actions(c, "stop").forEach(s -> graph.order(s, fence)));
+      guest.connection.ifPresent(c -> graph.order(graph.actions(c, "stop"), List.of(fence)));
     }
     return fence;
   }
 
   /** Where the container's host is fenced, the guest is gone with it, and its stop is no act. */
-  static void withHost(ActionGraph graph, Action fence, List<Action> others) {
-    Node guest = fence.node;
-    if (guest == null) {
-      return;
-    }
+  static void withHost(ActionGraph graph, Node guest, Action fence, List<Action> others) {
     for (Resource container : guest.container().stream().toList()) {
       for (Action end : graph.actions(container, "stop")) {
         for (Action other : others) {
           if (end.pseudo && other.node == end.node) {
             graph.order(other, fence, Effect.THEN_TOO);
             List.copyOf(end.outgoing).stream()
-                .filter(edge -> edge.then() == fence)
+                .filter(edge -> edge.then == fence)
                 .forEach(graph::waive);
             graph.probes(container).forEach(probe -> graph.order(probe, fence, Effect.GIVES_WAY));
           }

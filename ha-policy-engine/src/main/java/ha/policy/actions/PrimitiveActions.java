@@ -6,6 +6,7 @@ import ha.model.plan.Reason;
 import ha.policy.actions.Edge.Effect;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ public final class PrimitiveActions {
   private final ActionGraph graph;
   private final Resource r;
   private final @Nullable Node chosen;
+  private final Role next;
   private boolean needStop;
   private boolean needPromote;
 
@@ -26,6 +28,7 @@ public final class PrimitiveActions {
     this.graph = graph;
     this.r = r;
     this.chosen = graph.assigned(r);
+    this.next = graph.nextRole(r);
   }
 
   public static void create(ActionGraph graph, Resource r) {
@@ -51,10 +54,6 @@ public final class PrimitiveActions {
     internalOrders();
   }
 
-  private Role next() {
-    return graph.nextRole(r);
-  }
-
   private void judge() {
     Node current = r.current();
     boolean migrating = graph.places.arrivingAt(r) != null;
@@ -70,21 +69,16 @@ public final class PrimitiveActions {
           r.multipleActive == Resource.MultipleActive.STOP_UNEXPECTED && r.active.contains(chosen);
       need(Reason.of("multiple-active", r + " is active on " + r.active));
     }
-    if (current != null && chosen != null && next().isActive() && !r.active.contains(chosen)) {
-      need(
-          Reason.of(
-              "move",
-              current
-                  .unavailability()
-                  .map(Meaning::text)
-                  .orElseGet(() -> chosen + " is better for " + r + " than " + current)));
+    if (current != null && chosen != null && next.isActive() && !r.active.contains(chosen)) {
+      String better = chosen + " is better for " + r + " than " + current;
+      need(Reason.of("move", current.unavailability().map(Meaning::text).orElse(better)));
     } else if (migrating && chosen != current) {
       need(Reason.of("move", "the migration of " + r + " to " + chosen + " is continued"));
     } else if (r.failed) {
       if (r.stopNeeded) {
         need(Reason.of("failed", r + " failed" + (current == null ? "" : " on " + current)));
       }
-      needPromote = next() == Role.PROMOTED;
+      needPromote = next == Role.PROMOTED;
     } else if (r.blocked) {
       need(Reason.of("blocked", r + " is blocked"));
     }
@@ -110,39 +104,31 @@ public final class PrimitiveActions {
         stop(node, needStop, why);
       }
     }
-    if (!next().isActive() || r.blocked) {
+    if (!next.isActive() || r.blocked) {
       return;
     }
-    Action start = start(needStop && next().isActive());
+    Action start = start(needStop);
     start.pseudo = expected;
     if (r.pendingStart != null && r.pendingStart == chosen && start.runnable && r.managed) {
       start.always = true;
       start.reason = Reason.of("pending", "the start of " + r + " on " + chosen + " is under way");
     }
-    if (r.role == Role.PROMOTED && next() == Role.PROMOTED) {
+    if (r.role == Role.PROMOTED && next == Role.PROMOTED) {
       promote(needStop || needPromote || r.demoteNeeded);
     }
   }
 
   private void change() {
     Role from = r.role;
-    Role to = next();
-    if (from == to) {
+    if (from == next) {
       return;
     }
     Reason reason = graph.nextRoleReason(r);
-    switch (to) {
-      case STOPPED -> {
-        if (from == Role.PROMOTED) {
-          demote(true);
-        }
-        for (Node node : r.active) {
-          stop(node, true, reason);
-        }
-      }
+    switch (next) {
+      case STOPPED -> goDown(from, reason);
       case STARTED -> {
-        if (from.isActive()) {
-          leaveRole(from, reason);
+        if (from.isActive()) { // what has no such roles, and yet is in one of them, begins anew
+          goDown(from, reason);
         }
         start(true);
       }
@@ -162,8 +148,8 @@ public final class PrimitiveActions {
     }
   }
 
-  /** What has no such roles, and yet is in one of them, begins anew. */
-  private void leaveRole(Role from, Reason reason) {
+  /** Down from whatever role, wherever it is. */
+  private void goDown(Role from, Reason reason) {
     if (from == Role.PROMOTED) {
       demote(true);
     }
@@ -172,7 +158,7 @@ public final class PrimitiveActions {
     }
   }
 
-  private Action stop(Node node, boolean required, Reason reason) {
+  private void stop(Node node, boolean required, Reason reason) {
     Action stop = graph.operation(r, "stop", node);
     Runnability.check(graph, stop);
     if (required) {
@@ -181,7 +167,6 @@ public final class PrimitiveActions {
     if (!r.managed) {
       stop.forbid(r.blocked ? r.whyBlocked() : Reason.of("unmanaged", r + " is unmanaged"));
     }
-    return stop;
   }
 
   private Action start(boolean required) {
@@ -231,26 +216,20 @@ public final class PrimitiveActions {
   }
 
   private void internalOrders() {
-    for (Action stop : graph.actions(r, "stop")) {
+    List<Action> starts = graph.actions(r, "start");
+    List<Action> stops = graph.actions(r, "stop");
+    List<Action> promotes = graph.actions(r, "promote");
+    List<Action> demotes = graph.actions(r, "demote");
+    for (Action stop : stops) {
       boolean leftover = stop.node != null && !r.active.contains(stop.node);
-      for (Action start : graph.actions(r, "start")) {
-        if (leftover) {
-          graph.order(stop, start);
-        } else {
-          graph.order(stop, start, Effect.THEN_TOO, Effect.RESTART);
-        }
-      }
-      for (Action demote : graph.actions(r, "demote")) {
-        graph.order(demote, stop, Effect.PROMOTED_FIRST_TOO);
+      if (leftover) {
+        graph.order(List.of(stop), starts);
+      } else {
+        graph.order(List.of(stop), starts, Effect.THEN_TOO, Effect.RESTART);
       }
     }
-    for (Action promote : graph.actions(r, "promote")) {
-      for (Action start : graph.actions(r, "start")) {
-        graph.order(start, promote, Effect.THEN_TOO, Effect.NEEDS_FIRST);
-      }
-      for (Action demote : graph.actions(r, "demote")) {
-        graph.order(demote, promote, Effect.THEN_TOO);
-      }
-    }
+    graph.order(demotes, stops, Effect.PROMOTED_FIRST_TOO);
+    graph.order(starts, promotes, Effect.THEN_TOO, Effect.NEEDS_FIRST);
+    graph.order(demotes, promotes, Effect.THEN_TOO);
   }
 }

@@ -47,7 +47,7 @@ public final class Probes {
         if (r.unique) {
           r.children.forEach(instance -> probe(instance, node));
         } else if (!r.children.isEmpty()) {
-          probe(representative(graph, r, node), node);
+          probe(representative(r, node), node);
         }
       }
       case BUNDLE -> bundle(r, node);
@@ -68,25 +68,25 @@ public final class Probes {
   }
 
   /** Instances that are alike need one probe on each node. */
-  private static Resource representative(ActionGraph graph, Resource clone, Node node) {
+  private Resource representative(Resource clone, Node node) {
     Resource planned = null;
     for (Resource instance : clone.children) {
       if (instance.active.contains(node)) {
         return instance;
       }
-      if (planned == null && willBeOn(graph, instance, node)) {
+      if (planned == null && willBeOn(instance, node)) {
         planned = instance;
       }
     }
     return planned == null ? clone.children.getFirst() : planned;
   }
 
-  private static boolean willBeOn(ActionGraph graph, Resource part, Node node) {
+  private boolean willBeOn(Resource part, Node node) {
     if (part.isPrimitive()) {
       return graph.assigned(part) == node;
     }
     for (Resource child : part.children) {
-      if (willBeOn(graph, child, node)) {
+      if (willBeOn(child, node)) {
         return true;
       }
     }
@@ -94,10 +94,7 @@ public final class Probes {
   }
 
   private void primitive(Resource r, Node node) {
-    if (r.orphan
-        || known(r, node)
-        || !graph.places.discovers(r, node)
-        || !RemoteProbes.possible(graph, r, node)) {
+    if (r.orphan || known(r, node) || !graph.places.discovers(r, node) || !possible(r, node)) {
       return;
     }
     Action probe = graph.operation(r, "monitor", node);
@@ -134,5 +131,31 @@ public final class Probes {
       }
     }
     return false;
+  }
+
+  /** What lives in a container is looked for by what is inside, which is nothing of ours. */
+  private boolean possible(Resource r, Node node) {
+    boolean contained = r.container.isPresent() && !r.isConnection();
+    if (contained || !node.remote()) {
+      return !contained;
+    }
+    boolean nested = node.kind == Node.Kind.GUEST && r.guest().isPresent();
+    boolean onlyOnMembers = r.isFenceDevice() || r.isConnection() || nested;
+    return !onlyOnMembers && graph.facts.bundles.permit(r, node) && !fresh(node);
+  }
+
+  /** In a container that only just starts, or is about to, nothing runs yet. */
+  private boolean fresh(Node node) {
+    Optional<Resource> found = node.container();
+    if (found.isEmpty()) {
+      return false;
+    }
+    Resource container = found.get();
+    return container.role == Role.STOPPED
+        || container.failed
+        || node.doubtful
+        || graph.nextRole(container) == Role.STOPPED
+        || (graph.assigned(container) != null
+            && !container.active.contains(graph.assigned(container)));
   }
 }

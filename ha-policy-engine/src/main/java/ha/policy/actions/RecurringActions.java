@@ -42,15 +42,11 @@ public final class RecurringActions {
       return;
     }
     for (OperationDefinition operation : OperationOptions.operations(r)) {
-      if (operation.interval().isZero()) {
+      if (!recurs(r, operation)
+          || !whenStopped(OperationOptions.options(graph.facts, r, operation))) {
         continue;
       }
-      Map<String, String> options = OperationOptions.options(graph.facts, r, operation);
-      boolean whenStopped =
-          whenStopped(options)
-              && !OperationOptions.ambiguous(r, operation)
-              && OperationOptions.enabled(options);
-      for (Node node : whenStopped ? graph.facts.nodes : List.<Node>of()) {
+      for (Node node : graph.facts.nodes) {
         boolean there = node == graph.assigned(r) && graph.nextRole(r).isActive();
         if (!there && node.sound() && !node.pending) {
           whenStopped(r, node, operation);
@@ -68,9 +64,7 @@ public final class RecurringActions {
         graph.order(stop, recurring, Effect.THEN_TOO, Effect.NEEDS_FIRST);
       }
     }
-    for (Action probe : graph.actions(r, "monitor")) {
-      graph.order(probe, recurring);
-    }
+    graph.order(graph.actions(r, "monitor"), List.of(recurring));
   }
 
   private void wanted(Resource r) {
@@ -81,23 +75,22 @@ public final class RecurringActions {
       return;
     }
     for (OperationDefinition operation : OperationOptions.operations(r)) {
-      if (operation.interval().isZero() || OperationOptions.ambiguous(r, operation)) {
-        continue;
-      }
-      Map<String, String> options = OperationOptions.options(graph.facts, r, operation);
-      if (OperationOptions.enabled(options) && fits(options, next)) {
+      if (recurs(r, operation) && fits(OperationOptions.options(graph.facts, r, operation), next)) {
         create(r, node, next, operation);
       }
     }
   }
 
+  private boolean recurs(Resource r, OperationDefinition operation) {
+    return !operation.interval().isZero()
+        && !OperationOptions.ambiguous(r, operation)
+        && enabled(r, operation);
+  }
+
   /** A monitor without role is for every role but promoted. */
   private static boolean fits(Map<String, String> options, Role next) {
-    Optional<Role> role = OperationOptions.role(options);
-    if (role.isEmpty()) {
-      return next != Role.PROMOTED;
-    }
-    return role.get() == next;
+    Role role = OperationOptions.role(options).orElse(null);
+    return role == null ? next != Role.PROMOTED : role == next;
   }
 
   private void create(Resource r, Node node, Role next, OperationDefinition operation) {
@@ -109,9 +102,7 @@ public final class RecurringActions {
     if (!r.managed) {
       return;
     }
-    for (Action start : graph.actions(r, "start")) {
-      graph.order(start, recurring, Effect.THEN_TOO, Effect.NEEDS_FIRST);
-    }
+    graph.order(graph.actions(r, "start"), List.of(recurring), Effect.THEN_TOO, Effect.NEEDS_FIRST);
     if (next == Role.PROMOTED) {
       graph.actions(r, "promote").forEach(p -> graph.order(p, recurring, Effect.NEEDS_FIRST));
     } else {

@@ -1,5 +1,6 @@
 package ha.policy.actions;
 
+import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.plan.Reason;
 import ha.policy.actions.Edge.Effect;
 import ha.policy.facts.Node;
@@ -36,15 +37,13 @@ public final class Unfencing {
       Resource r = action.resource;
       Node node = action.node;
       boolean begins = action.operation.equals("start") || action.operation.equals("monitor");
-      boolean concerned =
-          r != null
-              && node != null
-              && r.isPrimitive()
-              && begins
-              && action.interval.isZero()
-              && action.kind == Action.Kind.OPERATION
-              && (r.isFenceDevice() || r.requires == Resource.Requires.UNFENCING);
-      if (concerned && r != null && node != null) {
+      if (r != null
+          && node != null
+          && r.isPrimitive()
+          && begins
+          && action.interval.isZero()
+          && action.kind == Action.Kind.OPERATION
+          && (r.isFenceDevice() || r.requires == Resource.Requires.UNFENCING)) {
         unfencing.before(action, r, node);
       }
     }
@@ -76,7 +75,7 @@ public final class Unfencing {
 
   private Action unfence(Node node) {
     Action unfence = graph.make(Action.Kind.UNFENCE, null, "on", Duration.ZERO, node);
-    unfence.fenceMode = "on";
+    unfence.fenceMode = FenceMode.ON;
     Reason why = graph.redefinitions.unfences.get(node);
     if (why != null) {
       unfence.require(why);

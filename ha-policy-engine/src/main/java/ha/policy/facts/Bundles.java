@@ -33,9 +33,10 @@ public final class Bundles {
     return Optional.ofNullable(byGuest.get(guest));
   }
 
-  /** The replica that has this container. */
-  public Optional<BundleReplica> ofContainer(Resource container) {
-    return Optional.ofNullable(byContainer.get(container));
+  /** What has roles in a copy: in the container of a bundle its child, else the copy itself. */
+  public Resource childOr(Resource copy) {
+    BundleReplica replica = byContainer.get(copy);
+    return replica == null ? copy : replica.child().orElse(copy);
   }
 
   /** In the container of a bundle runs its instance of the child, and nothing else. */

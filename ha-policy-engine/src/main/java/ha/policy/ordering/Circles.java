@@ -1,5 +1,6 @@
 package ha.policy.ordering;
 
+import ha.model.plan.Reason;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
 import ha.policy.actions.Edge;
@@ -10,13 +11,15 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * Actions that wait for each other in a circle would wait for ever. Of a circle's waits one gives
- * way: one that holds only if both happen, probes first, ways down before ways up. What it was
- * between is still done one after the other, as the rest of the circle says.
+ * Phase: no plan waits for itself. Actions that wait for each other in a circle would wait for
+ * ever. Of a circle's waits one gives way: one that holds only if both happen, probes first, ways
+ * down before ways up. What it was between is still done one after the other, as the rest of the
+ * circle says.
  */
-final class Circles {
+public final class Circles {
   private final ActionGraph graph;
 
   /** What is in a circle or between two, by the number of the action. */
@@ -27,17 +30,27 @@ final class Circles {
     this.core = new boolean[graph.actions().size()];
   }
 
-  /** Opens the circles that can be opened; one that cannot is returned, in the order of waiting. */
-  public static List<Action> open(ActionGraph graph) {
+  /** Opens the circles that can be opened, and gives up the others. */
+  public static void open(ActionGraph graph) {
     Circles circles = new Circles(graph);
     while (circles.findCore()) {
-      Optional<Edge> weakest = circles.weakest();
-      if (weakest.isEmpty()) {
-        return circles.circle();
-      }
-      graph.waive(weakest.get());
+      circles.weakest().ifPresentOrElse(graph::waive, circles::giveUp);
     }
-    return List.of();
+  }
+
+  /**
+   * Where definitions leave no way out, what waits in the circle and what waits for that is left
+   * undone, the rest is done, and there is a problem to be solved.
+   */
+  private void giveUp() {
+    List<Action> circle = circle();
+    String text =
+        "these wait for each other without end: "
+            + circle.stream().map(Action::describe).collect(Collectors.joining(", then "));
+    String remedy = "take one of the orders between them out of the definitions";
+    graph.facts.error(circle.getFirst().resource, null, text, "", remedy);
+    Reason obstacle = Reason.of("circle", text);
+    Waits.without(circle.getFirst()).forEach(action -> action.forbid(obstacle));
   }
 
   /** Whether anything is in a circle or between two: the others are done before or after these. */
@@ -71,7 +84,7 @@ final class Circles {
       List<Edge> edges = fromStart ? action.outgoing : action.incoming;
       for (int i = 0; i < edges.size(); i++) {
         Edge edge = edges.get(i);
-        Action other = fromStart ? edge.then() : edge.first();
+        Action other = fromStart ? edge.then : edge.first;
         if (within(edge) && --waits[other.id] == 0) {
           open.add(other);
         }
@@ -92,7 +105,7 @@ final class Circles {
 
   /** What is in the core is planned, so such an order binds unless it is none. */
   private boolean within(Edge edge) {
-    return core[edge.first().id] && core[edge.then().id] && !edge.has(Effect.UNORDERED);
+    return core[edge.first.id] && core[edge.then.id] && !edge.has(Effect.UNORDERED);
   }
 
   private List<Action> inCore() {
@@ -104,19 +117,19 @@ final class Circles {
         .flatMap(action -> action.outgoing.stream())
         .filter(edge -> within(edge) && edge.has(Effect.GIVES_WAY) && inCircle(edge))
         .min(
-            Comparator.comparing((Edge edge) -> !edge.first().operation.equals("monitor"))
-                .thenComparing(edge -> !endsSomething(edge.first()))
-                .thenComparingInt(edge -> edge.first().id)
-                .thenComparingInt(edge -> edge.then().id));
+            Comparator.comparing((Edge edge) -> !edge.first.operation.equals("monitor"))
+                .thenComparing(edge -> !endsSomething(edge.first))
+                .thenComparingInt(edge -> edge.first.id)
+                .thenComparingInt(edge -> edge.then.id));
   }
 
   /** Whether without it there would be one circle less. */
   private static boolean inCircle(Edge edge) {
     boolean onlyOne =
-        edge.first().outgoing.stream()
-            .filter(other -> other.then() == edge.then() && other.binds())
+        edge.first.outgoing.stream()
+            .filter(other -> other.then == edge.then && other.binds())
             .allMatch(other -> other.has(Effect.GIVES_WAY));
-    return onlyOne && Waits.after(edge.then()).contains(edge.first());
+    return onlyOne && Waits.after(edge.then).contains(edge.first);
   }
 
   private static boolean endsSomething(Action action) {
@@ -126,14 +139,14 @@ final class Circles {
     };
   }
 
+  /** One that cannot be opened, in the order of waiting. */
   private List<Action> circle() {
     List<Action> path = new ArrayList<>();
     Action next = inCore().getFirst();
     while (!path.contains(next)) {
       path.add(next);
-      Action here = next;
       next =
-          Waits.sorted(here.incoming.stream().filter(this::within).map(Edge::first).toList())
+          Waits.sorted(next.incoming.stream().filter(this::within).map(edge -> edge.first).toList())
               .getFirst();
     }
     return path.subList(path.indexOf(next), path.size()).reversed();

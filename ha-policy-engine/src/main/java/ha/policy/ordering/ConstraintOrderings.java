@@ -9,12 +9,10 @@ import ha.model.plan.Reason;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
 import ha.policy.actions.Edge.Effect;
-import ha.policy.actions.Milestones;
 import ha.policy.actions.Starts;
-import ha.policy.facts.BundleReplica;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -47,41 +45,37 @@ public final class ConstraintOrderings {
     partners.settle();
   }
 
+  /** An operation of a resource, as one side of an order. */
+  private record Side(Resource resource, String action) {
+    Side inverse() {
+      return new Side(resource, Constraint.inverse(action));
+    }
+  }
+
   private void pair(Constraint.Order order) {
-    for (Resource first : find(order.first())) {
-      for (Resource then : find(order.then())) {
+    boolean symmetrical = symmetrical(order.kind(), order.symmetrical());
+    for (Side first : find(order.first())) {
+      for (Side then : find(order.then())) {
+        int least = first.resource.limits.least();
         boolean some =
-            first.isMultiple() && (!order.requireAll().orElse(true) || first.limits.least() > 0);
-        // A number of instances that must be there must be there whatever the kind.
-        OrderingKind kind = some ? OrderingKind.MANDATORY : order.kind();
-        if (some) {
-          enough(first, order.first().action());
+            first.resource.isMultiple() && (!order.requireAll().orElse(true) || least > 0);
+        if (some) { // only an order between two heeds how many instances there must be, no set
+          graph.end(first.resource, first.action).requiredRunnable = Math.max(1, least);
         }
-        both(
-            first,
-            order.first().action(),
-            then,
-            order.then().action(),
-            kind,
-            symmetrical(order.kind(), order.symmetrical()),
-            some);
+        // A number of instances that must be there must be there whatever the kind.
+        both(first, then, some ? OrderingKind.MANDATORY : order.kind(), symmetrical, some);
       }
     }
   }
 
-  /** Only an order between two heeds how many instances there must be; a set does not. */
-  private void enough(Resource first, String action) {
-    Action end = graph.milestone(first, Milestones.end(action));
-    end.requiredRunnable = Math.max(1, first.limits.least());
-  }
-
-  private List<Resource> find(ActionReference reference) {
+  private List<Side> find(ActionReference reference) {
     return graph.facts.expand(reference.resource()).stream()
         .map(r ->
             reference
                 .instance()
                 .flatMap(n -> r.children.stream().filter(c -> c.instance == n).findFirst())
                 .orElse(r))
+        .map(r -> new Side(r, reference.action()))
         .toList();
   }
 
@@ -96,87 +90,66 @@ public final class ConstraintOrderings {
     for (ResourceSet set : constraint.sets()) {
       OrderingKind kind = set.kind().orElse(constraint.kind());
       boolean symmetrical = symmetrical(kind, constraint.symmetrical());
-      List<Resource> members = graph.facts.expand(set.members());
+      List<Side> members = members(set);
       if (kind == OrderingKind.SERIALIZE || set.sequential()) {
         for (int i = 0; i < members.size(); i++) {
           // Of what must not happen at once each has to wait for each, not only for its neighbour.
           int last = kind == OrderingKind.SERIALIZE ? members.size() - 1 : i + 1;
           for (int j = i + 1; j <= last && j < members.size(); j++) {
-            Resource then = members.get(j);
-            both(members.get(i), action(set), then, action(set), kind, symmetrical, false);
+            both(members.get(i), members.get(j), kind, symmetrical, false);
           }
         }
       }
       if (previous != null) {
-        between(
-            previous,
-            set,
-            constraint.kind(),
-            symmetrical(constraint.kind(), constraint.symmetrical()));
+        between(previous, set, constraint);
       }
       previous = set;
     }
   }
 
-  private static String action(ResourceSet set) {
-    return set.action().orElse("start");
+  private List<Side> members(ResourceSet set) {
+    String action = set.action().orElse("start");
+    return graph.facts.expand(set.members()).stream().map(r -> new Side(r, action)).toList();
   }
 
-  private void between(
-      ResourceSet before, ResourceSet after, OrderingKind kind, boolean symmetrical) {
-    List<Resource> firsts = graph.facts.expand(before.members());
-    List<Resource> thens = graph.facts.expand(after.members());
+  private void between(ResourceSet before, ResourceSet after, Constraint.OrderSets constraint) {
+    boolean symmetrical = symmetrical(constraint.kind(), constraint.symmetrical());
+    List<Side> firsts = members(before);
+    List<Side> thens = members(after);
     if (firsts.isEmpty() || thens.isEmpty()) {
       return;
     }
     if (!before.requireAll()) {
-      someOf(before, firsts, after, thens);
+      someOf(before.id(), firsts, thens);
       if (symmetrical) {
-        noneBefore(before, firsts, after, thens);
+        noneBefore(firsts, thens);
       }
       return;
     }
-    List<Resource> ends = before.sequential() ? List.of(firsts.getLast()) : firsts;
-    List<Resource> begins = after.sequential() ? List.of(thens.getFirst()) : thens;
-    for (Resource first : ends) {
-      for (Resource then : begins) {
-        both(first, action(before), then, action(after), kind, symmetrical, false);
+    for (Side first : before.sequential() ? List.of(firsts.getLast()) : firsts) {
+      for (Side then : after.sequential() ? List.of(thens.getFirst()) : thens) {
+        both(first, then, constraint.kind(), symmetrical, false);
       }
     }
   }
 
   /** One of the first set is enough. */
-  private void someOf(
-      ResourceSet before, List<Resource> firsts, ResourceSet after, List<Resource> thens) {
-    Action gate =
-        graph.make(
-            Action.Kind.MILESTONE, null, "one-of:" + before.id(), java.time.Duration.ZERO, null);
+  private void someOf(String set, List<Side> firsts, List<Side> thens) {
+    Action gate = graph.make(Action.Kind.MILESTONE, null, "one-of:" + set, Duration.ZERO, null);
     gate.requiredRunnable = 1;
-    for (Resource first : firsts) {
-      for (Action end : ends(first, action(before))) {
-        graph.order(end, gate, id, position, Effect.THEN_TOO, Effect.NEEDS_SOME);
-      }
+    for (Side first : firsts) {
+      graph.order(ends(first), List.of(gate), id, position, Effect.THEN_TOO, Effect.NEEDS_SOME);
     }
-    for (Resource then : thens) {
-      for (Action begin : begins(then, action(after))) {
-        graph.order(gate, begin, id, position, Effect.NEEDS_FIRST);
-      }
+    for (Side then : thens) {
+      graph.order(List.of(gate), begins(then), id, position, Effect.NEEDS_FIRST);
     }
   }
 
   /** Which one was enough nobody knows: all of the first set wait for what ends in the second. */
-  private void noneBefore(
-      ResourceSet before, List<Resource> firsts, ResourceSet after, List<Resource> thens) {
-    Set<Effect> order = EnumSet.noneOf(Effect.class);
-    for (Resource above : thens) {
-      for (Resource below : firsts) {
-        apply(
-            above,
-            Constraint.inverse(action(after)),
-            below,
-            Constraint.inverse(action(before)),
-            order,
-            true);
+  private void noneBefore(List<Side> firsts, List<Side> thens) {
+    for (Side above : thens) {
+      for (Side below : firsts) {
+        apply(above.inverse(), below.inverse(), EnumSet.noneOf(Effect.class), true);
       }
     }
   }
@@ -184,16 +157,11 @@ public final class ConstraintOrderings {
   // ---- pairs
 
   private void both(
-      Resource first,
-      String firstAction,
-      Resource then,
-      String thenAction,
-      OrderingKind kind,
-      boolean symmetrical,
-      boolean someInstances) {
-    Set<Effect> forward = forward(kind, symmetrical || someInstances, firstAction);
+      Side first, Side then, OrderingKind kind, boolean symmetrical, boolean someInstances) {
+    Set<Effect> forward = forward(kind, symmetrical || someInstances, first.action);
     boolean restartsAnyway =
-        kind == OrderingKind.OPTIONAL && "restart".equals(then.options.get("restart-type"));
+        kind == OrderingKind.OPTIONAL
+            && "restart".equals(then.resource.options.get("restart-type"));
     if (restartsAnyway) {
       forward.add(Effect.THEN_TOO);
     }
@@ -201,15 +169,16 @@ public final class ConstraintOrderings {
     if (givesWay) {
       forward.add(Effect.GIVES_WAY);
     }
-    boolean stuck = firstAction.equals("stop") && !first.managed && first.isActive();
+    boolean stuck =
+        first.action.equals("stop") && !first.resource.managed && first.resource.isActive();
     if (stuck && kind == OrderingKind.MANDATORY) {
       forward.add(Effect.NEEDS_FIRST);
     }
-    apply(first, firstAction, then, thenAction, forward, someInstances);
+    apply(first, then, forward, someInstances);
     if (symmetrical) {
       Set<Effect> inverse = EnumSet.noneOf(Effect.class);
       if (kind == OrderingKind.MANDATORY) {
-        if (!isDown(firstAction)) { // what starts stops nobody
+        if (!isDown(first.action)) { // what starts stops nobody
           inverse.add(Effect.FIRST_TOO);
         }
         inverse.add(Effect.NEEDS_FIRST_DONE);
@@ -223,13 +192,7 @@ public final class ConstraintOrderings {
       if (givesWay) {
         inverse.add(Effect.GIVES_WAY);
       }
-      apply(
-          then,
-          Constraint.inverse(thenAction),
-          first,
-          Constraint.inverse(firstAction),
-          inverse,
-          someInstances);
+      apply(then.inverse(), first.inverse(), inverse, someInstances);
     }
   }
 
@@ -253,29 +216,23 @@ public final class ConstraintOrderings {
     return action.equals("stop") || action.equals("demote");
   }
 
-  private void apply(
-      Resource first,
-      String firstAction,
-      Resource then,
-      String thenAction,
-      Set<Effect> effects,
-      boolean someInstances) {
-    Resource dependent = isDown(firstAction) && isDown(thenAction) ? first : then;
+  private void apply(Side first, Side then, Set<Effect> effects, boolean someInstances) {
+    Side dependent = isDown(first.action) && isDown(then.action) ? first : then;
     boolean pairs =
         !someInstances
-            && first.isMultiple()
-            && then.isMultiple()
-            && first != then
-            && dependent.interleave;
+            && first.resource.isMultiple()
+            && then.resource.isMultiple()
+            && first.resource != then.resource
+            && dependent.resource.interleave;
     if (pairs) {
-      interleave(first, firstAction, then, thenAction, effects);
+      interleave(first, then, effects);
       if (graph.facts.options.waitForWholeClone()) {
         Set<Effect> whole = EnumSet.noneOf(Effect.class);
         if (effects.contains(Effect.GIVES_WAY)) {
           whole.add(Effect.GIVES_WAY);
         }
-        for (Action end : ends(first, firstAction)) {
-          begins(then, thenAction).forEach(begin -> order(end, begin, whole));
+        for (Action end : ends(first)) {
+          begins(then).forEach(begin -> order(end, begin, whole));
         }
       }
       return;
@@ -284,32 +241,34 @@ public final class ConstraintOrderings {
     if (someInstances && between.remove(Effect.THEN_TOO)) {
       between.add(Effect.NEEDS_FIRST);
     }
-    List<Action> ends = ends(first, firstAction);
-    List<Action> begins = begins(then, thenAction);
+    List<Action> ends = ends(first);
+    List<Action> begins = begins(then);
     Set<Effect> direct = EnumSet.copyOf(between);
-    if (firstAction.equals("demote")) { // as in spreadBack
+    if (first.action.equals("demote")) { // as in spreadBack
       direct.remove(Effect.FIRST_TOO);
     }
-    if (!then.isPrimitive()) {
+    if (!then.resource.isPrimitive()) {
       direct.remove(Effect.THEN_TOO);
     }
-    if (!first.isPrimitive()) {
+    if (!first.resource.isPrimitive()) {
       direct.remove(Effect.FIRST_TOO);
     }
-    if (first.isMultiple()) {
+    if (first.resource.isMultiple()) {
       direct.remove(Effect.THEN_TOO);
     }
-    if (then.isMultiple() && direct.remove(Effect.FIRST_TOO)) {
+    if (then.resource.isMultiple() && direct.remove(Effect.FIRST_TOO)) {
       direct.add(Effect.FIRST_NOT_LIVE); // whichever instance is gone for a while
     }
     for (Action end : ends) {
       begins.forEach(begin -> order(end, begin, direct));
     }
-    if (between.contains(Effect.THEN_TOO) && !(first.isPrimitive() && then.isPrimitive())) {
-      spread(first, firstAction, ends, then, thenAction);
+    if (between.contains(Effect.THEN_TOO)
+        && !(first.resource.isPrimitive() && then.resource.isPrimitive())) {
+      spread(first, ends, then);
     }
-    if (between.contains(Effect.FIRST_TOO) && !(first.isPrimitive() && then.isPrimitive())) {
-      spreadBack(first, firstAction, then, thenAction, begins);
+    if (between.contains(Effect.FIRST_TOO)
+        && !(first.resource.isPrimitive() && then.resource.isPrimitive())) {
+      spreadBack(first, then, begins);
     }
   }
 
@@ -317,12 +276,11 @@ public final class ConstraintOrderings {
    * What happens to an instance of a clone matters to what is on its node; to another clone that
    * does not interleave it matters everywhere.
    */
-  private void spread(
-      Resource first, String firstAction, List<Action> ends, Resource then, String thenAction) {
-    for (Action begin : each(then, thenAction)) {
-      if (first.isMultiple()) {
-        for (Action end : each(first, firstAction)) {
-          if (then.isMultiple() || end.node == begin.node) {
+  private void spread(Side first, List<Action> ends, Side then) {
+    for (Action begin : each(then)) {
+      if (first.resource.isMultiple()) {
+        for (Action end : each(first)) {
+          if (then.resource.isMultiple() || end.node == begin.node) {
             order(end, begin, EnumSet.of(Effect.THEN_TOO));
           }
         }
@@ -337,24 +295,22 @@ public final class ConstraintOrderings {
    * would not notice that the instance is gone for a while. Nobody is demoted because what its
    * promotion waited for stops (measured with 2.1.5).
    */
-  private void spreadBack(
-      Resource first, String firstAction, Resource then, String thenAction, List<Action> begins) {
-    for (Action end : each(first, firstAction)) {
-      if (then.isMultiple()) {
-        for (Action begin : each(then, thenAction)) {
+  private void spreadBack(Side first, Side then, List<Action> begins) {
+    for (Action end : each(first)) {
+      if (then.resource.isMultiple()) {
+        for (Action begin : each(then)) {
           if (begin.node == end.node) {
             order(end, begin, EnumSet.of(Effect.FIRST_NOT_LIVE));
           }
         }
-      } else if (!firstAction.equals("demote")) {
+      } else if (!first.action.equals("demote")) {
         begins.forEach(begin -> order(end, begin, EnumSet.of(Effect.FIRST_TOO)));
       }
     }
   }
 
   private void order(Action first, Action then, Set<Effect> effects) {
-    Set<Effect> lasting = EnumSet.noneOf(Effect.class);
-    lasting.addAll(effects);
+    Set<Effect> lasting = EnumSet.copyOf(effects);
     if (leftAlone(first)) {
       lasting.remove(Effect.FIRST_TOO);
       lasting.remove(Effect.NEEDS_FIRST_DONE);
@@ -371,17 +327,15 @@ public final class ConstraintOrderings {
     return r != null && r.isPrimitive() && !r.managed && !r.blocked && isDown(action.operation);
   }
 
-  private List<Action> each(Resource r, String action) {
-    List<Action> all = new ArrayList<>();
-    r.acting(action).forEach(p -> all.addAll(graph.actions(p, action)));
-    return all;
+  private List<Action> each(Side side) {
+    return graph.actions(side.resource.acting(side.action), side.action);
   }
 
-  private List<Action> ends(Resource r, String action) {
+  private List<Action> ends(Side side) {
+    Resource r = side.resource;
+    String action = side.action;
     if (!r.isPrimitive()) {
-      String end = Milestones.end(action);
-      boolean tells = r.isClone() && r.notify;
-      Action milestone = graph.milestone(r, tells ? Milestones.told(action) : end);
+      Action milestone = r.isClone() && r.notify ? graph.told(r, action) : graph.end(r, action);
       if (action.equals("promote") && !r.promotable && !r.inPromotable()) {
         milestone.forbid(Reason.of("promotion", r + " is nothing that can be promoted"));
       }
@@ -393,49 +347,36 @@ public final class ConstraintOrderings {
     return graph.actions(r, action);
   }
 
-  private List<Action> begins(Resource r, String action) {
-    return r.isPrimitive() ? graph.actions(r, action) : List.of(graph.milestone(r, action));
+  private List<Action> begins(Side side) {
+    Resource r = side.resource;
+    return r.isPrimitive()
+        ? graph.actions(r, side.action)
+        : List.of(graph.milestone(r, side.action));
   }
 
-  private void interleave(
-      Resource first, String firstAction, Resource then, String thenAction, Set<Effect> effects) {
-    boolean down = isDown(firstAction);
+  private void interleave(Side first, Side then, Set<Effect> effects) {
+    boolean down = isDown(first.action);
     if (!down && effects.contains(Effect.NEEDS_FIRST)) {
-      partners.need(first, then, thenAction, id, position);
+      partners.need(first.resource, then.resource, then.action, id, position);
     }
-    for (Resource instance : then.copies()) {
-      List<Node> places = new ArrayList<>();
-      if (down) {
-        places.addAll(instance.active);
-      } else {
-        Node place = graph.placeOf(instance);
-        if (place != null) {
-          places.add(place);
-        }
-      }
+    for (Resource instance : then.resource.copies()) {
+      Node coming = graph.placeOf(instance);
+      List<Node> places = down ? instance.active : coming == null ? List.of() : List.of(coming);
       for (Node place : places) {
         Optional<Resource> partner =
-            first.copies().stream()
+            first.resource.copies().stream()
                 .filter(c -> down ? c.active.contains(place) : graph.placeOf(c) == place)
                 .findFirst();
         if (partner.isPresent()) {
-          apply(
-              acting(partner.get(), firstAction),
-              firstAction,
-              acting(instance, thenAction),
-              thenAction,
-              effects,
-              false);
+          apply(acting(partner.get(), first.action), acting(instance, then.action), effects, false);
         }
       }
     }
   }
 
   /** The instance of a bundle's child, where that is promoted or demoted and not the container. */
-  private Resource acting(Resource copy, String action) {
+  private Side acting(Resource copy, String action) {
     boolean inRole = action.equals("promote") || action.equals("demote");
-    return inRole
-        ? graph.facts.bundles.ofContainer(copy).flatMap(BundleReplica::child).orElse(copy)
-        : copy;
+    return new Side(inRole ? graph.facts.bundles.childOr(copy) : copy, action);
   }
 }

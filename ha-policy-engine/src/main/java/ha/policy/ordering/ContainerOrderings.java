@@ -7,7 +7,6 @@ import ha.policy.actions.Edge.Effect;
 import ha.policy.actions.Starts;
 import ha.policy.facts.Resource;
 import java.util.List;
-import java.util.Optional;
 
 /** Phase: what lives in a container starts after it and stops before it. */
 public final class ContainerOrderings {
@@ -15,8 +14,7 @@ public final class ContainerOrderings {
 
   public static void apply(ActionGraph graph) {
     for (Resource r : graph.facts.all) {
-      Optional<Resource> container = r.followedContainer();
-      container.ifPresent(c -> order(graph, r, c));
+      r.followedContainer().ifPresent(c -> order(graph, r, c));
     }
   }
 
@@ -31,11 +29,12 @@ public final class ContainerOrderings {
           Effect.THEN_TOO,
           Effect.NEEDS_FIRST);
     }
-    for (Action stop : graph.actions(filler, "stop")) {
-      for (Action end : graph.actions(container, "stop")) {
-        graph.order(stop, end, id, container.position(), Effect.FIRST_TOO);
-      }
-    }
+    graph.order(
+        graph.actions(filler, "stop"),
+        graph.actions(container, "stop"),
+        id,
+        container.position(),
+        Effect.FIRST_TOO);
   }
 
   /**
@@ -53,9 +52,7 @@ public final class ContainerOrderings {
         graph.facts.nodes.stream()
             .filter(node -> graph.places.allows(r, node))
             .flatMap(guest -> guest.container().stream())
-            .flatMap(container -> graph.actions(container, "stop").stream())
-            .forEach(
-                stop -> graph.actions(whole, "start").forEach(start -> graph.order(stop, start)));
+            .forEach(c -> graph.order(graph.actions(c, "stop"), graph.actions(whole, "start")));
       }
     }
   }
@@ -68,8 +65,8 @@ public final class ContainerOrderings {
     for (Action fence : List.copyOf(graph.actions())) {
       if (fence.kind == Action.Kind.FENCE && fence.pseudo && fence.planned()) {
         for (Edge edge : List.copyOf(fence.incoming)) {
-          if (edge.binds() && edge.first().operation.equals("stop")) {
-            Waits.bypass(graph, edge.first(), fence);
+          if (edge.binds() && edge.first.operation.equals("stop")) {
+            Waits.bypass(graph, edge.first, fence);
           }
         }
       }

@@ -2,16 +2,11 @@ package ha.policy.ordering;
 
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
-import ha.policy.actions.Edge;
 import ha.policy.facts.ClusterOptions.PlacementStrategy;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Phase: on each node what leaves makes room before what needs room comes. Where two would wait for
@@ -37,7 +32,7 @@ public final class LoadOrderings {
       }
       for (Action stop : leaving) {
         for (Action begin : coming) {
-          if (stop.resource != begin.resource && !reaches(begin, stop)) {
+          if (stop.resource != begin.resource && !Waits.after(begin).contains(stop)) {
             graph.order(stop, begin);
           }
         }
@@ -56,22 +51,5 @@ public final class LoadOrderings {
         }
       }
     }
-  }
-
-  private static boolean reaches(Action from, Action to) {
-    Set<Action> seen = new HashSet<>();
-    Deque<Action> open = new ArrayDeque<>(List.of(from));
-    while (!open.isEmpty()) {
-      for (Edge edge : open.remove().outgoing) {
-        Action then = edge.then();
-        if (then == to) {
-          return true;
-        }
-        if (!edge.has(Edge.Effect.UNORDERED) && then.planned() && seen.add(then)) {
-          open.add(then);
-        }
-      }
-    }
-    return false;
   }
 }

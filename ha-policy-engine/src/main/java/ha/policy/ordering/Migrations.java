@@ -5,6 +5,7 @@ import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
 import ha.policy.actions.Edge;
 import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Milestones;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class Migrations {
   public static void mark(ActionGraph graph) {
     for (Resource r : graph.facts.all) {
       if (!r.isPrimitive()) {
-        for (String name : List.of("stop", "stopped", "stopped-told")) {
+        for (String name : Milestones.OF_STOP) {
           graph.actions(r, name).forEach(milestone -> milestone.migratable = true);
         }
       }
@@ -75,8 +76,7 @@ public final class Migrations {
   private boolean possible(Resource r) {
     @Nullable Action stop = graph.action(r, "stop", graph.places.current(r));
     @Nullable Action start = graph.action(r, "start", graph.assigned(r));
-    return graph.places.current(r) != null
-        && graph.assigned(r) != null
+    return graph.assigned(r) != null
         && stop != null
         && start != null
         && stop.migratable
@@ -88,23 +88,19 @@ public final class Migrations {
   }
 
   private void create(Resource r) {
-    Action start = only(r, "start", graph.assigned(r));
-    Reason why =
-        start.reason == null
-            ? Reason.of("move", r + " moves to " + graph.assigned(r))
-            : start.reason;
-    Action from = graph.operation(r, "migrate_from", graph.assigned(r));
-    List<Action> halves =
-        r.partialSent
-            ? List.of(from)
-            : List.of(graph.operation(r, "migrate_to", graph.places.current(r)), from);
-    for (Action half : halves) {
-      half.migrationSource = graph.places.current(r);
-      half.migrationTarget = graph.assigned(r);
+    Node source = graph.places.current(r);
+    Node target = graph.assigned(r);
+    Action start = only(r, "start", target);
+    Reason why = start.reason == null ? Reason.of("move", r + " moves to " + target) : start.reason;
+    Action from = graph.operation(r, "migrate_from", target);
+    Action to = r.partialSent ? from : graph.operation(r, "migrate_to", source);
+    for (Action half : List.of(to, from)) {
+      half.migrationSource = source;
+      half.migrationTarget = target;
       half.require(why);
     }
     start.pseudo = true;
-    Action atTarget = graph.action(r, "stop", graph.assigned(r));
+    Action atTarget = graph.action(r, "stop", target);
     if (atTarget != null) {
       atTarget.dropped = true;
     }
@@ -116,7 +112,7 @@ public final class Migrations {
     Action from = only(r, "migrate_from", graph.assigned(r));
     Action to = r.partialSent ? from : only(r, "migrate_to", graph.places.current(r));
     for (Edge edge : List.copyOf(start.incoming)) {
-      Action first = edge.first();
+      Action first = edge.first;
       Resource other = first.resource;
       boolean own = other == r && !first.operation.equals("monitor");
       if (own || edge.has(Effect.UNORDERED)) {
@@ -127,7 +123,7 @@ public final class Migrations {
       }
       boolean within = other != null && other.parent == r.parent;
       boolean groupFirst = r.parent != null && r.parent.isGroup() && !within;
-      boolean trade = edge.effects() == 0 && !first.operation.equals("monitor");
+      boolean trade = edge.effects.length == 0 && !first.operation.equals("monitor");
       if (groupFirst || trade) { // its group may have to go first, and two may change places
         graph.order(first, to, Effect.GIVES_WAY);
       } else {
@@ -135,13 +131,13 @@ public final class Migrations {
       }
     }
     for (Edge edge : List.copyOf(stop.incoming)) {
-      Resource other = edge.first().resource;
+      Resource other = edge.first.resource;
       boolean goesToo =
           other != null
               && graph.migrating.contains(other)
-              && !edge.first().operation.equals("monitor");
+              && !edge.first.operation.equals("monitor");
       if (other != r && !goesToo && !edge.has(Effect.UNORDERED)) {
-        before(edge.first(), to, edge);
+        before(edge.first, to, edge);
       }
     }
     probes(r).forEach(probe -> graph.order(probe, to));
@@ -166,7 +162,7 @@ public final class Migrations {
     Action start = graph.milestone(whole, "start");
     Action stopped = graph.milestone(whole, "stopped");
     for (Edge edge : List.copyOf(start.incoming)) {
-      if (edge.first() == stopped) {
+      if (edge.first == stopped) {
         graph.waive(edge);
         whole.children.stream()
             .filter(part -> !graph.migrating.contains(part))
@@ -179,17 +175,14 @@ public final class Migrations {
   /** A group whose members move live starts and stops for those who wait for that. */
   private void passes(Resource group) {
     for (String name : List.of("stop", "stopped", "start", "running")) {
-      Action milestone = graph.milestone(group, name);
-      if (!milestone.required) {
-        milestone.require(Reason.of("move", group + " moves"));
-      }
+      graph.milestone(group, name).require(Reason.of("move", group + " moves"));
     }
   }
 
   private void before(Action first, Action to, Edge because) {
     Effect[] effects =
         because.has(Effect.GIVES_WAY) ? new Effect[] {Effect.GIVES_WAY} : new Effect[0];
-    graph.order(first, to, because.definition(), because.position(), effects);
+    graph.order(first, to, because.definition, because.position, effects);
   }
 
   private Action only(Resource r, String operation, @Nullable Node node) {

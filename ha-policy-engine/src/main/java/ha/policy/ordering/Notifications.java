@@ -6,9 +6,9 @@ import ha.model.plan.PlannedAction;
 import ha.model.plan.Reason;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
-import ha.policy.actions.Milestones;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -66,19 +66,13 @@ public final class Notifications {
     for (String operation : operations) {
       Action begin = graph.milestone(clone, operation);
       boolean happens =
-          clone.primitives().stream()
-              .flatMap(r -> graph.actions(r, operation).stream())
-              .anyMatch(Action::planned);
+          graph.actions(clone.primitives(), operation).stream().anyMatch(Action::planned);
       if (begin.planned() && happens) {
         around(operation, begin);
       }
     }
-    for (Resource r : clone.primitives()) {
-      for (Action action : graph.actions(r)) {
-        if (action.interval.isZero() && operations.contains(action.operation)) {
-          lists.forEach((k, v) -> action.tell(PREFIX + k, v));
-        }
-      }
+    for (String operation : operations) {
+      graph.actions(clone.primitives(), operation).forEach(action -> lists.forEach(action::tell));
     }
   }
 
@@ -88,8 +82,7 @@ public final class Notifications {
 
   private void afterFence(Action fence) {
     boolean stops =
-        clone.primitives().stream()
-            .flatMap(r -> graph.actions(r, "stop").stream())
+        graph.actions(clone.primitives(), "stop").stream()
             .anyMatch(stop -> stop.pseudo && stop.planned() && stop.node == fence.node);
     for (Resource r : stops ? clone.primitives() : List.<Resource>of()) {
       r.active.stream()
@@ -101,9 +94,7 @@ public final class Notifications {
   private void afterFence(Resource r, Node node, Action fence) {
     Action notify = notify(r, node, "post", "stop");
     graph.order(fence, notify);
-    for (Action stop : graph.actions(r, "stop")) {
-      graph.order(notify, stop);
-    }
+    graph.order(List.of(notify), graph.actions(r, "stop"));
   }
 
   /** Whether the instance on the node can be told anything. */
@@ -112,15 +103,14 @@ public final class Notifications {
   }
 
   private void around(String operation, Action begin) {
-    Action end = graph.milestone(clone, Milestones.end(operation));
-    Action told = graph.milestone(clone, Milestones.told(operation));
+    Action end = graph.end(clone, operation);
+    Action told = graph.told(clone, operation);
     if (end.planned()) {
       told.require(Reason.of("notify", clone + " has notifications"));
     }
     // What is under way has been announced.
     boolean ahead =
-        clone.primitives().stream()
-            .flatMap(r -> graph.actions(r, operation).stream())
+        graph.actions(clone.primitives(), operation).stream()
             .anyMatch(action -> action.required && action.planned());
     List<Action> after = new ArrayList<>();
     for (Resource r : clone.primitives()) {
@@ -175,12 +165,12 @@ public final class Notifications {
   }
 
   private Action notify(Resource r, Node node, String type, String operation) {
-    Action notify = graph.make(Action.Kind.OPERATION, r, "notify", java.time.Duration.ZERO, node);
+    Action notify = graph.make(Action.Kind.OPERATION, r, "notify", Duration.ZERO, node);
     notify.require(
         Reason.of(
             "notify",
             clone + " is told " + ("pre".equals(type) ? "before " : "after ") + operation));
-    lists.forEach((k, v) -> notify.tell(PREFIX + k, v));
+    lists.forEach(notify::tell);
     notify.tell(PlannedAction.Operation.NOTIFY_TYPE, type);
     notify.tell(PREFIX + "operation", operation);
     return notify;
@@ -228,8 +218,10 @@ public final class Notifications {
 
   private void put(String name, List<Resource> ids, List<Node> nodes) {
     lists.put(
-        name + "_resource", ids.stream().map(r -> r.id.value()).collect(Collectors.joining(" ")));
+        PREFIX + name + "_resource",
+        ids.stream().map(r -> r.id.value()).collect(Collectors.joining(" ")));
     lists.put(
-        name + "_uname", nodes.stream().map(n -> n.name.value()).collect(Collectors.joining(" ")));
+        PREFIX + name + "_uname",
+        nodes.stream().map(n -> n.name.value()).collect(Collectors.joining(" ")));
   }
 }

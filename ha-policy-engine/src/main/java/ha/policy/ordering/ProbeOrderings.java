@@ -38,10 +38,10 @@ public final class ProbeOrderings {
     Set<Action> waiting = new HashSet<>();
     for (Action stop : graph.actions(r, "stop")) {
       for (Edge edge : stop.outgoing) {
-        if (edge.then().resource != r && !edge.has(Effect.UNORDERED) && waiting.add(edge.then())) {
+        if (edge.then.resource != r && !edge.has(Effect.UNORDERED) && waiting.add(edge.then)) {
           for (Action probe : probes) {
-            if (!startsBefore(edge.then().resource, probe)) {
-              before(graph, probe, edge.then());
+            if (!startsBefore(edge.then.resource, probe)) {
+              before(graph, probe, edge.then);
             }
           }
         }
@@ -67,7 +67,7 @@ public final class ProbeOrderings {
    */
   private static boolean startsBefore(@Nullable Resource other, Action probe) {
     for (int i = 0; i < probe.incoming.size(); i++) { // an iterator for each probe costs
-      Action first = probe.incoming.get(i).first();
+      Action first = probe.incoming.get(i).first;
       if (other != null && first.resource == other && first.operation.equals("start")) {
         return true;
       }
@@ -88,7 +88,7 @@ public final class ProbeOrderings {
     Deque<Action> open = new ArrayDeque<>();
     for (Action probe : probes) {
       for (int i = 0; i < probe.outgoing.size(); i++) { // here too
-        Action then = probe.outgoing.get(i).then();
+        Action then = probe.outgoing.get(i).then;
         if (then.operation.equals("start") && seen.add(then)) {
           open.add(then);
         }
@@ -108,7 +108,7 @@ public final class ProbeOrderings {
         stops.addAll(graph.actions(other, undo));
       }
       for (Edge edge : start.outgoing) {
-        Action then = edge.then();
+        Action then = edge.then;
         boolean part =
             other != null
                 && !other.isPrimitive()

@@ -9,6 +9,7 @@ import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
 import ha.policy.actions.Edge;
 import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Milestones;
 import ha.policy.facts.Resource;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -54,13 +55,13 @@ public final class Propagation {
   }
 
   private void apply(Edge edge) {
-    Action first = edge.first();
-    Action then = edge.then();
+    Action first = edge.first;
+    Action then = edge.then;
     if (first.dropped || then.dropped) {
       return;
     }
-    for (int i = 0; i < edge.effects(); i++) {
-      switch (edge.effect(i)) {
+    for (Effect effect : edge.effects) {
+      switch (effect) {
         case THEN_TOO -> {
           if (first.required && !first.migratable) {
             require(then, edge, first);
@@ -123,7 +124,7 @@ public final class Propagation {
             .anyMatch(start -> start.required && start.node == stop.node);
     for (Resource whole = r.parent; whole != null; whole = whole.parent) {
       if (whole.isGroup() ? !stop.migratable : restarts) {
-        for (String name : List.of("stop", "stopped", "stopped-told")) {
+        for (String name : Milestones.OF_STOP) {
           @Nullable Action milestone = graph.action(whole, name, null);
           if (milestone != null && milestone.migratable) {
             milestone.migratable = false;
@@ -180,12 +181,12 @@ public final class Propagation {
   private void needsSome(Edge edge, Action then) {
     int possible = 0;
     for (Edge other : then.incoming) {
-      if (other.has(Effect.NEEDS_SOME) && other.first().runnable) {
+      if (other.has(Effect.NEEDS_SOME) && other.first.runnable) {
         possible++;
       }
     }
     if (possible < Math.max(1, then.requiredRunnable)) {
-      forbid(then, edge, edge.first());
+      forbid(then, edge, edge.first);
     }
   }
 
@@ -200,9 +201,8 @@ public final class Propagation {
       unmigratable(start, stop);
     } else if (!start.runnable && r.managed) {
       if (!stop.required) {
-        Optional<Reason> obstacle = Optional.ofNullable(start.obstacle);
-        stop.require(
-            obstacle.orElseGet(() -> Reason.of("unrunnable", r + " may not run any longer")));
+        Reason why = start.obstacle;
+        stop.require(why == null ? Reason.of("unrunnable", r + " may not run any longer") : why);
         enqueue(stop);
       }
       if (stop.migratable) {
@@ -221,7 +221,7 @@ public final class Propagation {
   private void require(Action action, Edge edge, Action because) {
     if (!action.required) {
       Reason reason =
-          edge.definition().isEmpty() && because.reason != null
+          edge.definition.isEmpty() && because.reason != null
               ? because.reason
               : reason(edge, idOf(because), because.describe() + " is needed");
       action.require(reason);
@@ -235,7 +235,7 @@ public final class Propagation {
   private void forbid(Action action, Edge edge, Action because) {
     if (action.runnable) {
       action.forbid(
-          edge.definition().isEmpty() && because.obstacle != null
+          edge.definition.isEmpty() && because.obstacle != null
               ? because.obstacle
               : impossible(edge, because));
       enqueue(action);
@@ -260,7 +260,7 @@ public final class Propagation {
     Reason obstacle = because.obstacle;
     return obstacle != null
             && obstacle.meaning() instanceof Awaits first
-            && obstacle.definition().equals(Optional.of(edge.definition()))
+            && obstacle.definition().equals(Optional.of(edge.definition))
         ? first.other()
         : idOf(because);
   }
@@ -270,12 +270,12 @@ public final class Propagation {
   }
 
   private static Reason reason(Edge edge, @Nullable ResourceId other, String text) {
-    if (edge.definition().isEmpty()) {
+    if (edge.definition.isEmpty()) {
       return Reason.of("order", text);
     }
     String named =
-        (edge.has(Effect.UNORDERED) ? "colocation " : "order ") + edge.definition() + ": " + text;
+        (edge.has(Effect.UNORDERED) ? "colocation " : "order ") + edge.definition + ": " + text;
     return Reason.of("order", other == null ? new Sentence(named) : new Awaits(other, named))
-        .by(edge.definition(), edge.position());
+        .by(edge.definition, edge.position);
   }
 }

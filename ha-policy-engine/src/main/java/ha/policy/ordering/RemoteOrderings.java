@@ -10,7 +10,6 @@ import ha.policy.facts.Node;
 import ha.policy.facts.RemoteFailures;
 import ha.policy.facts.Resource;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,14 +44,10 @@ public final class RemoteOrderings {
     for (Action action : List.copyOf(graph.actions())) {
       Node node = action.node;
       Resource r = action.resource;
-      boolean concerned =
-          r != null
-              && node != null
-              && node.remote()
-              && (action.kind == Action.Kind.OPERATION || action.kind == Action.Kind.CLEAR_FAILURES)
-              && !action.pseudo;
-      if (concerned && r != null && node != null) {
-        orders.across(action, r, node);
+      boolean done =
+          action.kind == Action.Kind.OPERATION || action.kind == Action.Kind.CLEAR_FAILURES;
+      if (r != null && node != null && node.connection.isPresent() && done && !action.pseudo) {
+        orders.across(action, r, node, node.connection.get());
       }
     }
   }
@@ -71,26 +66,22 @@ public final class RemoteOrderings {
     for (Node node : graph.facts.nodes) {
       boolean unknown =
           node.kind == Node.Kind.REMOTE && !node.online && graph.facts.options.probes();
-      Optional<Resource> connection = node.connection;
-      if (unknown && connection.isPresent() && link(node, connection.get()) == Link.FAILED) {
+      if (unknown
+          && node.connection.isPresent()
+          && link(node, node.connection.get()) == Link.FAILED) {
         graph.facts.mustFence(node, "its connection is lost");
       }
     }
   }
 
-  private void across(Action action, Resource r, Node node) {
-    Optional<Resource> connection = node.connection;
-    if (connection.isEmpty()) {
-      return;
-    }
+  private void across(Action action, Resource r, Node node, Resource connection) {
     if (action.operation.equals("start") && action.interval.isZero() && action.runnable) {
-      leaveLate(r, node, connection.get());
+      leaveLate(r, node, connection);
     }
-    Optional<Resource> container = node.container();
-    if (container.isPresent()) {
-      inGuest(action, connection.get(), container.get());
+    if (connection.container.isPresent()) {
+      inGuest(action, connection, connection.container.get());
     } else {
-      onRemote(action, node, connection.get());
+      onRemote(action, node, connection);
     }
   }
 
@@ -106,40 +97,26 @@ public final class RemoteOrderings {
   private void inGuest(Action action, Resource connection, Resource container) {
     switch (action.operation) {
       case "start", "promote" -> {
-        afterStart(container, action, Effect.THEN_TOO);
-        afterStart(connection, action);
+        afterStart(container, action, true);
+        afterStart(connection, action, false);
       }
       case "stop", "demote" -> {
         if (!container.failed) {
           beforeStop(action, connection);
         }
       }
-      default -> other(action, connection);
-    }
-  }
-
-  private void other(Action action, Resource connection) {
-    if (action.interval.isZero()) {
-      afterStart(connection, action);
-    } else {
-      afterStart(connection, action, Effect.THEN_TOO);
+      default -> afterStart(connection, action, !action.interval.isZero());
     }
   }
 
   private void onRemote(Action action, Node node, Resource connection) {
     Link link = link(node, connection);
     switch (action.operation) {
-      case "start", "promote" -> {
-        if (link == Link.FAILED) {
-          afterStart(connection, action, Effect.THEN_TOO);
-        } else {
-          afterStart(connection, action);
-        }
-      }
+      case "start", "promote" -> afterStart(connection, action, link == Link.FAILED);
       case "stop" -> stop(action, node, connection, link);
       case "demote" -> {
         if (link == Link.RESTING || link == Link.UNKNOWN) {
-          afterStart(connection, action);
+          afterStart(connection, action, false);
         }
       }
       default -> {
@@ -152,7 +129,7 @@ public final class RemoteOrderings {
             && graph.places.current(connection) != null) {
           beforeStop(action, connection, Effect.NEEDS_FIRST);
         } else {
-          other(action, connection);
+          afterStart(connection, action, !action.interval.isZero());
         }
       }
     }
@@ -165,7 +142,7 @@ public final class RemoteOrderings {
     } else if (link == Link.ALIVE || goesDown) {
       beforeStop(stop, connection);
     } else {
-      afterStart(connection, stop);
+      afterStart(connection, stop, false);
     }
   }
 
@@ -193,12 +170,18 @@ public final class RemoteOrderings {
     return host.unclean || !host.online || moving ? Link.RESTING : Link.ALIVE;
   }
 
-  private void afterStart(Resource connection, Action action, Effect... more) {
-    Action start = Starts.of(graph, connection);
-    Effect[] effects = new Effect[more.length + 1];
-    effects[0] = Effect.NEEDS_FIRST;
-    System.arraycopy(more, 0, effects, 1, more.length);
-    graph.order(start, action, connection.id.value(), connection.position(), effects);
+  /** It needs the start; and, if {@code anew}, is done again whenever there is one. */
+  private void afterStart(Resource connection, Action action, boolean anew) {
+    Effect[] effects =
+        anew
+            ? new Effect[] {Effect.NEEDS_FIRST, Effect.THEN_TOO}
+            : new Effect[] {Effect.NEEDS_FIRST};
+    graph.order(
+        Starts.of(graph, connection),
+        action,
+        connection.id.value(),
+        connection.position(),
+        effects);
   }
 
   private void beforeStop(Action action, Resource connection, Effect... effects) {

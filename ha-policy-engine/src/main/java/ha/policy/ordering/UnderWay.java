@@ -2,7 +2,6 @@ package ha.policy.ordering;
 
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
-import ha.policy.actions.Milestones;
 import ha.policy.facts.Resource;
 
 /**
@@ -18,7 +17,7 @@ public final class UnderWay {
       if (r.pendingStart != null && graph.actions(r, "start").stream().anyMatch(UnderWay::only)) {
         for (Resource whole = r.parent; whole != null; whole = whole.parent) {
           graph.milestone(whole, "start").always = true;
-          graph.milestone(whole, Milestones.end("start")).always = true;
+          graph.end(whole, "start").always = true;
         }
       }
     }

@@ -23,8 +23,7 @@ final class Waits {
   /** What is not done unless the action is: what waits for it, and what must be with it. */
   public static Set<Action> without(Action action) {
     return reached(
-        action,
-        edge -> edge.binds() || (edge.has(Edge.Effect.NEEDS_FIRST) && edge.then().planned()));
+        action, edge -> edge.binds() || (edge.has(Edge.Effect.NEEDS_FIRST) && edge.then.planned()));
   }
 
   private static Set<Action> reached(Action action, Predicate<Edge> follows) {
@@ -32,8 +31,8 @@ final class Waits {
     Deque<Action> open = new ArrayDeque<>(seen);
     while (!open.isEmpty()) {
       for (Edge edge : open.remove().outgoing) {
-        if (follows.test(edge) && seen.add(edge.then())) {
-          open.add(edge.then());
+        if (follows.test(edge) && seen.add(edge.then)) {
+          open.add(edge.then);
         }
       }
     }
@@ -50,17 +49,17 @@ final class Waits {
     Set<Action> seen = new HashSet<>(Set.of(action, end));
     Deque<Action> open = new ArrayDeque<>();
     for (Edge edge : List.copyOf(action.incoming)) {
-      if (edge.binds() && late.contains(edge.first())) {
+      if (edge.binds() && late.contains(edge.first)) {
         graph.waive(edge);
-        if (seen.add(edge.first())) {
-          open.add(edge.first());
+        if (seen.add(edge.first)) {
+          open.add(edge.first);
         }
       }
     }
     while (!open.isEmpty()) {
       for (Edge edge : open.remove().incoming) {
-        if (edge.binds() && seen.add(edge.first())) {
-          (late.contains(edge.first()) ? open : before).add(edge.first());
+        if (edge.binds() && seen.add(edge.first)) {
+          (late.contains(edge.first) ? open : before).add(edge.first);
         }
       }
     }

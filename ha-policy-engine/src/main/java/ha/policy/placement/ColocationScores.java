@@ -5,7 +5,6 @@ import ha.model.Score;
 import ha.model.plan.Meaning.Together;
 import ha.model.plan.Meaning.Together.Relation;
 import ha.model.plan.Reason;
-import ha.policy.facts.BundleReplica;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
@@ -185,8 +184,7 @@ final class ColocationScores {
 
   /** The role to come; of a bundle's container that of the child in it. */
   private Role roleOf(Resource copy) {
-    Optional<BundleReplica> replica = places.facts.bundles.ofContainer(copy);
-    return places.plannedRole(replica.flatMap(BundleReplica::child).orElse(copy));
+    return places.plannedRole(places.facts.bundles.childOr(copy));
   }
 
   private static Reason notInRole(Resource clone, Colocation c) {

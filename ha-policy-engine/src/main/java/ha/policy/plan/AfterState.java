@@ -30,11 +30,7 @@ final class AfterState {
     Map<Node, Role> after = new TreeMap<>((a, b) -> Integer.compare(a.index, b.index));
     for (Node node : r.active) {
       if (!planned(r, "stop", node) && !fenced.contains(node)) {
-        Role role = r.role;
-        if (planned(r, "demote", node)) {
-          role = Role.UNPROMOTED;
-        }
-        after.put(node, role);
+        after.put(node, planned(r, "demote", node) ? Role.UNPROMOTED : r.role);
       }
     }
     Node target = graph.assigned(r);

@@ -31,7 +31,7 @@ final class Obstacles {
               + verb(decision.kind())
               + decision.to().or(decision::from).map(n -> " on " + n).orElse("")
               + " but cannot: "
-              + decision.reasons().stream().findFirst().map(Reason::text).orElse("it is blocked");
+              + decision.reasons().getFirst().text();
       graph.facts.error(
           r,
           null,
@@ -46,8 +46,7 @@ final class Obstacles {
     if (!down || !wanted || spare || graph.facts.options.stopAll() || !r.managed) {
       return;
     }
-    boolean nowhere = graph.assigned(r) == null;
-    if (nowhere) {
+    if (graph.assigned(r) == null) {
       graph.facts.warn(
           r,
           null,
@@ -58,9 +57,7 @@ final class Obstacles {
       graph.facts.warn(
           r,
           null,
-          r
-              + " is stopped: "
-              + decision.reasons().stream().findFirst().map(Reason::text).orElse("unknown"),
+          r + " is stopped: " + decision.reasons().getFirst().text(),
           next(decision),
           remedy(decision));
     }
@@ -80,8 +77,7 @@ final class Obstacles {
   }
 
   private static String next(Decision decision) {
-    String rule = decision.reasons().stream().findFirst().map(Reason::rule).orElse("");
-    return switch (rule) {
+    return switch (decision.reasons().getFirst().rule()) {
       case "quorum" -> "it starts when this partition has quorum again";
       case "order" -> "it starts when what it waits for runs";
       case "fencing" -> "it starts when the node is confirmed off";

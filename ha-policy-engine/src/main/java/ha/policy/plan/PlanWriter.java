@@ -7,7 +7,6 @@ import ha.model.plan.Decision;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
-import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.plan.Reason;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
@@ -66,11 +65,11 @@ public final class PlanWriter {
       int size = 0;
       for (int i = 0; i < first.outgoing.size(); i++) {
         Edge edge = first.outgoing.get(i);
-        if (number[edge.then().id] >= 0 && !edge.has(Edge.Effect.UNORDERED)) {
+        if (number[edge.then.id] >= 0 && !edge.has(Edge.Effect.UNORDERED)) {
           if (size == after.length) {
             after = Arrays.copyOf(after, 2 * size);
           }
-          after[size++] = number[edge.then().id];
+          after[size++] = number[edge.then.id];
         }
       }
       Arrays.sort(after, 0, size);
@@ -118,7 +117,10 @@ public final class PlanWriter {
     return switch (a.kind) {
       case OPERATION -> a.pseudo ? milestone(a, reason) : operation(a, reason);
       case MILESTONE -> milestone(a, reason);
-      case FENCE, UNFENCE -> a.pseudo ? guestFence(a, reason) : fence(a, reason);
+      case FENCE, UNFENCE ->
+          a.pseudo
+              ? guestFence(a, reason)
+              : new PlannedAction.Fence(node(a).name, a.fenceMode, reason);
       case CLEAR_FAILURES -> new PlannedAction.ClearFailures(named(a), node(a).name, reason);
       case FORGET -> new PlannedAction.ForgetHistory(named(a), node(a).name, reason);
       case CANCEL ->
@@ -139,25 +141,15 @@ public final class PlanWriter {
     return new PlannedAction.Milestone(id, a.operation, reason);
   }
 
-  private static PlannedAction fence(Action a, Reason reason) {
-    return new PlannedAction.Fence(node(a).name, mode(a), reason);
-  }
-
-  private static FenceMode mode(Action a) {
-    return a.kind == Action.Kind.UNFENCE
-        ? FenceMode.ON
-        : "off".equals(a.fenceMode) ? FenceMode.OFF : FenceMode.REBOOT;
-  }
-
   /** The end of a guest comes with that of its container. */
   private PlannedAction guestFence(Action a, Reason reason) {
-    Optional<Resource> held = node(a).container();
-    ResourceId container = held.map(r -> r.id).orElse(new ResourceId(node(a).name.value()));
+    ResourceId container =
+        node(a).container().map(r -> r.id).orElse(new ResourceId(node(a).name.value()));
     return new PlannedAction.Milestone(
         container,
         PlannedAction.Milestone.FENCED,
         Optional.of(node(a).name),
-        Optional.of(mode(a)),
+        Optional.of(a.fenceMode),
         reason);
   }
 

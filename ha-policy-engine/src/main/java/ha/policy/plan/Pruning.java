@@ -25,10 +25,10 @@ final class Pruning {
           && action.pseudo
           && action.kind != Action.Kind.FENCE
           && !pruning.endsWithGuest(action)
-          && pruning.loose(action)) {
+          && !(pruning.waits(action) && pruning.awaited(action))) {
         pruning.in[action.id] = false;
-        action.incoming.forEach(edge -> open.add(edge.first()));
-        action.outgoing.forEach(edge -> open.add(edge.then()));
+        action.incoming.forEach(edge -> open.add(edge.first));
+        action.outgoing.forEach(edge -> open.add(edge.then));
       }
     }
     List<Action> planned = new ArrayList<>(graph.actions().size());
@@ -44,17 +44,12 @@ final class Pruning {
   private boolean endsWithGuest(Action action) {
     return action.kind == Action.Kind.OPERATION
         && action.incoming.stream()
-            .anyMatch(
-                e -> in[e.first().id] && e.first().kind == Action.Kind.FENCE && e.first().pseudo);
-  }
-
-  private boolean loose(Action action) {
-    return !waits(action) || !awaited(action);
+            .anyMatch(e -> in[e.first.id] && e.first.kind == Action.Kind.FENCE && e.first.pseudo);
   }
 
   private boolean waits(Action action) {
     for (Edge edge : action.incoming) {
-      if (in[edge.first().id] && ordered(edge)) {
+      if (in[edge.first.id] && !edge.has(Edge.Effect.UNORDERED)) {
         return true;
       }
     }
@@ -63,14 +58,10 @@ final class Pruning {
 
   private boolean awaited(Action action) {
     for (Edge edge : action.outgoing) {
-      if (in[edge.then().id] && ordered(edge)) {
+      if (in[edge.then.id] && !edge.has(Edge.Effect.UNORDERED)) {
         return true;
       }
     }
     return false;
-  }
-
-  private static boolean ordered(Edge edge) {
-    return !edge.has(Edge.Effect.UNORDERED);
   }
 }

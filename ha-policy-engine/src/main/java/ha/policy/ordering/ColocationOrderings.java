@@ -4,7 +4,6 @@ import ha.model.Role;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
 import ha.policy.actions.Edge.Effect;
-import ha.policy.actions.Milestones;
 import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
 import ha.policy.placement.Colocation;
@@ -12,17 +11,50 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Phase: of two resources that must be apart, one leaves a node before the other comes. */
-public final class ApartOrderings {
-  private ApartOrderings() {}
+/**
+ * Phase: what must be with another cannot run when it turns out that the other cannot; of two
+ * resources that must be apart, one leaves a node before the other comes.
+ */
+public final class ColocationOrderings {
+  private ColocationOrderings() {}
 
   public static void apply(ActionGraph graph) {
+    for (Colocation c : graph.places.colocations) {
+      if (c.mandatory() && c.kind().equals("colocation")) {
+        together(graph, c);
+      }
+    }
     for (Colocation c : graph.places.colocations) {
       if (c.score() <= -Scores.INFINITY) {
         apart(graph, c, c.dependent(), c.dependentRole(), c.primary(), c.primaryRole());
         apart(graph, c, c.primary(), c.primaryRole(), c.dependent(), c.dependentRole());
       }
     }
+  }
+
+  private static void together(ActionGraph graph, Colocation c) {
+    String operation = c.primaryRole().equals(Optional.of(Role.PROMOTED)) ? "promote" : "start";
+    String blocked = c.ofPromoted() ? "promote" : "start";
+    Resource primary = c.primary();
+    if (primary.isMultiple()
+        && primary.primitives().stream().anyMatch(member -> heldBack(graph, member))) {
+      return;
+    }
+    List<Action> firsts =
+        graph.ends(primary, operation).stream()
+            .filter(first -> !primary.isPrimitive() || first.node != null)
+            .toList();
+    List<Action> thens = graph.actions(c.dependent().primitives(), blocked);
+    graph.order(firsts, thens, c.id(), c.position(), Effect.NEEDS_FIRST, Effect.UNORDERED);
+  }
+
+  /** An instance of a cloned group is there as far as its members may run, which is meant so. */
+  private static boolean heldBack(ActionGraph graph, Resource member) {
+    Resource group = member.parent;
+    return graph.assigned(member) == null
+        && group != null
+        && group.isGroup()
+        && graph.placeOf(group) != null;
   }
 
   private static void apart(
@@ -53,7 +85,7 @@ public final class ApartOrderings {
   private static List<Action> ends(ActionGraph graph, Resource r, List<String> operations) {
     return r.isPrimitive()
         ? each(graph, r, operations)
-        : operations.stream().map(o -> graph.milestone(r, Milestones.end(o))).toList();
+        : operations.stream().map(o -> graph.end(r, o)).toList();
   }
 
   private static List<Action> begins(ActionGraph graph, Resource r, List<String> operations) {
