@@ -19,7 +19,6 @@ import ha.policy.facts.DefinedResources;
 import ha.policy.facts.HistoryReader;
 import ha.policy.facts.LostTickets;
 import ha.policy.facts.NodeStandings;
-import ha.policy.facts.Resource;
 import ha.policy.ordering.Circles;
 import ha.policy.ordering.ColocationOrderings;
 import ha.policy.ordering.ConstraintOrderings;
@@ -101,16 +100,12 @@ public final class Scheduler {
     ActionGraph graph = new ActionGraph(places);
     Cleanup.outdated(graph);
     ChangedDefinitions.apply(graph);
-    for (Resource r : places.resources) {
-      PrimitiveActions.create(graph, r);
-    }
+    PrimitiveActions.create(graph);
     Reloads.create(graph);
     Cleanup.create(graph);
     Probes.create(graph);
     BundleActions.orderProbes(graph);
-    for (Resource r : places.resources) {
-      CollectiveActions.create(graph, r);
-    }
+    CollectiveActions.create(graph);
     ConstraintOrderings.apply(graph);
     ContainerOrderings.apply(graph);
     RecurringActions.create(graph);

@@ -10,7 +10,6 @@ public final class BundleActions {
 
   /** Orders addresses before containers, and the child within the milestones of the bundle. */
   public static void order(ActionGraph graph, Resource bundle) {
-
     for (BundleReplica replica : graph.facts.bundles.of(bundle)) {
       replica.address().ifPresent(address -> address(graph, address, replica.container()));
     }

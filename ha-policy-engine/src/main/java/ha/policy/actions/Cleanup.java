@@ -34,10 +34,7 @@ public final class Cleanup {
   }
 
   public static void create(ActionGraph graph) {
-    for (Resource r : graph.facts.all) {
-      if (!r.isPrimitive()) {
-        continue;
-      }
+    for (Resource r : graph.facts.primitives) {
       for (Node node : graph.facts.nodes) {
         if (node.sound()) {
           failures(graph, r, node);

@@ -13,7 +13,13 @@ import java.util.List;
 public final class CollectiveActions {
   private CollectiveActions() {}
 
-  public static void create(ActionGraph graph, Resource r) {
+  public static void create(ActionGraph graph) {
+    for (Resource r : graph.places.resources) {
+      create(graph, r);
+    }
+  }
+
+  private static void create(ActionGraph graph, Resource r) {
     r.children.forEach(child -> create(graph, child));
     switch (r.variant) {
       case PRIMITIVE -> {}

@@ -86,11 +86,9 @@ public final class FenceActions {
   }
 
   private void whatWaits(Node node, Action fence) {
-    for (Resource r : graph.facts.all) {
-      if (r.isPrimitive()) {
-        implied(r, node, fence);
-        startsWait(r, node, fence);
-      }
+    for (Resource r : graph.facts.primitives) {
+      implied(r, node, fence);
+      startsWait(r, node, fence);
     }
   }
 
@@ -167,10 +165,9 @@ public final class FenceActions {
     if (node.online) {
       return;
     }
-    for (Resource r : graph.facts.all) {
+    for (Resource r : graph.facts.primitives) {
       boolean mayBeThere =
-          r.isPrimitive()
-              && r.requires != Resource.Requires.NOTHING
+          r.requires != Resource.Requires.NOTHING
               && !r.isFenceDevice()
               && (r.active.contains(node) || !r.known.contains(node))
               && !aliveElsewhere(r, node);

@@ -31,11 +31,11 @@ public final class PrimitiveActions {
     this.next = graph.nextRole(r);
   }
 
-  public static void create(ActionGraph graph, Resource r) {
-    if (r.isPrimitive()) {
-      new PrimitiveActions(graph, r).create();
-    } else {
-      r.children.forEach(child -> create(graph, child));
+  public static void create(ActionGraph graph) {
+    for (Resource top : graph.places.resources) {
+      for (Resource r : top.primitives()) {
+        new PrimitiveActions(graph, r).create();
+      }
     }
   }
 

@@ -27,8 +27,8 @@ public final class RecurringActions {
 
   public static void create(ActionGraph graph) {
     RecurringActions recurring = new RecurringActions(graph);
-    for (Resource r : graph.facts.all) {
-      if (r.isPrimitive() && !r.maintenance) {
+    for (Resource r : graph.facts.primitives) {
+      if (!r.maintenance) {
         recurring.wanted(r);
         recurring.elsewhere(r);
       }

@@ -13,7 +13,7 @@ import java.util.Optional;
 final class Runnability {
   private Runnability() {}
 
-  public static void check(ActionGraph graph, Action action) {
+  static void check(ActionGraph graph, Action action) {
     Optional<Reason> obstacle = obstacle(graph, action);
     if (obstacle.isPresent()) {
       action.forbid(obstacle.get());

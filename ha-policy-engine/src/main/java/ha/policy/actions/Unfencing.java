@@ -87,8 +87,8 @@ public final class Unfencing {
   }
 
   private void stopsFirst() {
-    for (Resource r : graph.facts.all) {
-      if (r.isPrimitive() && r.requires == Resource.Requires.UNFENCING) {
+    for (Resource r : graph.facts.primitives) {
+      if (r.requires == Resource.Requires.UNFENCING) {
         for (Action stop : graph.actions(r, "stop")) {
           Action unfence = unfences.get(stop.node);
           if (unfence != null) {

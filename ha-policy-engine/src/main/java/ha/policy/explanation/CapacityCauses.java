@@ -36,16 +36,9 @@ final class CapacityCauses {
       long used = takers.values().stream().mapToLong(Long::longValue).sum();
       long all = number(has.getOrDefault(kind, "0"));
       if (number(amount) > all - used) {
-        parts.add(
-            kind
-                + " "
-                + size(number(amount))
-                + " needed, "
-                + size(Math.max(0, all - used))
-                + " of "
-                + size(all)
-                + " left");
-        takers.forEach((who, much) -> taking.add(who + " takes " + size(much)));
+        String left = Sizes.text(Math.max(0, all - used)) + " of " + Sizes.text(all) + " left";
+        parts.add(kind + " " + Sizes.text(number(amount)) + " needed, " + left);
+        takers.forEach((who, much) -> taking.add(who + " takes " + Sizes.text(much)));
       }
     });
     if (parts.isEmpty()) {
@@ -64,16 +57,11 @@ final class CapacityCauses {
             known.position(node), "or raise the utilization of " + node + ", if it has more"));
   }
 
-  private static String size(long amount) {
-    return Sizes.text(amount);
-  }
-
   private SortedMap<String, String> needs(ResourceId resource) {
     SortedMap<String, String> needs =
         known.chain(resource).stream()
             .filter(Primitive.class::isInstance)
-            .map(p -> ((Primitive) p).utilization())
-            .map(sets -> AttributeSets.values(sets, RuleContext.at(known.now)))
+            .map(p -> known.values(((Primitive) p).utilization()))
             .findFirst()
             .orElseGet(TreeMap::new);
     if (!needs.containsKey(ToldMemory.KIND)) {
@@ -109,18 +97,13 @@ final class CapacityCauses {
     SortedMap<String, Long> takers = new TreeMap<>();
     for (Decision decision : known.plan.decisions()) {
       boolean there =
-          decision.to().or(() -> stays(decision)).map(node::equals).orElse(false)
-              && !decision.base().equals(but);
+          PlanFacts.destination(decision).equals(Optional.of(node)) && !decision.base().equals(but);
       Map<String, String> needs = there ? needs(decision.base()) : Map.of();
       if (needs.containsKey(kind)) {
         takers.put(decision.resource().value(), number(needs.getOrDefault(kind, "0")));
       }
     }
     return takers;
-  }
-
-  private static Optional<NodeName> stays(Decision decision) {
-    return decision.kind() == Decision.Kind.STAY ? decision.from() : Optional.empty();
   }
 
   private static long number(String text) {

@@ -200,7 +200,7 @@ final class DecisionCauses {
     return Cause.at(reason.position(), waits, Remedy.command("hactl explain " + other));
   }
 
-  private static boolean isDown(Decision d) {
+  static boolean isDown(Decision d) {
     return d.kind() == Decision.Kind.REMAIN_STOPPED || d.kind() == Decision.Kind.STOP;
   }
 

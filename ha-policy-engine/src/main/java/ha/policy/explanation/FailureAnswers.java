@@ -53,15 +53,11 @@ final class FailureAnswers {
     counts.stream()
         .flatMap(c -> c.retryAt().stream())
         .max(Comparator.naturalOrder())
-        .ifPresent(at ->
-            remedies.add(
-                Remedy.wait(
-                    "it is tried there again at "
-                        + RuleWords.moment(at)
-                        + ", unless another node has it")));
+        .map(at -> "it is tried there again at " + RuleWords.moment(at))
+        .ifPresent(when -> remedies.add(Remedy.wait(when + ", unless another node has it")));
     expiry(resource, counts)
-        .ifPresent(at ->
-            remedies.add(Remedy.wait("the failures are forgotten at " + RuleWords.moment(at))));
+        .map(RuleWords::moment)
+        .ifPresent(at -> remedies.add(Remedy.wait("the failures are forgotten at " + at)));
     return new Cause(text, known.position(resource), remedies);
   }
 
@@ -71,30 +67,19 @@ final class FailureAnswers {
             .inForce(resource, OptionNames.Resource.FAILURE_TIMEOUT)
             .flatMap(Durations::read)
             .filter(d -> !d.isZero());
-    return timeout.flatMap(d ->
-        counts.stream()
-            .map(FailureCount::last)
-            .max(Comparator.naturalOrder())
-            .map(d::addTo)
-            .map(Instant::from));
+    return timeout.flatMap(
+        d -> counts.stream().map(c -> c.last().plus(d)).max(Comparator.naturalOrder()));
   }
 
   private List<FailureCount> counts(ResourceId resource, NodeName node) {
-    NodeState state = known.snapshot.nodes().get(node);
-    return state == null
-        ? List.of()
-        : state.failures().stream()
-            .filter(f -> f.resource().base().equals(resource.base()))
-            .toList();
+    return known.state(node).map(NodeState::failures).orElse(List.of()).stream()
+        .filter(f -> f.resource().base().equals(resource.base()))
+        .toList();
   }
 
   /** {@code monitor said 'port 80 does not answer'}. */
   Optional<String> lastFailure(ResourceId resource, NodeName node) {
-    NodeState state = known.snapshot.nodes().get(node);
-    if (state == null) {
-      return Optional.empty();
-    }
-    return state.history().stream()
+    return known.state(node).map(NodeState::history).orElse(List.of()).stream()
         .filter(op -> op.resource().base().equals(resource.base()))
         .filter(FailureAnswers::isFailure)
         .max(Comparator.comparingInt(OperationRecord::callId))

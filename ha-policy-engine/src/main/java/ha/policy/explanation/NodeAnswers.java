@@ -1,7 +1,6 @@
 package ha.policy.explanation;
 
 import ha.model.NodeName;
-import ha.model.ResourceId;
 import ha.model.plan.Answer;
 import ha.model.plan.Answer.Assessment;
 import ha.model.plan.Answer.Cause;
@@ -13,11 +12,8 @@ import ha.model.plan.Meaning.Unavailable.Because;
 import ha.model.plan.PlannedAction.Fence;
 import ha.model.plan.Reason;
 import ha.model.snapshot.Standing;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -49,9 +45,7 @@ final class NodeAnswers {
   private Optional<Unavailable> obstacle(NodeName node) {
     Stream<Reason> verdicts =
         known.plan.decisions().stream()
-            .flatMap(d -> d.nodes().stream())
-            .filter(v -> v.node().equals(node))
-            .flatMap(v -> v.contributions().stream())
+            .flatMap(d -> PlanFacts.contributions(d, node))
             .filter(c -> c.rule().equals("node"));
     return Stream.concat(verdicts, known.fence(node).map(Fence::reason).stream())
         .map(Reason::meaning)
@@ -89,29 +83,21 @@ final class NodeAnswers {
   }
 
   private List<Place> places(NodeName node, boolean unavailable) {
-    Map<ResourceId, List<Decision>> alike = new LinkedHashMap<>();
-    known
-        .plan
-        .decisions()
-        .forEach(d -> alike.computeIfAbsent(d.base(), b -> new ArrayList<>()).add(d));
-    List<Place> places = new ArrayList<>();
-    alike.forEach((base, all) ->
-        resources
-            .on(node, all)
-            .flatMap(p -> shown(base, all, p, node, unavailable))
-            .ifPresent(places::add));
-    return places.stream().sorted(Comparator.comparing(Place::verdict)).toList();
+    return PlanFacts.alike(known.plan.decisions()).stream()
+        .flatMap(
+            all -> resources.on(node, all).flatMap(p -> shown(all, p, node, unavailable)).stream())
+        .sorted(Comparator.comparing(Place::verdict))
+        .toList();
   }
 
   private Optional<Place> shown(
-      ResourceId base, List<Decision> all, Place place, NodeName node, boolean unavailable) {
+      List<Decision> all, Place place, NodeName node, boolean unavailable) {
+    String name = all.getFirst().base().value();
     return switch (place.verdict()) {
-      case HERE -> Optional.of(new Place(base.value(), Verdict.HERE, next(all, node)));
-      case NEXT -> Optional.of(new Place(base.value(), Verdict.NEXT, List.of()));
+      case HERE -> Optional.of(new Place(name, Verdict.HERE, next(all, node)));
+      case NEXT -> Optional.of(new Place(name, Verdict.NEXT, List.of()));
       case NO ->
-          unavailable
-              ? Optional.empty()
-              : Optional.of(new Place(base.value(), Verdict.NO, place.causes()));
+          unavailable ? Optional.empty() : Optional.of(new Place(name, Verdict.NO, place.causes()));
       case POSSIBLE -> Optional.empty();
     };
   }

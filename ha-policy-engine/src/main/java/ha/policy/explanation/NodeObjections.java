@@ -81,8 +81,8 @@ final class NodeObjections {
   // ---- location ------------------------------------------------------------------------------
 
   private Cause location(Reason reason, ResourceId resource, NodeName node) {
-    int score = reason.score().map(s -> s.value()).orElse(0);
-    boolean never = reason.score().map(s -> s.isMinusInfinite()).orElse(false);
+    int score = PlanFacts.score(reason).value();
+    boolean never = PlanFacts.score(reason).isMinusInfinite();
     String id = constraint(reason);
     Constraint found = known.constraint(reason.definition()).orElse(null);
     if (id.startsWith("move/")) {
@@ -109,16 +109,17 @@ final class NodeObjections {
                 ? "it avoids the node (" + score + ")"
                 : "it prefers the node (" + reason.score().map(Object::toString).orElse("") + ")";
     return switch (location.preference()) {
-      case Preference.OfNode ignored -> ofNode(reason, resource, node, word, score);
+      case Preference.OfNode ignored -> ofNode(reason, resource, node, word);
       case Preference.ByRule rules -> byRule(reason, location, rules, node, word);
     };
   }
 
-  private Cause ofNode(Reason reason, ResourceId resource, NodeName node, String word, int score) {
+  private Cause ofNode(Reason reason, ResourceId resource, NodeName node, String word) {
+    Score score = PlanFacts.score(reason);
     String id = constraint(reason);
     String top = known.top(resource).value();
     boolean wish = id.equals(top + "-avoids-" + node) || id.equals(top + "-prefers-" + node);
-    String name = wish ? (score < 0 ? "avoids" : "prefers") : "location " + id;
+    String name = wish ? (score.value() < 0 ? "avoids" : "prefers") : "location " + id;
     Remedy edit =
         Remedy.edit(
             reason.position(),
@@ -126,15 +127,11 @@ final class NodeObjections {
                 ? "take " + node + " out of '" + name + "' of " + top
                 : "take the constraint " + id + " out, or give it a smaller score");
     String written =
-        never(score)
+        score.isMinusInfinite()
             ? "never"
-            : score >= Score.INFINITY.value() ? "always" : Integer.toString(Math.abs(score));
+            : score.isInfinite() ? "always" : Integer.toString(Math.abs(score.value()));
     return plain(
         reason, word + ": " + name + (wish ? ": {" + node + ": " + written + "}" : ""), edit);
-  }
-
-  private static boolean never(int score) {
-    return score <= Score.MINUS_INFINITY.value();
   }
 
   private Cause byRule(
@@ -241,7 +238,7 @@ final class NodeObjections {
 
   private Cause elsewhere(Reason reason, ResourceId other, NodeName node) {
     String where = placeOf(other).map(n -> " on " + n).orElse(" elsewhere");
-    boolean must = reason.score().map(s -> s.isMinusInfinite()).orElse(false);
+    boolean must = PlanFacts.score(reason).isMinusInfinite();
     return plain(
         reason,
         (must ? "it must run" : "it prefers to run")
@@ -316,10 +313,8 @@ final class NodeObjections {
     String start = "it runs together with ";
     for (Decision d : known.decisions(dependent.value())) {
       Optional<Reason> veto =
-          d.nodes().stream()
-              .filter(v -> v.node().equals(node))
-              .flatMap(v -> v.contributions().stream())
-              .filter(c -> c.score().map(Score::isMinusInfinite).orElse(false))
+          PlanFacts.contributions(d, node)
+              .filter(c -> PlanFacts.score(c).isMinusInfinite())
               .filter(c -> !isWish(c) && !speaksOf(c, resource))
               .findFirst();
       if (veto.isPresent()) {
@@ -328,7 +323,7 @@ final class NodeObjections {
             start + dependent + ", of which holds: " + why.text(), why.position(), why.remedies());
       }
     }
-    boolean pulls = reason.score().map(s -> s.compareTo(Score.ZERO) > 0).orElse(false);
+    boolean pulls = PlanFacts.score(reason).value() > 0;
     return plain(
         reason,
         start + dependent + (pulls ? ", which prefers the node" : ", which avoids the node"));
@@ -390,9 +385,7 @@ final class NodeObjections {
    */
   List<Cause> against(Decision decision, NodeName node) {
     List<Reason> reasons =
-        decision.nodes().stream()
-            .filter(v -> v.node().equals(node))
-            .flatMap(v -> v.contributions().stream())
+        PlanFacts.contributions(decision, node)
             .filter(NodeObjections::forbids)
             .filter(c -> !c.rule().equals("target-role"))
             .toList();

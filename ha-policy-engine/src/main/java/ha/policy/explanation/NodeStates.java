@@ -30,10 +30,10 @@ final class NodeStates {
     if (fenced || recorded.because() == Because.MUST_BE_FENCED) {
       return fencing(recorded, fenced);
     }
+    Remedy start = Remedy.act("on " + node + ": systemctl start had");
     return switch (known.standing(node)) {
       case LOST -> fencing(recorded, false);
-      case LEFT ->
-          Cause.of("it has left the cluster", Remedy.act("on " + node + ": systemctl start had"));
+      case LEFT -> Cause.of("it has left the cluster", start);
       case FENCED ->
           Cause.of(
               "it was switched off, and has taken no part since",
@@ -42,17 +42,13 @@ final class NodeStates {
                       + node
                       + " is off, switch it on; if it is on: systemctl start had there, and let the"
                       + " cluster's UDP port through"));
-      case UNSEEN ->
-          Cause.of(
-              "it was never seen in this cluster",
-              Remedy.act("on " + node + ": systemctl start had"));
+      case UNSEEN -> Cause.of("it was never seen in this cluster", start);
       case JOINING ->
           Cause.of(
               "it is joining, and was not asked yet what runs there",
               Remedy.wait(
                   "it takes part as soon as it has answered; if it does not: hactl status"));
-      case LEAVING ->
-          Cause.of("it is leaving the cluster", Remedy.act("on " + node + ": systemctl start had"));
+      case LEAVING -> Cause.of("it is leaving the cluster", start);
       case MEMBER -> member(node, recorded.because());
     };
   }

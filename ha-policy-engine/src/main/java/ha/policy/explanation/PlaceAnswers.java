@@ -135,7 +135,7 @@ final class PlaceAnswers {
   /** What speaks for the node. */
   private List<Cause> inFavour(Decision d, NodeVerdict verdict) {
     return verdict.contributions().stream()
-        .filter(c -> c.score().map(s -> s.compareTo(Score.ZERO) > 0).orElse(false))
+        .filter(c -> PlanFacts.score(c).value() > 0)
         .map(c -> pro(d, c, verdict.node()))
         .distinct()
         .limit(3)
@@ -143,8 +143,8 @@ final class PlaceAnswers {
   }
 
   private Cause pro(Decision d, Reason reason, NodeName node) {
+    Score score = PlanFacts.score(reason);
     if (reason.rule().equals("stickiness")) {
-      String score = reason.score().map(Score::toString).orElse("");
       return Cause.at(
           known
               .option(d.base(), OptionNames.Resource.STICKINESS)
@@ -153,7 +153,6 @@ final class PlaceAnswers {
           "it is there already: stickiness " + score);
     }
     if (reason.rule().equals("promotion")) {
-      String score = reason.score().map(Score::toString).orElse("");
       return Cause.of("its agent rates it there: promotion score " + score);
     }
     Cause cause = objections.cause(reason, d.base(), node);
@@ -164,7 +163,7 @@ final class PlaceAnswers {
     List<Cause> causes = new ArrayList<>();
     causes.add(Cause.of("all in all it is not wanted there (" + verdict.score() + ")"));
     verdict.contributions().stream()
-        .filter(c -> c.score().map(s -> s.compareTo(Score.ZERO) < 0).orElse(false))
+        .filter(c -> PlanFacts.score(c).value() < 0)
         .map(c -> objections.cause(c, d.base(), verdict.node()))
         .forEach(causes::add);
     return causes;
@@ -172,8 +171,7 @@ final class PlaceAnswers {
 
   /** Why another node was chosen. */
   private List<Cause> beaten(Decision d, NodeVerdict verdict) {
-    Optional<NodeName> chosen =
-        d.to().or(() -> d.kind() == Decision.Kind.STAY ? d.from() : Optional.empty());
+    Optional<NodeName> chosen = PlanFacts.destination(d);
     Optional<NodeVerdict> winner =
         d.nodes().stream().filter(v -> chosen.equals(Optional.of(v.node()))).findFirst();
     if (winner.isEmpty()) {
@@ -218,7 +216,7 @@ final class PlaceAnswers {
             .filter(c -> c.rule().equals("location"))
             .filter(c ->
                 c.definition().map(id -> id.endsWith("-prefers-" + verdict.node())).orElse(false))
-            .mapToInt(c -> c.score().map(Score::value).orElse(0))
+            .mapToInt(c -> PlanFacts.score(c).value())
             .sum();
     return there.value() - verdict.score().value() + own + 1;
   }
@@ -226,7 +224,7 @@ final class PlaceAnswers {
   private String detail(Decision d, NodeVerdict verdict) {
     List<String> parts =
         verdict.contributions().stream()
-            .filter(c -> c.score().isPresent() && !c.score().get().equals(Score.ZERO))
+            .filter(c -> PlanFacts.score(c).value() != 0)
             .map(c -> word(d, c))
             .distinct()
             .limit(3)
@@ -235,13 +233,12 @@ final class PlaceAnswers {
   }
 
   private String word(Decision d, Reason c) {
-    String score = c.score().map(Score::toString).orElse("");
     String id = c.definition().orElse("");
     String top = known.top(d.base()).value();
     String name =
         id.startsWith(top + "-prefers-")
             ? "prefers"
             : id.startsWith(top + "-avoids-") ? "avoids" : id.isEmpty() ? c.rule() : id;
-    return name + " " + score;
+    return name + " " + PlanFacts.score(c);
   }
 }

@@ -3,6 +3,7 @@ package ha.policy.explanation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
+import ha.model.Score;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Constraint;
 import ha.model.definition.Definitions;
@@ -13,6 +14,7 @@ import ha.model.definition.SourcePosition;
 import ha.model.plan.Decision;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
+import ha.model.plan.Reason;
 import ha.model.snapshot.NodeState;
 import ha.model.snapshot.Snapshot;
 import ha.model.snapshot.Standing;
@@ -22,6 +24,7 @@ import ha.policy.options.AttributeSets;
 import ha.policy.options.RuleContext;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +35,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A plan with all that it was made from, by name. */
 final class PlanFacts {
@@ -88,16 +93,10 @@ final class PlanFacts {
   /** The option of the resource or of what it is in, the innermost first; empty if none says it. */
   Optional<Option> option(ResourceId resource, String key) {
     for (ResourceDefinition definition : chain(resource).reversed()) {
-      SortedMap<String, String> values =
-          AttributeSets.values(definition.options(), RuleContext.at(now));
-      String value = values.get(key);
+      String value = values(definition.options()).get(key);
       if (value != null) {
-        return Optional.of(
-            new Option(
-                value,
-                definition.position(),
-                isOrdered(definition.options(), key),
-                names(definition)));
+        boolean ordered = isOrdered(definition.options(), key);
+        return Optional.of(new Option(value, definition.position(), ordered, names(definition)));
       }
     }
     return Optional.empty();
@@ -106,18 +105,20 @@ final class PlanFacts {
   /** What holds for the resource: its option, or else the default of all. */
   Optional<String> inForce(ResourceId resource, String key) {
     Optional<String> standard =
-        Optional.ofNullable(
-            AttributeSets.values(definitions.resourceDefaults(), RuleContext.at(now)).get(key));
+        Optional.ofNullable(values(definitions.resourceDefaults()).get(key));
     return option(resource, key).map(Option::value).or(() -> standard);
   }
 
   /** The option of the cluster. */
   Optional<Option> clusterOption(String key) {
-    String value = AttributeSets.values(definitions.clusterOptions(), RuleContext.at(now)).get(key);
-    return Optional.ofNullable(value)
-        .map(v ->
-            new Option(
-                v, SourcePosition.NONE, isOrdered(definitions.clusterOptions(), key), List.of()));
+    List<AttributeSet> sets = definitions.clusterOptions();
+    return Optional.ofNullable(values(sets).get(key))
+        .map(value -> new Option(value, SourcePosition.NONE, isOrdered(sets, key), List.of()));
+  }
+
+  /** The values that hold now, on whatever node. */
+  SortedMap<String, String> values(List<AttributeSet> sets) {
+    return AttributeSets.values(sets, RuleContext.at(now));
   }
 
   private static boolean isOrdered(List<AttributeSet> sets, String key) {
@@ -135,8 +136,7 @@ final class PlanFacts {
   /** The bundle of which the resource is a part that nobody wrote: a container, an address. */
   private List<ResourceDefinition> partOf(ResourceId resource) {
     return definitions.resources().values().stream()
-        .filter(ResourceDefinition.Bundle.class::isInstance)
-        .filter(d -> isPart((ResourceDefinition.Bundle) d, resource.value()))
+        .filter(d -> d instanceof ResourceDefinition.Bundle b && isPart(b, resource.value()))
         .toList();
   }
 
@@ -189,7 +189,7 @@ final class PlanFacts {
   }
 
   Optional<Constraint> constraint(Optional<String> id) {
-    return id.flatMap(name -> Optional.ofNullable(constraints.get(name)));
+    return id.map(constraints::get);
   }
 
   /** Decisions that a name means: the instance, or all of a resource, clone, group or bundle. */
@@ -208,32 +208,54 @@ final class PlanFacts {
         || chain(decision.base()).stream().anyMatch(d -> d.id().value().equals(name));
   }
 
+  /** Instances that are alike together, in the order of the plan. */
+  static Collection<List<Decision>> alike(List<Decision> decisions) {
+    return decisions.stream()
+        .collect(Collectors.groupingBy(Decision::base, LinkedHashMap::new, Collectors.toList()))
+        .values();
+  }
+
+  /** The node on which it is going to be. */
+  static Optional<NodeName> destination(Decision decision) {
+    return decision
+        .to()
+        .or(() -> decision.kind() == Decision.Kind.STAY ? decision.from() : Optional.empty());
+  }
+
+  /** What counted for or against the node. */
+  static Stream<Reason> contributions(Decision decision, NodeName node) {
+    return decision.nodes().stream()
+        .filter(v -> v.node().equals(node))
+        .flatMap(v -> v.contributions().stream());
+  }
+
+  /** What the reason added to a node's score; nothing where it does not say. */
+  static Score score(Reason reason) {
+    return reason.score().orElse(Score.ZERO);
+  }
+
   Optional<NodeDefinition> node(NodeName name) {
     return Optional.ofNullable(definitions.nodes().get(name));
   }
 
   Standing standing(NodeName name) {
-    NodeState state = snapshot.nodes().get(name);
-    return state == null ? Standing.UNSEEN : state.standing();
+    return state(name).map(NodeState::standing).orElse(Standing.UNSEEN);
+  }
+
+  Optional<NodeState> state(NodeName name) {
+    return Optional.ofNullable(snapshot.nodes().get(name));
   }
 
   /** An attribute that agents or orders set on the node. */
   Optional<String> transientAttribute(NodeName name, String key) {
-    NodeState state = snapshot.nodes().get(name);
-    return state == null
-        ? Optional.empty()
-        : Optional.ofNullable(NodeStandings.said(state).get(key));
+    return state(name).map(state -> NodeStandings.said(state).get(key));
   }
 
   /** Attributes of the node; what agents say of it counts more than what is defined. */
   SortedMap<String, String> attributes(NodeName name) {
     SortedMap<String, String> all = new TreeMap<>();
-    node(name)
-        .ifPresent(d -> all.putAll(AttributeSets.values(d.attributes(), RuleContext.at(now))));
-    NodeState state = snapshot.nodes().get(name);
-    if (state != null) {
-      all.putAll(NodeStandings.said(state));
-    }
+    node(name).ifPresent(d -> all.putAll(values(d.attributes())));
+    state(name).ifPresent(state -> all.putAll(NodeStandings.said(state)));
     all.put("#uname", name.value());
     return all;
   }

@@ -10,9 +10,7 @@ import ha.model.plan.Answer.Place;
 import ha.model.plan.Decision;
 import ha.model.plan.Placement;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -35,11 +33,9 @@ final class ResourceAnswers {
 
   /** One answer for each primitive, or for each instance where one is meant. */
   List<Answer> of(List<Decision> decisions) {
-    Map<ResourceId, List<Decision>> alike = new LinkedHashMap<>();
-    decisions.forEach(d -> alike.computeIfAbsent(d.base(), b -> new ArrayList<>()).add(d));
-    List<Answer> answers = new ArrayList<>();
-    alike.values().forEach(all -> answers.add(all.size() == 1 ? one(all.getFirst()) : copies(all)));
-    return answers;
+    return PlanFacts.alike(decisions).stream()
+        .map(all -> all.size() == 1 ? one(all.getFirst()) : copies(all))
+        .toList();
   }
 
   private Answer one(Decision d) {
@@ -61,8 +57,7 @@ final class ResourceAnswers {
   }
 
   private List<Cause> causes(Decision d) {
-    List<Cause> causes = new ArrayList<>();
-    causes.addAll(decisionCauses.of(d));
+    List<Cause> causes = new ArrayList<>(decisionCauses.of(d));
     if (!d.blocked()) {
       waits.of(d).ifPresent(causes::add);
     }
@@ -71,9 +66,7 @@ final class ResourceAnswers {
 
   private String headline(Decision d, List<Cause> causes) {
     String text = d.resource() + " " + state(d);
-    boolean nowhere =
-        (d.kind() == Decision.Kind.REMAIN_STOPPED || d.kind() == Decision.Kind.STOP)
-            && causes.isEmpty();
+    boolean nowhere = DecisionCauses.isDown(d) && causes.isEmpty();
     if (nowhere && isSpare(d)) {
       return text
           + (isShort(d)

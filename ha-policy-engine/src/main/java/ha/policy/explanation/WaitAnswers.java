@@ -88,8 +88,8 @@ final class WaitAnswers {
       }
       seen.set(next);
       switch (known.plan.actions().get(next)) {
-        case PlannedAction.Milestone ignored -> open.addAll(before.get(next));
-        case PlannedAction.ForgetHistory ignored -> open.addAll(before.get(next));
+        case PlannedAction.Milestone _, PlannedAction.ForgetHistory _ ->
+            open.addAll(before.get(next));
         case PlannedAction ignored -> found.add(next);
       }
     }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Says why resources and nodes are as they are, from one plan and what it was made from. */
 public final class Why {
@@ -55,13 +56,10 @@ public final class Why {
   }
 
   private Optional<NodeName> node(String name) {
-    return known.snapshot.nodes().keySet().stream()
+    return Stream.concat(
+            known.snapshot.nodes().keySet().stream(), known.definitions.nodes().keySet().stream())
         .filter(n -> n.value().equals(name))
-        .findFirst()
-        .or(() ->
-            known.definitions.nodes().keySet().stream()
-                .filter(n -> n.value().equals(name))
-                .findFirst());
+        .findFirst();
   }
 
   /** The decisions behind the answers about a resource; none for a node. */
@@ -72,13 +70,10 @@ public final class Why {
   /** What can be asked about. */
   public List<String> names() {
     TreeSet<String> names = new TreeSet<>();
-    known
-        .plan
-        .decisions()
-        .forEach(d -> {
-          names.add(d.base().value());
-          names.add(known.top(d.base()).value());
-        });
+    for (Decision d : known.plan.decisions()) {
+      names.add(d.base().value());
+      names.add(known.top(d.base()).value());
+    }
     known.definitions.nodes().keySet().forEach(n -> names.add(n.value()));
     return List.copyOf(names);
   }

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects nodes with the resources through which they are reached. */
 final class ConnectionReader {
-
   private ConnectionReader() {}
 
   /** The connections to guests that follow from what holds them. */
@@ -62,11 +61,8 @@ final class ConnectionReader {
     }
   }
 
-  /** Links the resource to the node that it reaches, and to the container in which it lives. */
+  /** Links the primitive to the node that it reaches, and to the container in which it lives. */
   static void link(DecisionFacts facts, Resource r) {
-    if (!r.isPrimitive()) {
-      return;
-    }
     if (Reached.connects(r.agent())) {
       @Nullable Node node = facts.node(new NodeName(r.id.value()));
       if (node != null && node.remote()) {

@@ -44,6 +44,9 @@ public final class DecisionFacts {
   /** Every resource by index, parts included. */
   public final List<Resource> all = new ArrayList<>();
 
+  /** Those of them that have an agent. */
+  public final List<Resource> primitives = new ArrayList<>();
+
   /** What a definition means by a name; parts of clones stand for their clone. */
   public final Map<String, Resource> byName = new LinkedHashMap<>();
 

@@ -50,7 +50,7 @@ public final class DefinedResources {
     for (ResourceDefinition.Primitive connection : ConnectionReader.implied(facts)) {
       facts.resources.add(reader.build(connection, null, -1));
     }
-    facts.all.forEach(r -> ConnectionReader.link(facts, r));
+    facts.primitives.forEach(r -> ConnectionReader.link(facts, r));
     facts.haveFenceDevice =
         !facts.definitions.fenceDevices().isEmpty()
             || facts.options.haveWatchdog()
@@ -85,6 +85,7 @@ public final class DefinedResources {
     return switch (definition) {
       case ResourceDefinition.Primitive primitive -> {
         Resource r = add(Resource.Variant.PRIMITIVE, primitive, parent, instance);
+        facts.primitives.add(r);
         utilization(r, primitive);
         yield r;
       }

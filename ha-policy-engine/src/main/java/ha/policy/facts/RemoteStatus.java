@@ -2,7 +2,6 @@ package ha.policy.facts;
 
 import ha.model.Role;
 import ha.model.plan.Reason;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What remote nodes and guests are to the cluster: it follows from their connections. */
@@ -22,19 +21,17 @@ public final class RemoteStatus {
 
   /** Whether enough is known of others' histories to read the node's own. */
   public static boolean reached(DecisionFacts facts, Node node) {
-    Optional<Resource> connection = node.connection;
-    return connection.filter(c -> c.role == Role.STARTED).isPresent()
+    return node.connection.filter(c -> c.role == Role.STARTED).isPresent()
         && node.container().map(c -> c.role == Role.STARTED).orElse(true);
   }
 
   /** Whether operations can be run on the node now. */
   public static void judge(DecisionFacts facts, Node node) {
-    Optional<Resource> found = node.connection;
-    if (found.isEmpty()) {
+    if (node.connection.isEmpty()) {
       node.online = false;
       return;
     }
-    Resource connection = found.get();
+    Resource connection = node.connection.get();
     @Nullable Resource container = connection.container.orElse(null);
     @Nullable Node host =
         container != null && container.active.size() == 1 ? container.active.getFirst() : null;
@@ -66,17 +63,19 @@ public final class RemoteStatus {
   }
 
   /** A node is there while the connection to it is, which is known once that has its place. */
-  public static void placed(DecisionFacts facts, Resource connection, boolean comesUp) {
-    connection.remoteNode.ifPresent(node -> {
-      if (!comesUp) {
-        node.shutdown = true;
-        return;
-      }
-      node.online = true;
-      if (node.unseen && !connection.failed) {
-        node.unclean = false;
-        node.fenceReason = null;
-      }
-    });
+  public static void placed(Resource connection, boolean comesUp) {
+    Node node = connection.remoteNode.orElse(null);
+    if (node == null) {
+      return;
+    }
+    if (!comesUp) {
+      node.shutdown = true;
+      return;
+    }
+    node.online = true;
+    if (node.unseen && !connection.failed) {
+      node.unclean = false;
+      node.fenceReason = null;
+    }
   }
 }

@@ -45,9 +45,9 @@ public final class ContainerOrderings {
     if (graph.facts.nodes.stream().allMatch(node -> node.connection.isEmpty())) {
       return;
     }
-    for (Resource r : graph.facts.all) {
+    for (Resource r : graph.facts.primitives) {
       boolean onMembersOnly = r.isConnection() || r.guest().isPresent();
-      if (r.isPrimitive() && !onMembersOnly) {
+      if (!onMembersOnly) {
         Resource whole = r.cloneOf().orElse(r);
         graph.facts.nodes.stream()
             .filter(node -> graph.places.allows(r, node))

@@ -22,8 +22,8 @@ public final class LoadOrderings {
     for (Node node : graph.facts.nodes) {
       List<Action> leaving = new ArrayList<>();
       List<Action> coming = new ArrayList<>();
-      for (Resource r : graph.facts.all) {
-        if (r.isPrimitive() && !r.utilization.isEmpty()) {
+      for (Resource r : graph.facts.primitives) {
+        if (!r.utilization.isEmpty()) {
           graph.actions(r, "stop").stream()
               .filter(stop -> stop.node == node && stop.planned())
               .forEach(leaving::add);

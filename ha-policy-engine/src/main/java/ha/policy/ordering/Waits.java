@@ -16,12 +16,12 @@ final class Waits {
   private Waits() {}
 
   /** What waits for the action, directly or not, and itself. */
-  public static Set<Action> after(Action action) {
+  static Set<Action> after(Action action) {
     return reached(action, Edge::binds);
   }
 
   /** What is not done unless the action is: what waits for it, and what must be with it. */
-  public static Set<Action> without(Action action) {
+  static Set<Action> without(Action action) {
     return reached(
         action, edge -> edge.binds() || (edge.has(Edge.Effect.NEEDS_FIRST) && edge.then.planned()));
   }
@@ -43,7 +43,7 @@ final class Waits {
    * Where {@code action} brings about {@code end}, it cannot wait for what waits for {@code end}:
    * instead it waits for whatever else that waits for.
    */
-  public static void bypass(ActionGraph graph, Action action, Action end) {
+  static void bypass(ActionGraph graph, Action action, Action end) {
     Set<Action> late = after(end);
     Set<Action> before = new HashSet<>();
     Set<Action> seen = new HashSet<>(Set.of(action, end));

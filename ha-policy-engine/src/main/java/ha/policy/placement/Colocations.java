@@ -34,7 +34,7 @@ final class Colocations {
    * Those in which the resource is the dependent. A group's count for its first member; the strict
    * ones for all, in case the first is left where it is.
    */
-  public static List<Colocation> of(Placements places, Resource r) {
+  static List<Colocation> of(Placements places, Resource r) {
     List<Colocation> list = new ArrayList<>(places.of(r).colocatedWith);
     Resource below = r;
     boolean leads = true;
@@ -62,7 +62,7 @@ final class Colocations {
   }
 
   /** Those in which others depend on the resource. A group's count for its last member. */
-  public static List<Colocation> dependingOn(Placements places, Resource r) {
+  static List<Colocation> dependingOn(Placements places, Resource r) {
     List<Colocation> list = new ArrayList<>(places.of(r).dependents);
     Resource below = r;
     boolean ends = true;

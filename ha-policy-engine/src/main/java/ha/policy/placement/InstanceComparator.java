@@ -26,16 +26,9 @@ final class InstanceComparator implements Comparator<Resource> {
 
   @Override
   public int compare(Resource a, Resource b) {
-    int activeA = a.active.size();
-    int activeB = b.active.size();
-    if (activeA > 0 && activeB > 0 && activeA != activeB) {
-      return Integer.compare(activeA, activeB);
-    }
     @Nullable Node nodeA = places.home(a, clone);
     @Nullable Node nodeB = places.home(b, clone);
-    int order = Boolean.compare(activeA > 0 && nodeA == null, activeB > 0 && nodeB == null);
-    order = order != 0 ? order : Integer.compare(b.priority, a.priority);
-    order = order != 0 ? order : Boolean.compare(usable(nodeB), usable(nodeA));
+    int order = byHome(a, nodeA, b, nodeB);
     if (order == 0 && nodeA != null && nodeB != null && usable(nodeA)) {
       order = compareActive(a, nodeA, b, nodeB);
     }
@@ -44,7 +37,19 @@ final class InstanceComparator implements Comparator<Resource> {
     return order != 0 ? order : Integer.compare(a.instance, b.instance);
   }
 
-  private static boolean usable(@Nullable Node node) {
+  /** What counts first, here and for promotion: how each runs, and whether it may stay there. */
+  static int byHome(Resource a, @Nullable Node homeA, Resource b, @Nullable Node homeB) {
+    int activeA = a.active.size();
+    int activeB = b.active.size();
+    if (activeA > 0 && activeB > 0 && activeA != activeB) {
+      return Integer.compare(activeA, activeB);
+    }
+    int order = Boolean.compare(activeA > 0 && homeA == null, activeB > 0 && homeB == null);
+    order = order != 0 ? order : Integer.compare(b.priority, a.priority);
+    return order != 0 ? order : Boolean.compare(usable(homeB), usable(homeA));
+  }
+
+  static boolean usable(@Nullable Node node) {
     return node != null && node.available();
   }
 

@@ -23,7 +23,7 @@ final class Needs {
    * Bans where there is too little room. The node with the most room is returned if none has room
    * for all that must be together: as much of it as possible shall run.
    */
-  public static @Nullable Node banWhereTooMuch(Placements places, Resource r) {
+  static @Nullable Node banWhereTooMuch(Placements places, Resource r) {
     Set<Resource> together = together(places, r);
     Map<String, Long> all = new TreeMap<>();
     for (Resource other : together) {

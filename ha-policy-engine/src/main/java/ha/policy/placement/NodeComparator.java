@@ -20,7 +20,7 @@ final class NodeComparator implements Comparator<Node> {
   private final @Nullable Node active;
 
   /** By the scores in a table, which need not be those of a resource. */
-  public NodeComparator(Placements places, Scores scores, @Nullable Node active) {
+  NodeComparator(Placements places, Scores scores, @Nullable Node active) {
     this.places = places;
     this.strategy = places.facts.options.strategy();
     this.scores = scores;
@@ -28,7 +28,7 @@ final class NodeComparator implements Comparator<Node> {
   }
 
   /** The best of the nodes that the resource may have; null if it may have none. */
-  public static @Nullable Node best(Placements places, Resource r, @Nullable Node active) {
+  static @Nullable Node best(Placements places, Resource r, @Nullable Node active) {
     NodeComparator order = new NodeComparator(places, places.scores(r), active);
     Node best = null;
     for (Node node : places.facts.nodes) {
@@ -40,7 +40,7 @@ final class NodeComparator implements Comparator<Node> {
   }
 
   /** The nodes that the resource may have, best first. */
-  public static List<Node> sorted(Placements places, Resource r) {
+  static List<Node> sorted(Placements places, Resource r) {
     List<Node> nodes = new ArrayList<>(places.facts.nodes.size());
     for (Node node : places.facts.nodes) {
       if (places.allows(r, node)) {

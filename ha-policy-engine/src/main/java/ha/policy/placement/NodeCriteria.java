@@ -20,12 +20,10 @@ public final class NodeCriteria {
   private NodeCriteria() {}
 
   public static void apply(Placements places) {
-    for (Resource r : places.facts.all) {
-      if (r.isPrimitive()) {
-        stickiness(places, r);
-        failures(places, r);
-        exclusiveDiscovery(places, r);
-      }
+    for (Resource r : places.facts.primitives) {
+      stickiness(places, r);
+      failures(places, r);
+      exclusiveDiscovery(places, r);
     }
     for (Node node : places.facts.nodes) {
       if (node.health != 0) {
@@ -86,7 +84,6 @@ public final class NodeCriteria {
     if (r.migrationThreshold == 0 || r.failureIgnored || (!r.managed && !r.blocked)) {
       return;
     }
-
     for (Node node : places.facts.nodes) {
       int count = withFillers(places, r, node);
       if (count <= 0
@@ -95,7 +92,6 @@ public final class NodeCriteria {
           || Retries.mayRun(places.facts, r, node)) {
         continue;
       }
-
       String text =
           count >= Scores.INFINITY
               ? r.base()

@@ -21,9 +21,7 @@ final class PlacementSorting {
     for (Resource r : places.resources) {
       wanted.put(r, wishes.ranking(r));
     }
-
     List<Node> nodes = new ArrayList<>(places.facts.nodes);
-
     nodes.sort(new NodeComparator(places, Scores.level(nodes.size()), null));
     places.resources.sort(
         Comparator.comparingInt((Resource r) -> -r.priority)

@@ -43,10 +43,8 @@ public final class Placer {
     for (Resource r : places.resources) {
       placer.place(r, null);
     }
-    for (Resource r : places.facts.all) {
-      if (r.isPrimitive()) {
-        placer.settle(r, places.of(r));
-      }
+    for (Resource r : places.facts.primitives) {
+      placer.settle(r, places.of(r));
     }
   }
 
@@ -180,7 +178,7 @@ public final class Placer {
     }
     choose(r, wanted);
     boolean comesUp = places.assigned(r) != null && !places.of(r).becomes(Role.STOPPED);
-    RemoteStatus.placed(places.facts, r, comesUp);
+    RemoteStatus.placed(r, comesUp);
     places.of(r).provisional = false;
     return places.assigned(r);
   }

@@ -45,25 +45,11 @@ final class Precedence implements Comparator<Resource> {
   }
 
   private int compareAlike(Resource a, Resource b) {
-    if (a.isActive() && b.isActive() && a.active.size() != b.active.size()) {
-      return Integer.compare(a.active.size(), b.active.size());
-    }
     @Nullable Node homeA = places.home(a, clone);
-    @Nullable Node homeB = places.home(b, clone);
-    int order = Boolean.compare(a.isActive() && homeA == null, b.isActive() && homeB == null);
-    if (order == 0) {
-      order = Integer.compare(b.priority, a.priority);
-    }
-    if (order == 0) {
-      order = Boolean.compare(usable(homeB), usable(homeA));
-    }
-    if (order == 0 && usable(homeA)) {
+    int order = InstanceComparator.byHome(a, homeA, b, places.home(b, clone));
+    if (order == 0 && InstanceComparator.usable(homeA)) {
       order = Boolean.compare(a.anyFailed(), b.anyFailed());
     }
     return order == 0 ? Integer.compare(a.instance, b.instance) : order;
-  }
-
-  private static boolean usable(@Nullable Node node) {
-    return node != null && node.available();
   }
 }

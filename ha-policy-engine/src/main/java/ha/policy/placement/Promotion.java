@@ -38,7 +38,7 @@ final class Promotion {
    *
    * @param withdraw takes its place from an instance that may not stay there
    */
-  public Promotion(
+  Promotion(
       Placements places,
       ColocationScores colocation,
       Wishes wishes,
@@ -50,7 +50,7 @@ final class Promotion {
   }
 
   /** Before placement: instances are drawn to where their agents promise to be good. */
-  public void addScores(Resource clone) {
+  void addScores(Resource clone) {
     for (Resource instance : clone.children) {
       for (Node node : places.facts.nodes) {
         int score = places.score(instance, node) < 0 ? 0 : score(instance, node).orElse(0);
@@ -62,7 +62,7 @@ final class Promotion {
   }
 
   /** After placement: promotes the best instances. */
-  public void choose(Resource clone) {
+  void choose(Resource clone) {
     for (Resource instance : clone.children) {
       judge(instance);
     }

@@ -9,11 +9,7 @@ public final class RemotePlacement {
   private RemotePlacement() {}
 
   public static void apply(Placements places) {
-
-    for (Resource r : places.facts.all) {
-      if (!r.isPrimitive()) {
-        continue;
-      }
+    for (Resource r : places.facts.primitives) {
       if (r.isConnection()) {
         keepOffRemoteNodes(places, r, "a connection starts from a member");
       }

@@ -19,16 +19,15 @@ public final class ShutdownLocks {
     if (!places.facts.options.shutdownLock()) {
       return;
     }
-    for (Resource r : places.facts.all) {
+    for (Resource r : places.facts.primitives) {
       boolean lockable =
-          r.isPrimitive()
-              && r.cloneOf().isEmpty()
+          r.cloneOf().isEmpty()
               && !r.isFenceDevice()
               && !r.isConnection()
               && (r.parent == null || r.parent.isGroup());
       if (lockable) {
         node(places, r).ifPresent(node -> bind(places, r, node));
-      } else if (r.isPrimitive() && (r.unique || r.instance <= 0)) {
+      } else if ((r.unique || r.instance <= 0)) {
         forgetOld(places, r);
       }
     }

@@ -17,12 +17,12 @@ final class Wishes {
   /** Resources whose wishes are being added: colocations may go round in a circle. */
   private final BitSet asked = new BitSet();
 
-  public Wishes(Placements places) {
+  Wishes(Placements places) {
     this.places = places;
   }
 
   /** Adds what those who depend on {@code r} wish to its scores; none of them may leave no node. */
-  public void listen(Resource r, boolean onlyNonNegative) {
+  void listen(Resource r, boolean onlyNonNegative) {
     for (Colocation c : Colocations.dependingOn(places, r)) {
       if (c.influences()) {
         Scores scores = places.scores(r);
@@ -42,7 +42,7 @@ final class Wishes {
    * @param sign by which the score of the colocation is multiplied
    * @param rollback give the table back unchanged if it would leave no node
    */
-  public Scores add(
+  Scores add(
       Resource r,
       Scores table,
       Colocation c,
@@ -74,7 +74,7 @@ final class Wishes {
   }
 
   /** The resource's own scores with the wishes of all that it depends on: how it is ranked. */
-  public Scores ranking(Resource r) {
+  Scores ranking(Resource r) {
     asked.set(r.index);
     try {
       boolean group = r.isGroup() && !r.children.isEmpty();

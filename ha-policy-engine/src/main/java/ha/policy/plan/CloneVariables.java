@@ -14,7 +14,7 @@ final class CloneVariables {
   private CloneVariables() {}
 
   /** Name and value of each; empty for what is in no clone. */
-  public static SortedMap<String, String> of(Resource primitive) {
+  static SortedMap<String, String> of(Resource primitive) {
     SortedMap<String, String> variables = new TreeMap<>();
     if (primitive.cloneOf().isPresent()) {
       variables.put(PREFIX + "clone", Integer.toString(number(primitive)));

@@ -85,10 +85,7 @@ public final class PlanWriter {
   private List<Placement> placement() {
     List<Placement> placement = new ArrayList<>();
     AfterState afterwards = new AfterState(graph);
-    for (Resource r : graph.facts.all) {
-      if (!r.isPrimitive()) {
-        continue;
-      }
+    for (Resource r : graph.facts.primitives) {
       Map<Node, Role> after = afterwards.of(r);
       after.forEach((node, role) ->
           placement.add(new Placement(r.id, r.base(), Optional.of(node.name), role)));
@@ -101,8 +98,8 @@ public final class PlanWriter {
 
   private List<Decision> decisions() {
     List<Decision> decisions = new ArrayList<>();
-    for (Resource r : graph.facts.all) {
-      if (r.isPrimitive() && !(r.orphan && r.active.isEmpty())) {
+    for (Resource r : graph.facts.primitives) {
+      if (!(r.orphan && r.active.isEmpty())) {
         Decision decision = Decisions.of(graph, r, verdicts);
         decisions.add(decision);
         Obstacles.find(graph, r, decision);

@@ -23,11 +23,11 @@ import java.util.TreeMap;
 
 /** A snapshot after a plan of which every action succeeded. */
 public final class CarriedOut {
-  private final SortedMap<NodeName, Machine> machines = new TreeMap<>();
+  private final SortedMap<NodeName, ChangingNode> nodes = new TreeMap<>();
   private final Instant now;
 
   private CarriedOut(Snapshot before, Instant now) {
-    before.nodes().forEach((name, state) -> machines.put(name, new Machine(state)));
+    before.nodes().forEach((name, state) -> nodes.put(name, new ChangingNode(state)));
     this.now = now;
   }
 
@@ -35,9 +35,9 @@ public final class CarriedOut {
   public static Snapshot of(Snapshot before, Plan plan, Instant now) {
     CarriedOut after = new CarriedOut(before, now);
     inOrder(plan).forEach(index -> after.carryOut(plan.actions().get(index)));
-    SortedMap<NodeName, NodeState> nodes = new TreeMap<>();
-    after.machines.forEach((name, machine) -> nodes.put(name, machine.state(name)));
-    return new Snapshot(before.quorate(), nodes, before.tickets());
+    SortedMap<NodeName, NodeState> states = new TreeMap<>();
+    after.nodes.forEach((name, node) -> states.put(name, node.state()));
+    return new Snapshot(before.quorate(), states, before.tickets());
   }
 
   /**
@@ -83,44 +83,36 @@ public final class CarriedOut {
 
   private void carryOut(PlannedAction action) {
     switch (action) {
-      case PlannedAction.Operation op -> machine(op.node()).ended(op, now);
-      case PlannedAction.CancelRecurring c -> machine(c.node()).cancelled(c);
+      case PlannedAction.Operation op -> node(op.node()).ended(op, now);
+      case PlannedAction.CancelRecurring c -> node(c.node()).cancelled(c);
       case PlannedAction.Fence f -> {
         if (f.mode() != FenceMode.ON) {
-          machines.put(f.node(), new Machine(Standing.FENCED));
+          nodes.put(f.node(), new ChangingNode(WhatIf.fresh(f.node(), Standing.FENCED)));
         }
       }
-      case PlannedAction.ReleaseNode r -> machines.put(r.node(), new Machine(Standing.LEFT));
-      case PlannedAction.ForgetHistory f -> machine(f.node()).history.remove(f.resource());
+      case PlannedAction.ReleaseNode r ->
+          nodes.put(r.node(), new ChangingNode(WhatIf.fresh(r.node(), Standing.LEFT)));
+      case PlannedAction.ForgetHistory f -> node(f.node()).history.remove(f.resource());
       case PlannedAction.ClearFailures c ->
-          machine(c.node()).failures.removeIf(f -> f.resource().base().equals(c.resource().base()));
+          node(c.node()).failures.removeIf(f -> f.resource().base().equals(c.resource().base()));
       case PlannedAction.Milestone _ -> {}
     }
   }
 
-  private Machine machine(NodeName name) {
-    return machines.computeIfAbsent(name, n -> new Machine(Standing.MEMBER));
+  private ChangingNode node(NodeName name) {
+    return nodes.computeIfAbsent(name, n -> new ChangingNode(WhatIf.fresh(n, Standing.MEMBER)));
   }
 
   /** One node, as it changes. */
-  private static final class Machine {
-    private final Standing standing;
-    private final SortedMap<String, String> attributes = new TreeMap<>();
+  private static final class ChangingNode {
+    private final NodeState before;
     private final Map<ResourceId, List<OperationRecord>> history = new LinkedHashMap<>();
     private final List<FailureCount> failures = new ArrayList<>();
-    private final boolean fenceWanted;
+
     private int calls;
 
-    /** One of which nothing is known. */
-    Machine(Standing standing) {
-      this.standing = standing;
-      this.fenceWanted = false;
-    }
-
-    Machine(NodeState state) {
-      this.standing = state.standing();
-      this.fenceWanted = state.fenceWanted();
-      attributes.putAll(state.attributes());
+    ChangingNode(NodeState state) {
+      this.before = state;
       failures.addAll(state.failures());
       for (OperationRecord op : state.history()) {
         of(op.resource()).add(op);
@@ -150,9 +142,9 @@ public final class CarriedOut {
           .removeIf(o -> o.operation().equals(order.operation()) && o.interval().equals(interval));
     }
 
-    NodeState state(NodeName name) {
+    NodeState state() {
       List<OperationRecord> all = history.values().stream().flatMap(List::stream).toList();
-      return new NodeState(name, standing, attributes, all, failures, fenceWanted);
+      return WhatIf.with(before, all, failures);
     }
   }
 }

@@ -96,13 +96,7 @@ final class ImaginedResult {
             new Answer(Status.DONE, result.exitCode(), expected, "imagined"),
             Timing.of(Optional.of(now), Optional.empty())));
     boolean failed = result.exitCode() != expected && result.exitCode() != OcfExitCode.OK;
-    return new NodeState(
-        state.name(),
-        state.standing(),
-        state.attributes(),
-        history,
-        failed ? counted(state.failures(), now) : state.failures(),
-        state.fenceWanted());
+    return WhatIf.with(state, history, failed ? counted(state.failures(), now) : state.failures());
   }
 
   /** The instance that the node knows, where the clone was named. */

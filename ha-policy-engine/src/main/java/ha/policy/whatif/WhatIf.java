@@ -5,6 +5,7 @@ import ha.model.ResourceId;
 import ha.model.definition.Constraint;
 import ha.model.definition.Definitions;
 import ha.model.snapshot.NodeState;
+import ha.model.snapshot.NodeState.FailureCount;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.PromotionScore;
 import ha.model.snapshot.Snapshot;
@@ -64,10 +65,9 @@ public final class WhatIf {
     SortedMap<NodeName, NodeState> nodes = new TreeMap<>();
     definitions.nodes().keySet().forEach(name -> nodes.put(name, fresh(name, Standing.MEMBER)));
     SortedMap<String, TicketState> tickets = new TreeMap<>();
-    tickets(definitions)
-        .forEach(name ->
-            tickets.put(
-                name, new TicketState(name, true, false, Optional.empty(), new TreeMap<>())));
+    for (String name : tickets(definitions)) {
+      tickets.put(name, new TicketState(name, true, false, Optional.empty(), new TreeMap<>()));
+    }
     return new Snapshot(true, nodes, tickets);
   }
 
@@ -82,7 +82,7 @@ public final class WhatIf {
     return names;
   }
 
-  private static NodeState fresh(NodeName name, Standing standing) {
+  static NodeState fresh(NodeName name, Standing standing) {
     return new NodeState(name, standing, new TreeMap<>(), List.of(), List.of(), false);
   }
 
@@ -92,7 +92,7 @@ public final class WhatIf {
           change(node, state -> with(state, Standing.LOST, state.attributes()));
       case Injection.NodeUp(NodeName node) -> change(node, WhatIf::up);
       case Injection.Standby(NodeName node) ->
-          change(node, state -> with(state, attributes -> attributes.put("standby", "on")));
+          inject(new Injection.Attribute(node, "standby", "on"));
       case Injection.Quorum(boolean held) -> quorate = held;
       case Injection.Ticket ticket -> ticket(ticket);
       case Injection.Attribute(NodeName node, String name, String value) ->
@@ -139,6 +139,13 @@ public final class WhatIf {
     return with(state, state.standing(), attributes);
   }
 
+  /** The state with another past. */
+  static NodeState with(
+      NodeState state, List<OperationRecord> history, List<FailureCount> failures) {
+    return new NodeState(
+        state.name(), state.standing(), state.attributes(), history, failures, state.fenceWanted());
+  }
+
   /** Two nodes change what they know of the resource. */
   private void move(ResourceId resource, NodeName to) {
     NodeState here = nodes.get(to);
@@ -166,13 +173,7 @@ public final class WhatIf {
     other.history().stream()
         .filter(op -> op.resource().base().equals(resource.base()))
         .forEach(history::add);
-    return new NodeState(
-        state.name(),
-        state.standing(),
-        state.attributes(),
-        history,
-        state.failures(),
-        state.fenceWanted());
+    return with(state, history, state.failures());
   }
 
   private void suitable(Injection.Suitable injection) {
@@ -182,16 +183,13 @@ public final class WhatIf {
       unknown.add(new Unknown("resource", name, known));
       return;
     }
-    change(
-        injection.node(),
-        state ->
-            with(
-                state,
-                attributes -> {
-                  PromotionScore.PREFIXES.forEach(prefix -> attributes.remove(prefix + name));
-                  attributes.put(
-                      PromotionScore.attribute(injection.resource()), injection.score().toString());
-                }));
+    Consumer<SortedMap<String, String>> rated =
+        attributes -> {
+          PromotionScore.PREFIXES.forEach(prefix -> attributes.remove(prefix + name));
+          attributes.put(
+              PromotionScore.attribute(injection.resource()), injection.score().toString());
+        };
+    change(injection.node(), state -> with(state, rated));
   }
 
   private void ticket(Injection.Ticket injection) {
