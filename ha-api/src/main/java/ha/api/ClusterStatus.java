@@ -3,6 +3,7 @@ package ha.api;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.plan.Problem.Severity;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +55,16 @@ public record ClusterStatus(
   /** Every resource of the tree, parents before children. */
   public List<ResourceStatus> allResources() {
     return resources.stream().flatMap(r -> r.all().stream()).toList();
+  }
+
+  /** The node of that name. */
+  public Optional<NodeStatus> node(NodeName name) {
+    return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
+  }
+
+  /** The problems that are more than warnings. */
+  public List<StatusProblem> errors() {
+    return problems.stream().filter(problem -> problem.severity() == Severity.ERROR).toList();
   }
 
   /**

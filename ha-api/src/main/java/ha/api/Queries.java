@@ -46,7 +46,11 @@ public final class Queries {
       Optional<ResourceId> resource,
       Optional<NodeName> node,
       Optional<Instant> since,
-      Optional<Integer> limit) {}
+      Optional<Integer> limit) {
+    /** All that is kept. */
+    public static final OfHistory WHOLE =
+        new OfHistory(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(100_000));
+  }
 
   /**
    * Asks for a part of one node's audit.

@@ -66,7 +66,12 @@ public record ResourceStatus(
     PRIMITIVE,
     GROUP,
     CLONE,
-    PROMOTABLE_CLONE
+    PROMOTABLE_CLONE;
+
+    /** Whether it has copies. */
+    public boolean isClone() {
+      return this == CLONE || this == PROMOTABLE_CLONE;
+    }
   }
 
   /**
@@ -87,7 +92,15 @@ public record ResourceStatus(
     /** Found broken, or its stop failed; it may still do something. */
     FAILED,
     /** Nobody can tell; never the same as stopped. */
-    UNKNOWN
+    UNKNOWN;
+
+    /** Whether it runs for certain, and has not failed. */
+    public boolean runs() {
+      return switch (this) {
+        case STARTED, UNPROMOTED, PROMOTED -> true;
+        case STOPPED, FAILED, UNKNOWN -> false;
+      };
+    }
   }
 
   /**

@@ -20,6 +20,11 @@ public final class CommandFailure extends RuntimeException {
     this(ApiError.of(kind, message, remedy));
   }
 
+  /** Ends the command with all parts of an {@link ApiError}. */
+  public CommandFailure(Kind kind, String message, String where, String expected, String remedy) {
+    this(new ApiError(kind, message, where, expected, remedy));
+  }
+
   public ApiError error() {
     return error;
   }

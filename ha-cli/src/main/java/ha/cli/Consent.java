@@ -3,7 +3,6 @@ package ha.cli;
 import ha.api.ApiError.Kind;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
-import ha.cli.text.Tone;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -26,9 +25,7 @@ public record Consent(Context context, boolean given) {
    * @throws CommandFailure if the answer is no, or nobody can be asked
    */
   public void ask(List<String> consequences, String question) {
-    ask(
-        page -> consequences.forEach(c -> page.add(Line.of(Tone.WARNING, "▲ "), Line.of(c))),
-        question);
+    ask(page -> consequences.forEach(c -> page.add(Line.WARNING, c)), question);
   }
 
   /** As {@link #ask(List, String)}, with more to show. */

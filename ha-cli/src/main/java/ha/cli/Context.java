@@ -13,57 +13,32 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** What a command works with: streams, environment, terminal, and the options all commands take. */
-public final class Context {
+public record Context(
+    InputStream in,
+    PrintStream out,
+    PrintStream err,
+    Map<String, String> environment,
+    Surroundings surroundings,
+    GlobalOptions options) {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /** With the above as long as the daemon works on an answer. */
   private static final Duration PLANNING = Duration.ofSeconds(50);
 
-  private final InputStream in;
-  private final PrintStream out;
-  private final PrintStream err;
-  private final Map<String, String> environment;
-  private final Surroundings surroundings;
-  private final GlobalOptions options;
-
-  Context(
-      InputStream in,
-      PrintStream out,
-      PrintStream err,
-      Map<String, String> environment,
-      Surroundings surroundings,
-      GlobalOptions options) {
-    this.in = in;
-    this.out = out;
-    this.err = err;
-    this.environment = Map.copyOf(environment);
-    this.surroundings = surroundings;
-    this.options = options;
+  public Context {
+    environment = Map.copyOf(environment);
   }
 
-  public InputStream in() {
-    return in;
-  }
-
-  public PrintStream out() {
-    return out;
-  }
-
-  public PrintStream err() {
-    return err;
-  }
-
-  public Map<String, String> environment() {
-    return environment;
-  }
-
-  public Surroundings surroundings() {
-    return surroundings;
+  /** The time by this machine. */
+  public Instant now() {
+    return surroundings.clock().instant();
   }
 
   /** Of the local times that are read and shown; takes a while the first time. */
@@ -134,6 +109,17 @@ public final class Context {
   public void printJson(Object value) {
     out.println(Json.pretty(value));
     out.flush();
+  }
+
+  /** Prints an answer in the form that was asked for: as JSON, or as {@code text} writes it. */
+  public void show(Object answer, Consumer<Page> text) {
+    if (json()) {
+      printJson(answer);
+    } else {
+      Page page = page();
+      text.accept(page);
+      print(page);
+    }
   }
 
   /** Asks a question on the terminal and waits for a line; empty at the end of the input. */

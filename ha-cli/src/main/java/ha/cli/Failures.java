@@ -106,17 +106,10 @@ final class Failures {
             Style.of(context.environment(), context.surroundings().outputIsTerminal()),
             context.surroundings().width().getAsInt());
     page.add(Line.of(Tone.BAD, "error: "), Line.of("       "), Line.of(error.message()));
-    detail(page, "where:", Line.of(error.where()));
-    detail(page, "expected:", Line.of(error.expected()));
-    detail(page, "do:", Line.of(Tone.COMMAND, error.remedy()));
+    page.detail("where:", Line.of(error.where()));
+    page.detail("expected:", Line.of(error.expected()));
+    page.detail("do:", Line.of(Tone.COMMAND, error.remedy()));
     context.err().print(page.text());
     context.err().flush();
-  }
-
-  private static void detail(Page page, String label, Line text) {
-    if (!text.isEmpty()) {
-      String start = "  " + label + " ".repeat(10 - label.length());
-      page.add(Line.of(Tone.FAINT, start), Line.of(" ".repeat(start.length())), text);
-    }
   }
 }

@@ -1,7 +1,7 @@
 package ha.cli;
 
 import ha.api.ApiError;
-import ha.model.Nearest;
+import ha.cli.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -32,14 +32,11 @@ final class HelpCommand implements Callable<Integer> {
       CommandLine named = line.getSubcommands().get(name);
       if (named == null) {
         throw new CommandFailure(
-            new ApiError(
-                ApiError.Kind.USAGE,
-                "there is no command '" + name + "'",
-                "",
-                Nearest.to(name, List.copyOf(line.getSubcommands().keySet()))
-                    .map(near -> "perhaps " + near)
-                    .orElse(""),
-                "hactl --help"));
+            ApiError.Kind.USAGE,
+            "there is no command '" + name + "'",
+            "",
+            Phrases.perhaps(name, line.getSubcommands().keySet(), ""),
+            "hactl --help");
       }
       line = named;
     }

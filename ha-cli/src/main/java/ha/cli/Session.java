@@ -5,10 +5,14 @@ import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
+import ha.api.Order;
+import ha.api.OrderAccepted;
+import ha.api.OrderRequest;
 import ha.api.Queries;
 import ha.api.Reply;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.ledger.Revision;
 import ha.model.yaml.YamlReader;
 import java.time.Duration;
 import java.util.List;
@@ -51,15 +55,40 @@ public final class Session {
     return ((Reply.Done<A>) reply).answer();
   }
 
+  /** As {@link #ask(Endpoint, Record)}, for all there is. */
+  public <A> A ask(Endpoint<Queries.All, A> endpoint) {
+    return ask(endpoint, new Queries.All());
+  }
+
+  /** Asks for all there is, and leaves failures to the caller. */
+  public <A> Reply<A> attempt(Endpoint<Queries.All, A> endpoint) {
+    return attempt(endpoint, new Queries.All());
+  }
+
+  /** Asks, and leaves failures to the caller. */
+  public <Q extends Record, A> Reply<A> attempt(Endpoint<Q, A> endpoint, Q request) {
+    return client.call(endpoint, request);
+  }
+
   /** Asks, with {@code grace} more time than usual, and leaves failures to the caller. */
   public <Q extends Record, A> Reply<A> attempt(
       Endpoint<Q, A> endpoint, Q request, Duration grace) {
     return client.call(endpoint, request, grace);
   }
 
+  /** Has an order recorded. */
+  public OrderAccepted order(Order order) {
+    return ask(Endpoints.ORDER, new OrderRequest(order));
+  }
+
+  /** The revision of that number, else the one in force. */
+  public Revision revision(Optional<Long> number) {
+    return ask(Endpoints.CONFIG, new Queries.OfRevision(number));
+  }
+
   /** The node whose daemon is talked to: this machine. */
   public NodeName here() {
-    return ask(Endpoints.HERE, new Queries.All()).node();
+    return ask(Endpoints.HERE).node();
   }
 
   /**
@@ -68,7 +97,7 @@ public final class Session {
    * @throws CommandFailure if there are none that can be read
    */
   public Definitions definitions() {
-    String yaml = ask(Endpoints.CONFIG, new Queries.OfRevision(Optional.empty())).yaml();
+    String yaml = revision(Optional.empty()).yaml();
     return new YamlReader()
         .lenient()
         .read("the definitions in force", yaml)
@@ -82,6 +111,6 @@ public final class Session {
 
   /** The cluster at this moment. */
   public ClusterStatus status() {
-    return ask(Endpoints.STATUS, new Queries.All());
+    return ask(Endpoints.STATUS);
   }
 }

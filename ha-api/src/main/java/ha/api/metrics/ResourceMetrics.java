@@ -55,12 +55,7 @@ final class ResourceMetrics {
    */
   private void resource(ResourceStatus resource, String group, String clone) {
     String id = resource.id().value();
-    boolean copied =
-        switch (resource.kind()) {
-          case CLONE, PROMOTABLE_CLONE -> true;
-          case PRIMITIVE, GROUP -> false;
-        };
-    String inClone = copied ? id : clone;
+    String inClone = resource.kind().isClone() ? id : clone;
     String inGroup = resource.kind() == ResourceStatus.Kind.GROUP ? id : group;
     resource.children().forEach(child -> resource(child, inGroup, inClone));
     resource.instances().forEach(one -> instance(resource, one, inGroup, inClone));
@@ -116,7 +111,7 @@ final class ResourceMetrics {
       "status",
       ""
     };
-    status(labels, "active", runs(one.state()) || failed);
+    status(labels, "active", one.state().runs() || failed);
     status(labels, "orphaned", false); // What is not defined is not in the status.
     status(labels, "blocked", !resource.blocked().isEmpty());
     status(labels, "failed", failed);
@@ -126,13 +121,6 @@ final class ResourceMetrics {
   private void status(String[] labels, String status, boolean is) {
     labels[labels.length - 1] = status;
     resources.add(is, labels);
-  }
-
-  static boolean runs(State state) {
-    return switch (state) {
-      case STARTED, UNPROMOTED, PROMOTED -> true;
-      case STOPPED, FAILED, UNKNOWN -> false;
-    };
   }
 
   /** What failed may run all the same. */

@@ -65,7 +65,7 @@ final class StatusMetrics {
 
   private static boolean isDown(ResourceStatus resource) {
     return resource.targetRole() != Role.STOPPED
-        && resource.instances().stream().noneMatch(one -> ResourceMetrics.runs(one.state()));
+        && resource.instances().stream().noneMatch(one -> one.state().runs());
   }
 
   private static void override(OverrideFact fact, Family overrides) {

@@ -4,7 +4,6 @@ import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.api.ConfigRevisions;
 import ha.api.ConfigRevisions.ConfigRevision;
-import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.Queries;
 import ha.cli.CommandFailure;
@@ -12,7 +11,6 @@ import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.text.Line;
-import ha.cli.text.Tone;
 import ha.model.json.Json;
 import ha.model.ledger.Revision;
 import ha.model.yaml.NodeConfig;
@@ -45,8 +43,6 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", "Example: hactl backup alice.zip"})
 public final class BackupCommand implements Callable<Integer> {
-  private static final Queries.All ALL = new Queries.All();
-  private static final int WHOLE_HISTORY = 100_000;
 
   private final Context context;
   private final NavigableSet<Path> own = new TreeSet<>();
@@ -74,19 +70,14 @@ public final class BackupCommand implements Callable<Integer> {
       NodeConfig node = NodeConfigReader.read(config, finding -> {});
       ownFiles(node);
       definitions(session);
-      record(session, "status", Endpoints.STATUS, ALL);
-      record(session, "fence-history", Endpoints.FENCE_HISTORY, ALL);
-      record(
-          session,
-          "history",
-          Endpoints.HISTORY,
-          new Queries.OfHistory(
-              Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(WHOLE_HISTORY)));
+      record("status", session.status());
+      record("fence-history", session.ask(Endpoints.FENCE_HISTORY));
+      record("history", session.ask(Endpoints.HISTORY, Queries.OfHistory.WHOLE));
       new Backup(
               new Backup.About(
                   status.cluster(),
                   node.node(),
-                  context.surroundings().clock().instant(),
+                  context.now(),
                   status.revision(),
                   plain(node.clusterFile()).toString(),
                   plain(node.stateDirectory().resolve("ledger")).toString()),
@@ -99,21 +90,14 @@ public final class BackupCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new CommandFailure(Kind.INTERNAL, "no backup: " + e.getMessage(), "are you root?");
     }
-    if (context.json()) {
-      context.printJson(new Written(file.toString(), List.copyOf(files.keySet())));
-    } else {
-      context.print(
-          context
-              .page()
-              .add(
-                  Line.of(Tone.GOOD, "✔ "),
-                  Line.of(file + ": " + files.size() + " files of this node"))
-              .add(
-                  Line.of(Tone.WARNING, "▲ "),
-                  Line.of(
-                      "it holds the cluster's key and passwords: keep it where only you can"
-                          + " read it")));
-    }
+    context.show(
+        new Written(file.toString(), List.copyOf(files.keySet())),
+        page ->
+            page.add(Line.GOOD, file + ": " + files.size() + " files of this node")
+                .add(
+                    Line.WARNING,
+                    "it holds the cluster's key and passwords: keep it where only you can read"
+                        + " it"));
     return ExitCode.OK;
   }
 
@@ -139,20 +123,18 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   private void definitions(Session session) {
-    Revision now = session.ask(Endpoints.CONFIG, new Queries.OfRevision(Optional.empty()));
+    Revision now = session.revision(Optional.empty());
     files.put(Backup.DEFINITIONS, bytes(now.yaml()));
-    ConfigRevisions known = session.ask(Endpoints.CONFIG_REVISIONS, ALL);
+    ConfigRevisions known = session.ask(Endpoints.CONFIG_REVISIONS);
     files.put("revisions/revisions.json", bytes(Json.pretty(known)));
     for (ConfigRevision each : known.revisions()) {
-      Queries.OfRevision wanted = new Queries.OfRevision(Optional.of(each.number()));
-      String yaml = session.ask(Endpoints.CONFIG, wanted).yaml();
+      String yaml = session.revision(Optional.of(each.number())).yaml();
       files.put("revisions/" + each.number() + ".yaml", bytes(yaml));
     }
   }
 
-  private <Q extends Record, A> void record(
-      Session session, String name, Endpoint<Q, A> endpoint, Q query) {
-    files.put("record/" + name + ".json", bytes(Json.pretty(session.ask(endpoint, query))));
+  private void record(String name, Object answer) {
+    files.put("record/" + name + ".json", bytes(Json.pretty(answer)));
   }
 
   private static byte[] bytes(String text) {

@@ -70,9 +70,7 @@ public final class RestoreCommand implements Callable<Integer> {
     context.print(
         context
             .page()
-            .add(
-                Line.of(Tone.GOOD, "✔ "),
-                Line.of("all is back; when every node is as far: systemctl start had")));
+            .add(Line.GOOD, "all is back; when every node is as far: systemctl start had"));
     return ExitCode.OK;
   }
 

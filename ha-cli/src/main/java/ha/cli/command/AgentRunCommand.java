@@ -78,7 +78,6 @@ final class AgentRunCommand implements Callable<Integer> {
   @Option(
       names = "--timeout",
       paramLabel = "TIME",
-      converter = Converters.OfDuration.class,
       description = "Of the operation (default: 60s).")
   private Duration timeout = Duration.ofSeconds(60);
 
@@ -206,29 +205,28 @@ final class AgentRunCommand implements Callable<Integer> {
       return;
     }
     Page page = context.page();
-    resource.left().ifPresent(left -> page.add(Line.of(Tone.WARNING, "▲ ").plus(left)));
+    resource.left().ifPresent(left -> page.add(Line.WARNING.plus(left)));
     Line mark =
         switch (result) {
-          case AgentResult.Ok ok -> Line.of(Tone.GOOD, "✔ ");
-          case AgentResult.Promoted promoted -> Line.of(Tone.GOOD, "✔ ");
+          case AgentResult.Ok ok -> Line.GOOD;
+          case AgentResult.Promoted promoted -> Line.GOOD;
           case AgentResult.NotRunning not -> Line.of(Tone.FAINT, "○ ");
-          case AgentResult.Failed failed -> Line.of(Tone.BAD, "✖ ");
-          case AgentResult.TimedOut timedOut -> Line.of(Tone.BAD, "✖ ");
+          case AgentResult.Failed failed -> Line.BAD;
+          case AgentResult.TimedOut timedOut -> Line.BAD;
           case AgentResult.Unknown unknown -> Line.of(Tone.WARNING, "? ");
         };
     String said = result.reason().isEmpty() ? "" : ": " + result.reason();
     context.print(
         page.add(
             mark,
-            Line.of(
-                wanted.wireName()
-                    + " of "
-                    + name
-                    + ": "
-                    + kind
-                    + " (exit code "
-                    + OcfCodes.exitCode(result)
-                    + ")"
-                    + said)));
+            wanted.wireName()
+                + " of "
+                + name
+                + ": "
+                + kind
+                + " (exit code "
+                + OcfCodes.exitCode(result)
+                + ")"
+                + said));
   }
 }

@@ -7,7 +7,6 @@ import ha.agents.ResourceAgent;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.text.Line;
-import ha.cli.text.Page;
 import ha.cli.text.Table;
 import ha.cli.text.Tone;
 import ha.model.definition.AgentRef;
@@ -51,19 +50,17 @@ final class AgentsListCommand implements Callable<Integer> {
             .filter(ref -> ref.toString().contains(part))
             .map(ref -> new Listed(ref.toString(), summary(agents, ref)))
             .toList();
-    if (context.json()) {
-      context.printJson(listed);
-      return ExitCode.OK;
-    }
-    Page page = context.page();
-    Table table = new Table(Integer.MAX_VALUE, 1);
-    listed.forEach(
-        a -> table.row(Line.of(Tone.STRONG, a.name()), Line.of(Tone.FAINT, a.summary())));
-    table.onto(page, 0);
-    if (listed.isEmpty()) {
-      page.add(Line.of(Tone.FAINT, "No agent's name contains '" + part + "'."));
-    }
-    context.print(page);
+    context.show(
+        listed,
+        page -> {
+          Table table = new Table(Table.KEEP, 1);
+          listed.forEach(
+              a -> table.row(Line.of(Tone.STRONG, a.name()), Line.of(Tone.FAINT, a.summary())));
+          table.onto(page, 0);
+          if (listed.isEmpty()) {
+            page.remark("No agent's name contains '" + part + "'.");
+          }
+        });
     return ExitCode.OK;
   }
 

@@ -51,28 +51,26 @@ final class AgentsShowCommand implements Callable<Integer> {
           case AgentDescription.Unavailable no ->
               throw new CommandFailure(Kind.NOT_FOUND, no.reason(), "hactl agents list");
         };
-    if (context.json()) {
-      context.printJson(metadata);
-      return ExitCode.OK;
-    }
-    Page page = context.page();
-    page.add(Line.of(Tone.STRONG, ref.toString()).plus("  " + metadata.summary()));
-    if (!metadata.description().equals(metadata.summary())) {
-      page.gap();
-      metadata.description().lines().forEach(line -> page.add(line.strip()));
-    }
-    parameters(page, metadata);
-    operations(page, metadata);
-    context.print(page);
+    context.show(
+        metadata,
+        page -> {
+          page.add(Line.of(Tone.STRONG, ref.toString()).plus("  " + metadata.summary()));
+          if (!metadata.description().equals(metadata.summary())) {
+            page.gap();
+            metadata.description().lines().forEach(line -> page.add(line.strip()));
+          }
+          parameters(page, metadata);
+          operations(page, metadata);
+        });
     return ExitCode.OK;
   }
 
   private static void parameters(Page page, AgentMetadata metadata) {
     page.gap().heading("Parameters");
     if (metadata.parameters().isEmpty()) {
-      page.add(Line.of(Tone.FAINT, "  none"));
+      page.remark("  none");
     }
-    Table table = new Table(Integer.MAX_VALUE, 3, 2, Integer.MAX_VALUE);
+    Table table = new Table(Table.KEEP, 3, 2, Table.KEEP);
     for (Parameter parameter : metadata.parameters()) {
       table.row(
           Line.of(Tone.STRONG, parameter.name()),
@@ -100,7 +98,7 @@ final class AgentsShowCommand implements Callable<Integer> {
 
   private static void operations(Page page, AgentMetadata metadata) {
     page.gap().heading("Operations, with the times that it suggests");
-    Table table = new Table(Integer.MAX_VALUE, Integer.MAX_VALUE);
+    Table table = Table.of(2);
     for (Action action : metadata.actions()) {
       String every =
           action.interval().isPositive() ? ", every " + Durations.rounded(action.interval()) : "";

@@ -10,7 +10,6 @@ import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.text.Line;
-import ha.cli.text.Tone;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
@@ -59,7 +58,6 @@ final class AgentsTestCommand implements Callable<Integer> {
   @Option(
       names = "--timeout",
       paramLabel = "TIME",
-      converter = Converters.OfDuration.class,
       description = "Of each operation (default: 60s).")
   private Duration timeout = Duration.ofSeconds(60);
 
@@ -122,9 +120,9 @@ final class AgentsTestCommand implements Callable<Integer> {
       outcomes.add(outcome);
       if (!context.json()) {
         boolean good = outcome.violation().isEmpty();
-        Line mark = good ? Line.of(Tone.GOOD, "✔ ") : Line.of(Tone.BAD, "✖ ");
+        Line mark = good ? Line.GOOD : Line.BAD;
         String said = good ? "" : ": " + outcome.violation();
-        context.print(context.page().add(mark, Line.of(check.name() + said)));
+        context.print(context.page().add(mark, check.name() + said));
       }
     }
     if (context.json()) {

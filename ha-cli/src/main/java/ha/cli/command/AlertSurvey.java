@@ -11,7 +11,6 @@ import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
-import ha.cli.text.Tone;
 import ha.model.NodeName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,11 +93,8 @@ record AlertSurvey(
 
   void silentOnto(Page page) {
     if (!names().isEmpty()) {
-      silent.forEach((node, why) ->
-          page.add(Line.of(Tone.BAD, "✖ "), Line.of(node + " did not answer: " + why)));
-      absent.forEach(node ->
-          page.add(
-              Line.of(Tone.WARNING, "▲ "), Line.of(node + " is not heard, and was not asked")));
+      silent.forEach((node, why) -> page.add(Line.BAD, node + " did not answer: " + why));
+      absent.forEach(node -> page.add(Line.WARNING, node + " is not heard, and was not asked"));
     }
   }
 }

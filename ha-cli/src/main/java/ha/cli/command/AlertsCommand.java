@@ -6,6 +6,7 @@ import ha.api.Queries;
 import ha.cli.Context;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
+import ha.cli.text.Phrases;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
@@ -37,22 +38,18 @@ final class AlertsCommand implements Callable<Integer> {
   public Integer call() {
     AlertSurvey survey =
         AlertSurvey.of(context, Endpoints.NODE_ALERTS, Queries.OfNode::new, Duration.ZERO);
-    if (context.json()) {
-      context.printJson(survey);
-      return survey.exitCode();
-    }
-    Page page = context.page();
-    if (survey.names().isEmpty()) {
-      page.add(
-          Line.of(
-              Tone.FAINT, "Nobody is told: the definitions have no 'alerts'. See docs/ALERTS.md."));
-    }
-    survey.names().forEach(name -> recipient(name, survey, page));
-    survey.nodes().stream()
-        .filter(NodeAlerts::sends)
-        .forEach(node -> page.add(Line.of(Tone.FAINT, node.node() + " sends for the cluster.")));
-    survey.silentOnto(page);
-    context.print(page);
+    context.show(
+        survey,
+        page -> {
+          if (survey.names().isEmpty()) {
+            page.remark("Nobody is told: the definitions have no 'alerts'. See docs/ALERTS.md.");
+          }
+          survey.names().forEach(name -> recipient(name, survey, page));
+          survey.nodes().stream()
+              .filter(NodeAlerts::sends)
+              .forEach(node -> page.remark(node.node() + " sends for the cluster."));
+          survey.silentOnto(page);
+        });
     return survey.exitCode();
   }
 
@@ -61,9 +58,9 @@ final class AlertsCommand implements Callable<Integer> {
     NodeAlerts.Recipient any = all.firstEntry().getValue();
     boolean fails = all.values().stream().anyMatch(one -> one.failure().isPresent());
     page.add(
-        fails ? Line.of(Tone.BAD, "✖ ") : Line.of(Tone.GOOD, "● "),
+        fails ? Line.BAD : Line.of(Tone.GOOD, "● "),
         Line.of(Tone.STRONG, name).plus("  " + any.channel()));
-    Table table = new Table(Integer.MAX_VALUE, Integer.MAX_VALUE);
+    Table table = Table.of(2);
     row(table, "is told", any.kinds().stream().map(Spelling::of).collect(Collectors.joining(", ")));
     Instant now = survey.nodes().getFirst().at();
     row(
@@ -81,7 +78,7 @@ final class AlertsCommand implements Callable<Integer> {
         Integer.toString(all.values().stream().mapToInt(NodeAlerts.Recipient::pending).sum()));
     int open = all.values().stream().mapToInt(NodeAlerts.Recipient::open).max().orElse(0);
     if (open > 0) {
-      row(table, "not over", open + (open == 1 ? " problem" : " problems"));
+      row(table, "not over", Phrases.counted(open, "problem"));
     }
     long dropped = all.values().stream().mapToLong(NodeAlerts.Recipient::dropped).sum();
     if (dropped > 0) {

@@ -4,7 +4,6 @@ import ha.api.AlertTest;
 import ha.api.Endpoints;
 import ha.cli.Context;
 import ha.cli.text.Line;
-import ha.cli.text.Page;
 import ha.cli.text.Table;
 import ha.cli.text.Tone;
 import java.util.Optional;
@@ -38,25 +37,23 @@ final class AlertsTestCommand implements Callable<Integer> {
             Endpoints.TEST_ALERTS,
             node -> new AlertTest(node, Optional.ofNullable(name)),
             context.grace());
-    if (context.json()) {
-      context.printJson(survey);
-      return survey.exitCode();
-    }
-    Page page = context.page();
-    Table table = new Table(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
-    for (String recipient : survey.names()) {
-      survey
-          .of(recipient)
-          .forEach((node, one) ->
-              table.row(
-                  (one.failure().isEmpty() ? Line.of(Tone.GOOD, "✔ ") : Line.of(Tone.BAD, "✖ "))
-                      .plus(Tone.STRONG, recipient),
-                  Line.of("from " + node),
-                  Line.of(one.failure().orElse("delivered: " + one.channel()))));
-    }
-    table.onto(page, 0);
-    survey.silentOnto(page);
-    context.print(page);
+    context.show(
+        survey,
+        page -> {
+          Table table = Table.of(3);
+          for (String recipient : survey.names()) {
+            survey
+                .of(recipient)
+                .forEach((node, one) ->
+                    table.row(
+                        (one.failure().isEmpty() ? Line.GOOD : Line.BAD)
+                            .plus(Tone.STRONG, recipient),
+                        Line.of("from " + node),
+                        Line.of(one.failure().orElse("delivered: " + one.channel()))));
+          }
+          table.onto(page, 0);
+          survey.silentOnto(page);
+        });
     return survey.exitCode();
   }
 }

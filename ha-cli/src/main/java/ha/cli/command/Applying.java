@@ -15,10 +15,9 @@ import ha.cli.definitions.FindingsView;
 import ha.cli.status.Located;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
-import ha.cli.text.Tone;
+import ha.cli.text.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.ResourceDefinition.Primitive;
-import ha.model.plan.Problem.Severity;
 import ha.model.yaml.Finding;
 import ha.model.yaml.YamlReader;
 import java.util.List;
@@ -42,11 +41,12 @@ final class Applying {
 
   /** What the definitions say and would cause; changes nothing. */
   ApplyAnswer dryRun(DefinitionsFile file) {
-    return runner
-        .session()
-        .ask(
-            Endpoints.APPLY,
-            new ApplyRequest(file.label(), file.text(), true, Optional.empty(), options.reason()));
+    return send(file, true, Optional.empty(), options.reason());
+  }
+
+  private ApplyAnswer send(DefinitionsFile file, boolean dry, Optional<Long> base, String reason) {
+    ApplyRequest request = new ApplyRequest(file.label(), file.text(), dry, base, reason);
+    return runner.session().ask(Endpoints.APPLY, request);
   }
 
   /** Shows what they would cause and does nothing. */
@@ -61,7 +61,7 @@ final class Applying {
       return endHere(file, dry);
     }
     if (!context.json()) {
-      show(file, dry);
+      context.print(show(context.page(), file, dry));
     }
     if (needsConsent(dry)) {
       boolean interrupts = !dry.plan().downtime().isEmpty();
@@ -71,13 +71,7 @@ final class Applying {
     if (!excused.isEmpty()) {
       excused.removeAll(redefinedBy(file));
     }
-    ApplyAnswer done =
-        runner
-            .session()
-            .ask(
-                Endpoints.APPLY,
-                new ApplyRequest(
-                    file.label(), file.text(), false, Optional.of(dry.base()), reason));
+    ApplyAnswer done = send(file, false, Optional.of(dry.base()), reason);
     if (done.revision().isEmpty()) {
       return endHere(file, done);
     }
@@ -134,7 +128,7 @@ final class Applying {
             .collect(Collectors.toCollection(TreeSet::new));
     down.removeIf(resource -> excused.contains(resource) && !touched.contains(resource));
     if (!down.isEmpty()) {
-      String names = String.join(", ", down.stream().map(ResourceId::value).toList());
+      String names = Phrases.list(down);
       return new Verdict(
           false,
           text + ", but " + names + (down.size() == 1 ? " does" : " do") + " not run",
@@ -146,7 +140,7 @@ final class Applying {
                       .isPresent())
               .toList());
     }
-    boolean well = status.problems().stream().noneMatch(p -> p.severity() == Severity.ERROR);
+    boolean well = status.errors().isEmpty();
     return new Verdict(well, well ? text : text + ", but there are problems");
   }
 
@@ -155,27 +149,22 @@ final class Applying {
   }
 
   private int endHere(DefinitionsFile file, ApplyAnswer answer) {
-    if (context.json()) {
-      context.printJson(answer);
-    } else {
-      show(file, answer);
-    }
+    context.show(answer, page -> show(page, file, answer));
     return answer.valid() ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private void show(DefinitionsFile file, ApplyAnswer answer) {
-    Page page = context.page();
+  private static Page show(Page page, DefinitionsFile file, ApplyAnswer answer) {
     FindingsView.onto(page, answer.findings(), file.text());
     if (!answer.valid()) {
       String counted = FindingsView.counted(answer.findings());
-      context.print(page.add(Line.of(Tone.BAD, "✖ ").plus(counted + "; nothing was changed")));
-    } else if (answer.diff().isEmpty()) {
-      String same = "nothing to change: revision " + answer.base() + " says the same";
-      context.print(page.add(Line.of(Tone.GOOD, "✔ ").plus(same)));
-    } else {
-      DiffView.onto(page, answer.diff());
-      PlanView.onto(page, answer.plan().without(answer.findings()));
-      context.print(page.gap());
+      return page.add(Line.BAD.plus(counted + "; nothing was changed"));
     }
+    if (answer.diff().isEmpty()) {
+      String same = "nothing to change: revision " + answer.base() + " says the same";
+      return page.add(Line.GOOD.plus(same));
+    }
+    DiffView.onto(page, answer.diff());
+    PlanView.onto(page, answer.plan().without(answer.findings()));
+    return page.gap();
   }
 }

@@ -16,7 +16,6 @@ import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
 import ha.model.key.Spelling;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -66,24 +65,20 @@ final class AuditCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Gathered audit = gather(new Session(context));
-    if (context.json()) {
-      context.printJson(audit);
-      return ExitCode.OK;
-    }
-    Page page = context.page();
-    if (audit.more()) {
-      page.add(Line.of(Tone.FAINT, "There is more before that: --limit N"));
-    } else if (audit.entries().isEmpty()) {
-      page.add(Line.of(Tone.FAINT, "Nobody changed anything, and nobody was refused."));
-    }
-    audit.entries().forEach(entry -> show(page, entry));
-    audit
-        .missing()
-        .forEach((node, why) ->
-            page.add(
-                Line.of(Tone.WARNING, "▲ "),
-                Line.of("what was asked of " + node + " is missing: " + why)));
-    context.print(page);
+    context.show(
+        audit,
+        page -> {
+          if (audit.more()) {
+            page.remark("There is more before that: --limit N");
+          } else if (audit.entries().isEmpty()) {
+            page.remark("Nobody changed anything, and nobody was refused.");
+          }
+          audit.entries().forEach(entry -> show(page, entry));
+          audit
+              .missing()
+              .forEach((node, why) ->
+                  page.add(Line.WARNING, "what was asked of " + node + " is missing: " + why));
+        });
     return ExitCode.OK;
   }
 
@@ -102,7 +97,7 @@ final class AuditCommand implements Callable<Integer> {
         missing.put(node.name(), "its daemon is not heard");
         continue;
       }
-      switch (session.attempt(Endpoints.AUDIT, query.apply(node.name()), Duration.ZERO)) {
+      switch (session.attempt(Endpoints.AUDIT, query.apply(node.name()))) {
         case Reply.Done<AuditPage>(AuditPage page) -> pages.add(page);
         case Reply.Failed<AuditPage>(ApiError error) -> missing.put(node.name(), error.message());
       }

@@ -5,7 +5,6 @@ import ha.agents.Agents;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.Endpoints;
-import ha.api.Reply;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
@@ -14,13 +13,10 @@ import ha.cli.definitions.FindingsView;
 import ha.cli.definitions.OfflineCheck;
 import ha.cli.definitions.SuggestedTimes;
 import ha.cli.text.Line;
-import ha.cli.text.Page;
-import ha.cli.text.Tone;
 import ha.model.definition.Definitions;
 import ha.model.yaml.Finding;
 import ha.model.yaml.Finding.Severity;
 import ha.model.yaml.YamlReader;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,28 +53,28 @@ final class CheckCommand implements Callable<Integer> {
     if (definitions.isPresent() && !hasErrors(findings)) {
       ofCluster(file).stream().filter(f -> !findings.contains(f)).forEach(findings::add);
     }
-    if (context.json()) {
-      context.printJson(findings);
-    } else {
-      Page page = context.page();
-      FindingsView.onto(page, findings, file.text());
-      boolean errors = hasErrors(findings);
-      definitions.ifPresent(
-          d -> SuggestedTimes.onto(page, d, Agents.discover(AgentSettings.nowhere())));
-      Line mark = errors ? Line.of(Tone.BAD, "✖ ") : Line.of(Tone.GOOD, "✔ ");
-      String said = findings.isEmpty() ? "nothing wrong" : FindingsView.counted(findings);
-      context.print(page.add(mark.plus(file.label() + ": " + said)));
-    }
+    context.show(
+        findings,
+        page -> {
+          FindingsView.onto(page, findings, file.text());
+          boolean errors = hasErrors(findings);
+          definitions.ifPresent(
+              d -> SuggestedTimes.onto(page, d, Agents.discover(AgentSettings.nowhere())));
+          Line mark = errors ? Line.BAD : Line.GOOD;
+          String said = findings.isEmpty() ? "nothing wrong" : FindingsView.counted(findings);
+          page.add(mark.plus(file.label() + ": " + said));
+        });
     return hasErrors(findings) ? ExitCode.FAILED : ExitCode.OK;
   }
 
   /** What it would say if this were applied; nothing where there is none, or it is another one. */
   private List<Finding> ofCluster(DefinitionsFile file) {
     ApplyRequest request = new ApplyRequest(file.label(), file.text(), true, Optional.empty(), "");
-    return new Session(context).attempt(Endpoints.APPLY, request, Duration.ZERO)
-            instanceof Reply.Done<ApplyAnswer>(ApplyAnswer answer)
-        ? answer.findings()
-        : List.of();
+    return new Session(context)
+        .attempt(Endpoints.APPLY, request)
+        .done()
+        .map(ApplyAnswer::findings)
+        .orElse(List.of());
   }
 
   private static boolean hasErrors(List<Finding> findings) {

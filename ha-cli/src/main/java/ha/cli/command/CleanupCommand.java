@@ -24,18 +24,10 @@ final class CleanupCommand implements Callable<Integer> {
 
   @Mixin private final OrderOptions options = new OrderOptions();
 
-  @Parameters(
-      paramLabel = "RESOURCE",
-      arity = "0..1",
-      converter = Converters.OfResource.class,
-      description = "Only of this resource.")
+  @Parameters(paramLabel = "RESOURCE", arity = "0..1", description = "Only of this resource.")
   private @Nullable ResourceId resource;
 
-  @Option(
-      names = "--node",
-      paramLabel = "NODE",
-      converter = Converters.OfNode.class,
-      description = "Only on this node.")
+  @Option(names = "--node", paramLabel = "NODE", description = "Only on this node.")
   private @Nullable NodeName node;
 
   CleanupCommand(Context context) {

@@ -5,7 +5,6 @@ import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.definitions.DefinitionsFile;
 import ha.cli.definitions.FindingsView;
-import ha.cli.text.Page;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -28,14 +27,12 @@ final class ConfigDiffCommand implements Callable<Integer> {
   public Integer call() {
     DefinitionsFile file = DefinitionsFile.read(name, context);
     ApplyAnswer answer = new Applying(context, new OrderOptions()).dryRun(file);
-    if (context.json()) {
-      context.printJson(answer);
-    } else {
-      Page page = context.page();
-      FindingsView.onto(page, answer.findings(), file.text());
-      DiffView.onto(page, answer.diff());
-      context.print(page);
-    }
+    context.show(
+        answer,
+        page -> {
+          FindingsView.onto(page, answer.findings(), file.text());
+          DiffView.onto(page, answer.diff());
+        });
     if (!answer.valid()) {
       return ExitCode.FAILED;
     }

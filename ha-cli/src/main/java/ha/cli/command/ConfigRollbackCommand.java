@@ -1,7 +1,5 @@
 package ha.cli.command;
 
-import ha.api.Endpoints;
-import ha.api.Queries;
 import ha.cli.Context;
 import ha.cli.Session;
 import ha.cli.definitions.DefinitionsFile;
@@ -34,8 +32,7 @@ final class ConfigRollbackCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Revision found =
-        new Session(context).ask(Endpoints.CONFIG, new Queries.OfRevision(Optional.of(revision)));
+    Revision found = new Session(context).revision(Optional.of(revision));
     DefinitionsFile file = new DefinitionsFile("revision " + revision, found.yaml());
     Applying applying = new Applying(context, options);
     String back = "back to revision " + revision;

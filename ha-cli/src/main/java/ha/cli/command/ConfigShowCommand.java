@@ -1,7 +1,5 @@
 package ha.cli.command;
 
-import ha.api.Endpoints;
-import ha.api.Queries;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
@@ -27,9 +25,7 @@ final class ConfigShowCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Revision found =
-        new Session(context)
-            .ask(Endpoints.CONFIG, new Queries.OfRevision(Optional.ofNullable(revision)));
+    Revision found = new Session(context).revision(Optional.ofNullable(revision));
     if (context.json()) {
       context.printJson(found);
     } else if (context.surroundings().outputIsTerminal()) {

@@ -4,12 +4,12 @@ import ha.api.ConsoleClosed;
 import ha.api.ConsoleLink;
 import ha.api.ConsoleRequest;
 import ha.api.Endpoints;
-import ha.api.Queries;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
+import ha.cli.text.Phrases;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.key.Spelling;
@@ -41,7 +41,7 @@ final class ConsoleCommand implements Callable<Integer> {
   public Integer call() {
     Session session = new Session(context);
     if (close) {
-      show(session.ask(Endpoints.CLOSE_CONSOLE, new Queries.All()));
+      show(session.ask(Endpoints.CLOSE_CONSOLE));
     } else {
       show(session.ask(Endpoints.CONSOLE, new ConsoleRequest(reachedAt())));
     }
@@ -57,27 +57,26 @@ final class ConsoleCommand implements Callable<Integer> {
   }
 
   private void show(ConsoleLink link) {
-    if (context.json()) {
-      context.printJson(link);
-      return;
-    }
-    Page page = context.page();
-    page.add(
-        "The console of %s, for %s as %s. The link is good once, until %s:"
-            .formatted(
-                link.node(),
-                link.user(),
-                Spelling.of(link.role()),
-                Times.clock(link.expires(), context.zone())));
-    page.gap().exactly(Line.of("  " + link.link())).gap();
-    if (!link.byAddress().isEmpty()) {
-      page.add("If the browser does not find that name, the same by address:").gap();
-      link.byAddress().forEach(other -> page.exactly(Line.of("  " + other)));
-      page.gap();
-    }
-    page.add("If the browser does not know the certificate, compare its SHA-256 fingerprint:");
-    page.exactly(Line.of(Tone.FAINT, "  " + link.fingerprint()));
-    context.print(page);
+    context.show(
+        link,
+        page -> {
+          page.add(
+              "The console of %s, for %s as %s. The link is good once, until %s:"
+                  .formatted(
+                      link.node(),
+                      link.user(),
+                      Spelling.of(link.role()),
+                      Times.clock(link.expires(), context.zone())));
+          page.gap().exactly(Line.of("  " + link.link())).gap();
+          if (!link.byAddress().isEmpty()) {
+            page.add("If the browser does not find that name, the same by address:").gap();
+            link.byAddress().forEach(other -> page.exactly(Line.of("  " + other)));
+            page.gap();
+          }
+          page.add(
+              "If the browser does not know the certificate, compare its SHA-256 fingerprint:");
+          page.exactly(Line.of(Tone.FAINT, "  " + link.fingerprint()));
+        });
   }
 
   private void show(ConsoleClosed closed) {
@@ -85,13 +84,11 @@ final class ConsoleCommand implements Callable<Integer> {
       context.printJson(closed);
       return;
     }
-    String ended = closed.sessions() == 1 ? "1 session" : closed.sessions() + " sessions";
+    String ended = Phrases.counted(closed.sessions(), "session");
     String port =
         closed.listening() ? " stays open, as its had.yaml says (console: always)" : " is closed";
     Page page = context.page();
-    page.add(
-        Line.of(Tone.GOOD, "✔ "),
-        Line.of("the console of " + closed.node() + port + "; " + ended + " ended"));
+    page.add(Line.GOOD, "the console of " + closed.node() + port + "; " + ended + " ended");
     context.print(page);
   }
 }

@@ -46,14 +46,12 @@ final class DrbdFencePeerCommand implements Callable<Integer> {
       names = "--peer",
       required = true,
       paramLabel = "NODE",
-      converter = Converters.OfNode.class,
       description = "The node that was lost.")
   private NodeName peer = new NodeName("none");
 
   @Option(
       names = "--timeout",
       paramLabel = "TIME",
-      converter = Converters.OfDuration.class,
       description = "How long to try (default: 5min).")
   private Duration timeout = Duration.ofMinutes(5);
 

@@ -3,8 +3,6 @@ package ha.cli.command;
 import ha.api.ApiError.Kind;
 import ha.api.Endpoints;
 import ha.api.Order;
-import ha.api.OrderRequest;
-import ha.api.Queries;
 import ha.api.Replica;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -36,17 +34,13 @@ final class DrbdResolveCommand implements Callable<Integer> {
 
   @Mixin private final OrderOptions options = new OrderOptions();
 
-  @Parameters(
-      paramLabel = "RESOURCE",
-      converter = Converters.OfResource.class,
-      description = "The cluster's name of the resource.")
+  @Parameters(paramLabel = "RESOURCE", description = "The cluster's name of the resource.")
   private ResourceId resource = new ResourceId("none");
 
   @Option(
       names = "--keep",
       required = true,
       paramLabel = "NODE",
-      converter = Converters.OfNode.class,
       description = "The node whose data counts.")
   private NodeName keep = new NodeName("none");
 
@@ -60,8 +54,7 @@ final class DrbdResolveCommand implements Callable<Integer> {
     Session session = runner.session();
     NodeName here = session.here();
     List<Replica> sides =
-        Replica.all(session.ask(Endpoints.ATTRIBUTES, new Queries.All()))
-            .getOrDefault(resource.value(), List.of());
+        Replica.all(session.ask(Endpoints.ATTRIBUTES)).getOrDefault(resource.value(), List.of());
     Replica own = side(sides, here);
     side(sides, keep);
     if (here.equals(keep)) {
@@ -86,7 +79,7 @@ final class DrbdResolveCommand implements Callable<Integer> {
     context.print(
         context
             .page()
-            .add(Line.of(Tone.GOOD, "✔ "), Line.of("this side takes over"))
+            .add(Line.GOOD, "this side takes over")
             .add(
                 Line.of("  "),
                 Line.of("now on " + keep + ": ")
@@ -108,9 +101,7 @@ final class DrbdResolveCommand implements Callable<Integer> {
     }
     String device = own.device();
     Session session = runner.session();
-    session.ask(
-        Endpoints.ORDER,
-        new OrderRequest(new Order.ReplicaCurrentOrder(resource, keep, options.reason())));
+    session.order(new Order.ReplicaCurrentOrder(resource, keep, options.reason()));
     Drbdadm drbdadm = new Drbdadm(context);
     connect(drbdadm, device);
     if (outdated) {
@@ -119,11 +110,7 @@ final class DrbdResolveCommand implements Callable<Integer> {
       demand("primary", drbdadm.run("primary", "--force", device));
     }
     context.print(
-        context
-            .page()
-            .add(
-                Line.of(Tone.GOOD, "✔ "),
-                Line.of("the data here counts, and this side connects again")));
+        context.page().add(Line.GOOD, "the data here counts, and this side connects again"));
     return ExitCode.OK;
   }
 

@@ -2,7 +2,6 @@ package ha.cli.command;
 
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
-import ha.api.Queries;
 import ha.api.Replica;
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -38,14 +37,9 @@ final class DrbdStatusCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Session session = new Session(context);
-    SortedMap<String, List<Replica>> all =
-        Replica.all(session.ask(Endpoints.ATTRIBUTES, new Queries.All()));
+    SortedMap<String, List<Replica>> all = Replica.all(session.ask(Endpoints.ATTRIBUTES));
     ClusterStatus status = session.status();
-    if (context.json()) {
-      context.printJson(all);
-    } else {
-      context.print(page(all, status));
-    }
+    context.show(all, page -> volumes(page, all, status));
     boolean whole =
         all.entrySet().stream()
             .allMatch(e ->
@@ -54,19 +48,18 @@ final class DrbdStatusCommand implements Callable<Integer> {
     return whole ? ExitCode.OK : ExitCode.CONDITION_FALSE;
   }
 
-  private Page page(SortedMap<String, List<Replica>> all, ClusterStatus status) {
-    Page page = context.page();
+  private static void volumes(
+      Page page, SortedMap<String, List<Replica>> all, ClusterStatus status) {
     if (all.isEmpty()) {
-      return page.add(Line.of(Tone.FAINT, "No agent reports a replicated volume."));
+      page.remark("No agent reports a replicated volume.");
     }
     all.forEach((resource, sides) -> {
       page.heading(resource + " (" + sides.getFirst().device() + ")");
-      Table table = new Table(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE, 1);
+      Table table = new Table(Table.KEEP, Table.KEEP, Table.KEEP, 1);
       sides.forEach(side -> table.row(row(side)));
       table.onto(page, 2);
       findings(page, resource, sides, status);
     });
-    return page;
   }
 
   private static Line[] row(Replica side) {
@@ -104,7 +97,7 @@ final class DrbdStatusCommand implements Callable<Integer> {
       Page page, String resource, List<Replica> sides, ClusterStatus status) {
     Optional<String> split = Replica.splitBrain(sides);
     if (split.isPresent()) {
-      page.add(Line.of(Tone.BAD, "  ✖ "), Line.of(split.get()));
+      page.add(Line.of(Tone.BAD, "  ✖ "), split.get());
       page.add(
           Line.of("    do: "),
           Line.of(Tone.COMMAND, "hactl drbd resolve " + resource + " --keep NODE")
@@ -114,7 +107,7 @@ final class DrbdStatusCommand implements Callable<Integer> {
       NodeName node = sides.getFirst().node();
       page.add(
           Line.of(Tone.WARNING, "  ▲ "),
-          Line.of("the data on " + node + " is outdated: another node wrote on without it"));
+          "the data on " + node + " is outdated: another node wrote on without it");
       page.add(
           Line.of("    do: "),
           Line.of("start the other one; if it is lost for good: ")
@@ -125,12 +118,11 @@ final class DrbdStatusCommand implements Callable<Integer> {
         .forEach(active ->
             page.add(
                 Line.of(Tone.WARNING, "  ▲ "),
-                Line.of(
-                    "the replica on "
-                        + ((ReplicaBehind) active.override()).node()
-                        + " is behind since "
-                        + Times.ago(active.since(), status.at())
-                        + " and is not promoted until it has caught up")));
+                "the replica on "
+                    + ((ReplicaBehind) active.override()).node()
+                    + " is behind since "
+                    + Times.ago(active.since(), status.at())
+                    + " and is not promoted until it has caught up"));
   }
 
   private static List<OverrideFact> behind(String resource, ClusterStatus status) {

@@ -2,10 +2,8 @@ package ha.cli.command;
 
 import ha.api.ClusterStatus;
 import ha.api.ClusterStatus.Waiting;
-import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderAccepted;
-import ha.api.OrderRequest;
 import ha.cli.Context;
 import ha.cli.Session;
 import ha.model.NodeName;
@@ -29,10 +27,7 @@ final class FenceConfirmCommand implements Callable<Integer> {
 
   @Mixin private final OrderOptions options = new OrderOptions();
 
-  @Parameters(
-      paramLabel = "NODE",
-      converter = Converters.OfNode.class,
-      description = "The node that you have seen to be off.")
+  @Parameters(paramLabel = "NODE", description = "The node that you have seen to be off.")
   private NodeName node = new NodeName("none");
 
   FenceConfirmCommand(Context context) {
@@ -49,10 +44,7 @@ final class FenceConfirmCommand implements Callable<Integer> {
             "If " + node + " still runs, both sides write to the same disks and data is lost.",
             "Make sure that its power is off, not only that it does not answer."),
         "Is " + node + " certainly off?");
-    OrderAccepted accepted =
-        runner
-            .session()
-            .ask(Endpoints.ORDER, new OrderRequest(new Order.FenceConfirmOrder(node, reason)));
+    OrderAccepted accepted = runner.session().order(new Order.FenceConfirmOrder(node, reason));
     String off = node + " counts as off";
     if (options.waits()) {
       ClusterStatus status = onceLed(runner.session());

@@ -5,7 +5,6 @@ import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.text.Line;
-import ha.cli.text.Tone;
 import ha.fencing.disk.DiskMessage;
 import ha.fencing.disk.FenceDisk;
 import ha.model.Incarnation;
@@ -30,11 +29,7 @@ final class FenceDiskClearCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "DEVICE", description = "The disk.")
   private Path device = Path.of("/");
 
-  @Parameters(
-      index = "1",
-      paramLabel = "NODE",
-      converter = Converters.OfNode.class,
-      description = "Whose slot.")
+  @Parameters(index = "1", paramLabel = "NODE", description = "Whose slot.")
   private NodeName node = new NodeName("none");
 
   FenceDiskClearCommand(Context context) {
@@ -49,13 +44,12 @@ final class FenceDiskClearCommand implements Callable<Integer> {
           DiskMessage.Kind.CLEAR,
           Incarnation.UNKNOWN,
           System.getProperty("user.name", ""),
-          context.surroundings().clock().instant(),
+          context.now(),
           "cleared by hand");
     } catch (IOException e) {
       throw new CommandFailure(Kind.INTERNAL, String.valueOf(e.getMessage()), "are you root?");
     }
-    context.print(
-        context.page().add(Line.of(Tone.GOOD, "✔ ").plus("the slot of " + node + " is clear")));
+    context.print(context.page().add(Line.GOOD.plus("the slot of " + node + " is clear")));
     return ExitCode.OK;
   }
 }

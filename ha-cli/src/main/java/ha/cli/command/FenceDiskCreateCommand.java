@@ -5,7 +5,6 @@ import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.text.Line;
-import ha.cli.text.Tone;
 import ha.fencing.disk.FenceDisk;
 import ha.model.NodeName;
 import ha.model.Shell;
@@ -39,7 +38,6 @@ final class FenceDiskCreateCommand implements Callable<Integer> {
       paramLabel = "NODE",
       split = ",",
       required = true,
-      converter = Converters.OfNode.class,
       description = "Every node that is to have a slot.")
   private List<NodeName> nodes = new ArrayList<>();
 
@@ -49,7 +47,6 @@ final class FenceDiskCreateCommand implements Callable<Integer> {
   @Option(
       names = "--loss-timeout",
       paramLabel = "TIME",
-      converter = Converters.OfDuration.class,
       description = "After this time without a good read the disk counts as lost (default: 5s).")
   private Duration lossTimeout = Duration.ofSeconds(5);
 
@@ -69,14 +66,12 @@ final class FenceDiskCreateCommand implements Callable<Integer> {
             device + " is prepared already; nodes may be watching it",
             "hactl fence disk list " + Shell.word(device) + "; to begin anew: --yes");
       }
-      FenceDisk.create(
-          device, cluster, nodes, lossTimeout, context.surroundings().clock().instant());
+      FenceDisk.create(device, cluster, nodes, lossTimeout, context.now());
     } catch (IOException e) {
       throw new CommandFailure(
           Kind.INTERNAL, "the disk cannot be prepared: " + e.getMessage(), "are you root?");
     }
-    context.print(
-        context.page().add(Line.of(Tone.GOOD, "✔ ").plus(device + " has slots for " + nodes)));
+    context.print(context.page().add(Line.GOOD.plus(device + " has slots for " + nodes)));
     return ExitCode.OK;
   }
 }

@@ -5,7 +5,6 @@ import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.text.Line;
-import ha.cli.text.Page;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
@@ -46,28 +45,26 @@ final class FenceDiskListCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Listing listing = read();
-    if (context.json()) {
-      context.printJson(listing);
-      return ExitCode.OK;
-    }
-    Page page = context.page();
-    DiskHeader header = listing.header();
-    page.add(
-        device
-            + (header.cluster().isEmpty() ? "" : " of cluster " + header.cluster())
-            + ", prepared "
-            + Times.moment(header.created(), context.zone())
-            + ", lost after "
-            + Times.precise(header.lossTimeout()));
-    Table table = new Table(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
-    for (Slot slot : listing.slots()) {
-      table.row(
-          Line.of(Tone.STRONG, slot.message().node().value()),
-          watched(slot.watchedBy()),
-          message(slot.message()));
-    }
-    table.onto(page, 2);
-    context.print(page);
+    context.show(
+        listing,
+        page -> {
+          DiskHeader header = listing.header();
+          page.add(
+              device
+                  + (header.cluster().isEmpty() ? "" : " of cluster " + header.cluster())
+                  + ", prepared "
+                  + Times.moment(header.created(), context.zone())
+                  + ", lost after "
+                  + Times.precise(header.lossTimeout()));
+          Table table = Table.of(3);
+          for (Slot slot : listing.slots()) {
+            table.row(
+                Line.of(Tone.STRONG, slot.message().node().value()),
+                watched(slot.watchedBy()),
+                message(slot.message()));
+          }
+          table.onto(page, 2);
+        });
     return ExitCode.OK;
   }
 

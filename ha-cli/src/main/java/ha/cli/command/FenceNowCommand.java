@@ -21,7 +21,7 @@ final class FenceNowCommand implements Callable<Integer> {
 
   @Mixin private final OrderOptions options = new OrderOptions();
 
-  @Parameters(paramLabel = "NODE", converter = Converters.OfNode.class, description = "Which node.")
+  @Parameters(paramLabel = "NODE", description = "Which node.")
   private NodeName node = new NodeName("none");
 
   @Option(names = "--off", description = "Leave it off.")
@@ -36,10 +36,11 @@ final class FenceNowCommand implements Callable<Integer> {
     OrderRunner runner = new OrderRunner(context, options);
     String reason = runner.requiredReason("fencing ends everything that runs on " + node);
     Incarnation life =
-        runner.session().status().nodes().stream()
-            .filter(n -> n.name().equals(node))
+        runner
+            .session()
+            .status()
+            .node(node)
             .map(NodeStatus::incarnation)
-            .findFirst()
             .orElse(Incarnation.UNKNOWN);
     return runner.runDisruptive(
         new Order.FenceOrder(node, off ? FenceMode.OFF : FenceMode.REBOOT, reason),

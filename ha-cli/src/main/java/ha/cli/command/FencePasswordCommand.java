@@ -11,7 +11,6 @@ import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
-import ha.cli.text.Tone;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import java.io.Console;
@@ -36,10 +35,7 @@ import picocli.CommandLine.Parameters;
 final class FencePasswordCommand implements Callable<Integer> {
   private final Context context;
 
-  @Parameters(
-      paramLabel = "DEVICE",
-      converter = Converters.OfDevice.class,
-      description = "Which device, as in the definitions.")
+  @Parameters(paramLabel = "DEVICE", description = "Which device, as in the definitions.")
   private DeviceId device = new DeviceId("none");
 
   @Option(
@@ -61,30 +57,22 @@ final class FencePasswordCommand implements Callable<Integer> {
                 Endpoints.FENCE_PASSWORD,
                 new FencePasswordChange(device, password(), atDevice, without.nodes()));
     boolean everywhere = changed.nodes().stream().allMatch(OnNode::works);
-    if (context.json()) {
-      context.printJson(changed);
-    } else {
-      show(changed);
-    }
+    context.show(changed, page -> show(page, changed));
     return everywhere ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private void show(FencePasswordChanged changed) {
-    Page page = context.page();
+  private void show(Page page, FencePasswordChanged changed) {
     for (OnNode on : changed.nodes()) {
       page.add(
-          Line.of(on.works() ? Tone.GOOD : Tone.WARNING, on.works() ? "✔ " : "▲ "),
+          on.works() ? Line.GOOD : Line.WARNING,
           on.works()
               ? Line.of(on.node() + " uses the new password: " + on.detail())
               : Line.of(on.node() + " has not seen it work yet, and keeps the former one, too: ")
                   .plus(on.detail()));
     }
     for (NodeName node : without.nodes()) {
-      page.add(
-          Line.of(Tone.WARNING, "▲ "),
-          Line.of(node + " has the former password; when it is back, say this again"));
+      page.add(Line.WARNING, node + " has the former password; when it is back, say this again");
     }
-    context.print(page);
   }
 
   private String password() {

@@ -8,13 +8,12 @@ import ha.api.FenceHistory;
 import ha.api.FenceHistory.FenceRecord;
 import ha.api.NodeStatus.CheckState;
 import ha.api.Order;
-import ha.api.OrderRequest;
 import ha.api.Queries;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.text.Line;
-import ha.cli.text.Page;
+import ha.cli.text.Phrases;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
@@ -48,7 +47,7 @@ final class FenceTestCommand implements Callable<Integer> {
 
   @Mixin private final OrderOptions options = new OrderOptions();
 
-  @Parameters(paramLabel = "NODE", converter = Converters.OfNode.class, description = "Which node.")
+  @Parameters(paramLabel = "NODE", description = "Which node.")
   private NodeName node = new NodeName("none");
 
   @Option(
@@ -88,9 +87,7 @@ final class FenceTestCommand implements Callable<Integer> {
     if (before.checks().isEmpty()) {
       return before;
     }
-    runner
-        .session()
-        .ask(Endpoints.ORDER, new OrderRequest(new Order.FenceTestOrder(node, options.reason())));
+    runner.session().order(new Order.FenceTestOrder(node, options.reason()));
     long end = System.nanoTime() + PATIENCE.toNanos();
     FenceChecks now = checks(runner);
     while (!allNew(before, now) && System.nanoTime() < end) {
@@ -129,43 +126,40 @@ final class FenceTestCommand implements Callable<Integer> {
   }
 
   private void show(FenceChecks checks) {
-    if (context.json()) {
-      context.printJson(checks);
-      return;
-    }
-    Page page = context.page();
-    List<NodeName> powerless = checks.powerless();
-    if (checks.checks().isEmpty()) {
-      page.add(
-          Line.of(Tone.BAD, "✖ "),
-          Line.of(node + " has no fence device, or no other member is there to use it"));
-    } else if (powerless.isEmpty()) {
-      boolean all = checks.checks().stream().allMatch(c -> c.state() == CheckState.OK);
-      page.add(
-          Line.of(all ? Tone.GOOD : Tone.WARNING, all ? "✔ " : "▲ ")
-              .plus(node + " can be fenced by every other member")
-              .plus(all ? "" : ", but not by every device"));
-    } else {
-      String names = String.join(", ", powerless.stream().map(NodeName::value).toList());
-      page.add(Line.of(Tone.BAD, "✖ "), Line.of(node + " cannot be fenced by " + names));
-    }
-    Table table =
-        new Table(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
-    for (Check check : checks.checks()) {
-      table.row(
-          Line.of(Tone.FAINT, "level " + check.level()),
-          Line.of(Tone.STRONG, check.device().value()).plus(Tone.FAINT, " (" + check.agent() + ")"),
-          Line.of("from " + check.by()),
-          verdict(check));
-    }
-    table.onto(page, 2);
-    context.print(page);
+    context.show(
+        checks,
+        page -> {
+          List<NodeName> powerless = checks.powerless();
+          if (checks.checks().isEmpty()) {
+            page.add(
+                Line.BAD, node + " has no fence device, or no other member is there to use it");
+          } else if (powerless.isEmpty()) {
+            boolean all = checks.checks().stream().allMatch(c -> c.state() == CheckState.OK);
+            page.add(
+                (all ? Line.GOOD : Line.WARNING)
+                    .plus(node + " can be fenced by every other member")
+                    .plus(all ? "" : ", but not by every device"));
+          } else {
+            String names = Phrases.list(powerless);
+            page.add(Line.BAD, node + " cannot be fenced by " + names);
+          }
+          Table table = Table.of(4);
+          for (Check check : checks.checks()) {
+            table.row(
+                Line.of(Tone.FAINT, "level " + check.level()),
+                Line.of(Tone.STRONG, check.device().value())
+                    .plus(Tone.FAINT, " (" + check.agent() + ")"),
+                Line.of("from " + check.by()),
+                verdict(check));
+          }
+          table.onto(page, 2);
+        });
   }
 
   private static Line verdict(Check check) {
     return switch (check.state()) {
-      case OK -> Line.of(Tone.GOOD, "✔ ").plus(check.detail());
-      case FAILED, UNCHECKED -> Line.of(Tone.BAD, "✖ ").plus(check.detail());
+      case OK -> Line.GOOD.plus(check.detail());
+      case FAILED, UNCHECKED -> Line.BAD.plus(check.detail());
     };
   }
 
@@ -179,7 +173,7 @@ final class FenceTestCommand implements Callable<Integer> {
   }
 
   private Optional<FenceRecord> newestFence(OrderRunner runner) {
-    FenceHistory history = runner.session().ask(Endpoints.FENCE_HISTORY, new Queries.All());
+    FenceHistory history = runner.session().ask(Endpoints.FENCE_HISTORY);
     return history.fencings().stream().filter(f -> f.node().equals(node)).findFirst();
   }
 

@@ -63,16 +63,15 @@ final class HistoryCommand implements Callable<Integer> {
         until == null
             ? session.ask(Endpoints.HISTORY, query(session, from, Optional.ofNullable(limit)))
             : upTo(end(until, from), query(session, from, Optional.of(Integer.MAX_VALUE)), session);
-    if (context.json()) {
-      // Scripts know an event that they have seen before by comparing it whole.
-      List<HistoryEvent> plain =
-          history.events().stream().map(HistoryEvent::withoutGravity).toList();
-      context.printJson(new HistoryPage(plain, history.more()));
-      return ExitCode.OK;
-    }
-    Page page = context.page();
+    // Scripts know an event that they have seen before by comparing it whole.
+    List<HistoryEvent> plain = history.events().stream().map(HistoryEvent::withoutGravity).toList();
+    context.show(new HistoryPage(plain, history.more()), page -> show(page, history));
+    return ExitCode.OK;
+  }
+
+  private void show(Page page, HistoryPage history) {
     if (history.events().isEmpty()) {
-      page.add(Line.of(Tone.FAINT, "Nothing happened."));
+      page.remark("Nothing happened.");
     }
     List<HistoryEvent> events = history.events();
     for (int i = 0; i < events.size(); i++) {
@@ -83,10 +82,8 @@ final class HistoryCommand implements Callable<Integer> {
       show(page, events.get(first), i - first, events.get(i));
     }
     if (history.more()) {
-      page.add(Line.of(Tone.FAINT, "There is more before that: --limit N, --until TIME"));
+      page.remark("There is more before that: --limit N, --until TIME");
     }
-    context.print(page);
-    return ExitCode.OK;
   }
 
   private void show(Page page, HistoryEvent event, int more, HistoryEvent last) {

@@ -9,8 +9,6 @@ import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.text.Line;
-import ha.cli.text.Page;
-import ha.cli.text.Tone;
 import ha.model.NodeName;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -49,15 +47,12 @@ final class KeyAcceptCommand implements Callable<Integer> {
                 new CommandFailure(
                     ApiError.Kind.NOT_FOUND, "no node '" + node + "'", "hactl status"));
     NodeKeyList keys = session.ask(Endpoints.ACCEPT_KEY, new KeyAcceptance(name, key));
-    if (context.json()) {
-      context.printJson(keys);
-      return ExitCode.OK;
-    }
-    Page page = context.page();
-    page.add(
-        Line.of(Tone.GOOD, "✔ "),
-        Line.of(keys.node() + " knows " + name + " by this key from now on, and by no other"));
-    context.print(page);
+    context.show(
+        keys,
+        page ->
+            page.add(
+                Line.GOOD,
+                keys.node() + " knows " + name + " by this key from now on, and by no other"));
     return ExitCode.OK;
   }
 }

@@ -7,11 +7,9 @@ import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.text.Line;
-import ha.cli.text.Page;
-import ha.cli.text.Tone;
+import ha.cli.text.Phrases;
 import ha.model.NodeName;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -36,24 +34,23 @@ final class KeyRenewCommand implements Callable<Integer> {
   public Integer call() {
     KeyRenewed renewed =
         new Session(context).ask(Endpoints.RENEW_KEY, new KeyRenewal(without.nodes()));
-    if (context.json()) {
-      context.printJson(renewed);
-      return ExitCode.OK;
-    }
-    Page page = context.page();
-    page.add(
-        Line.of(Tone.GOOD, "✔ "),
-        Line.of("the cluster has another key; its nodes accept no other: ")
-            .plus(renewed.nodes().stream().map(NodeName::value).collect(Collectors.joining(", "))));
-    for (NodeName node : renewed.without()) {
-      page.add(
-          Line.of(Tone.WARNING, "▲ "),
-          Line.of(
-                  node
-                      + " has the old key, and the others do not hear it: before had starts there,")
-              .plus(" copy /etc/had/key to it from another node"));
-    }
-    context.print(page);
+    context.show(
+        renewed,
+        page -> {
+          page.add(
+              Line.GOOD,
+              Line.of("the cluster has another key; its nodes accept no other: ")
+                  .plus(Phrases.list(renewed.nodes())));
+          for (NodeName node : renewed.without()) {
+            page.add(
+                Line.WARNING,
+                Line.of(
+                        node
+                            + " has the old key, and the others do not hear it: before had starts"
+                            + " there,")
+                    .plus(" copy /etc/had/key to it from another node"));
+          }
+        });
     return ExitCode.OK;
   }
 }

@@ -2,12 +2,10 @@ package ha.cli.command;
 
 import ha.api.Endpoints;
 import ha.api.NodeKeyList;
-import ha.api.Queries;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.text.Line;
-import ha.cli.text.Page;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
@@ -27,18 +25,16 @@ final class KeyShowCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    NodeKeyList keys = new Session(context).ask(Endpoints.NODE_KEYS, new Queries.All());
-    if (context.json()) {
-      context.printJson(keys);
-      return ExitCode.OK;
-    }
-    Page page = context.page();
-    page.add(Line.of(keys.key() + "  " + keys.node() + ", this node"));
-    keys.known().forEach((node, key) -> page.add(Line.of(key + "  " + node)));
-    if (keys.known().isEmpty()) {
-      page.add(Line.of("It knows no other node by its key yet."));
-    }
-    context.print(page);
+    NodeKeyList keys = new Session(context).ask(Endpoints.NODE_KEYS);
+    context.show(
+        keys,
+        page -> {
+          page.add(Line.of(keys.key() + "  " + keys.node() + ", this node"));
+          keys.known().forEach((node, key) -> page.add(Line.of(key + "  " + node)));
+          if (keys.known().isEmpty()) {
+            page.add(Line.of("It knows no other node by its key yet."));
+          }
+        });
     return ExitCode.OK;
   }
 }

@@ -1,11 +1,11 @@
 package ha.cli.command;
 
-import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.api.Order;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
+import ha.cli.text.Phrases;
 import ha.model.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,6 @@ final class LeadAloneCommand implements Callable<Integer> {
       names = "--off",
       paramLabel = "NODE",
       split = ",",
-      converter = Converters.OfNode.class,
       description = "The nodes that you have seen to be off: all that are waited for.")
   private List<NodeName> off = new ArrayList<>();
 
@@ -44,7 +43,7 @@ final class LeadAloneCommand implements Callable<Integer> {
           Kind.REFUSED, "there is quorum; nobody needs to lead alone", "hactl status");
     }
     List<NodeName> vouched = off.isEmpty() ? askWhichAreOff(runner, status) : List.copyOf(off);
-    String names = String.join(", ", vouched.stream().map(NodeName::value).toList());
+    String names = Phrases.list(vouched);
     String reason = runner.requiredReason("how you made sure that " + names + " is off");
     return runner.runOnWord(
         new Order.LeadAloneOrder(vouched, reason),
@@ -71,12 +70,11 @@ final class LeadAloneCommand implements Callable<Integer> {
             : "";
     if (waited.isEmpty() || !typed.replace(" ", "").equals(names)) {
       throw new CommandFailure(
-          new ApiError(
-              Kind.USAGE,
-              "the nodes that are off must be named",
-              "",
-              names.isEmpty() ? "" : "--off " + names,
-              "make sure that they are off, then name them"));
+          Kind.USAGE,
+          "the nodes that are off must be named",
+          "",
+          names.isEmpty() ? "" : "--off " + names,
+          "make sure that they are off, then name them");
     }
     return waited;
   }

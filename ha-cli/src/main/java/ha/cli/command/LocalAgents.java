@@ -4,10 +4,9 @@ import ha.agents.AgentSettings;
 import ha.agents.Agents;
 import ha.agents.AgentsCatalog;
 import ha.agents.ResourceAgent;
-import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
-import ha.model.Nearest;
+import ha.cli.text.Phrases;
 import ha.model.definition.AgentRef;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,12 +61,11 @@ final class LocalAgents {
     return found.orElseThrow(() -> {
       List<String> names = agents.names().stream().map(AgentRef::toString).toList();
       return new CommandFailure(
-          new ApiError(
-              Kind.NOT_FOUND,
-              "this machine has no agent '" + ref + "'",
-              "",
-              Nearest.to(ref.toString(), names).map(n -> "perhaps " + n).orElse(""),
-              "hactl agents list"));
+          Kind.NOT_FOUND,
+          "this machine has no agent '" + ref + "'",
+          "",
+          Phrases.perhaps(ref.toString(), names, ""),
+          "hactl agents list");
     });
   }
 

@@ -1,6 +1,5 @@
 package ha.cli.command;
 
-import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.api.NodeStatus;
@@ -76,11 +75,7 @@ final class MaintenanceCommand implements Callable<Integer> {
   private static Verdict handsOn(ClusterStatus status, Target target, String what) {
     boolean off =
         status.maintenance()
-            || target
-                .node()
-                .flatMap(n -> status.nodes().stream().filter(s -> s.name().equals(n)).findFirst())
-                .filter(NodeStatus::maintenance)
-                .isPresent()
+            || target.node().flatMap(status::node).filter(NodeStatus::maintenance).isPresent()
             || target
                 .resource()
                 .flatMap(r -> Located.resource(status, r))
@@ -103,12 +98,11 @@ final class MaintenanceCommand implements Callable<Integer> {
     boolean resource = !name.startsWith("node/") && SimilarNames.resources(status).contains(plain);
     if (node && resource) {
       throw new CommandFailure(
-          new ApiError(
-              Kind.USAGE,
-              "'" + plain + "' is the name of a node and of a resource",
-              "",
-              "node/" + plain + " or resource/" + plain,
-              "say which"));
+          Kind.USAGE,
+          "'" + plain + "' is the name of a node and of a resource",
+          "",
+          "node/" + plain + " or resource/" + plain,
+          "say which");
     }
     if (!node && !resource) {
       throw SimilarNames.notFound(plain, status);

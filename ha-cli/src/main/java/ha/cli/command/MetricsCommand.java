@@ -3,8 +3,6 @@ package ha.cli.command;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.MetricFacts;
-import ha.api.Queries;
-import ha.api.Reply;
 import ha.api.metrics.Metrics;
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -29,19 +27,14 @@ final class MetricsCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Session session = new Session(context);
-    Instant began = context.surroundings().clock().instant();
-    MetricFacts facts = session.ask(Endpoints.METRIC_FACTS, new Queries.All());
+    Instant began = context.now();
+    MetricFacts facts = session.ask(Endpoints.METRIC_FACTS);
     if (context.json()) {
       context.printJson(facts);
       return ExitCode.OK;
     }
-    Reply<ClusterStatus> reply =
-        session.attempt(Endpoints.STATUS, new Queries.All(), Duration.ZERO);
-    Optional<ClusterStatus> status =
-        reply instanceof Reply.Done<ClusterStatus>(ClusterStatus known)
-            ? Optional.of(known)
-            : Optional.empty();
-    Duration took = Duration.between(began, context.surroundings().clock().instant());
+    Optional<ClusterStatus> status = session.attempt(Endpoints.STATUS).done();
+    Duration took = Duration.between(began, context.now());
     context.out().print(Metrics.text(status, facts, took));
     context.out().flush();
     return ExitCode.OK;

@@ -20,7 +20,6 @@ final class MigrateCommand implements Callable<Integer> {
   private final PositionalParamSpec what =
       PositionalParamSpec.builder()
           .type(ResourceId.class)
-          .converters(new Converters.OfResource())
           .required(true)
           .paramLabel("RESOURCE")
           .description("What to move.")
@@ -28,7 +27,6 @@ final class MigrateCommand implements Callable<Integer> {
   private final OptionSpec to =
       OptionSpec.builder("--to")
           .type(NodeName.class)
-          .converters(new Converters.OfNode())
           .paramLabel("NODE")
           .description("Where to (else wherever is best).")
           .build();

@@ -1,6 +1,5 @@
 package ha.cli.command;
 
-import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -28,7 +27,7 @@ final class Moments {
    * @throws CommandFailure if it is no time
    */
   static Instant ahead(String text, Context context) {
-    return read(text, context.surroundings().clock().instant(), context.zone(), AHEAD);
+    return read(text, context.now(), context.zone(), AHEAD);
   }
 
   /**
@@ -37,7 +36,7 @@ final class Moments {
    * @throws CommandFailure if it is no time
    */
   static Instant back(String text, Context context) {
-    return read(text, context.surroundings().clock().instant(), context.zone(), BACK);
+    return read(text, context.now(), context.zone(), BACK);
   }
 
   private static Instant read(String text, Instant from, ZoneId zone, int direction) {
@@ -62,12 +61,11 @@ final class Moments {
       return direction == AHEAD ? from.plus(distance) : from.minus(distance);
     } catch (DateTimeException | IllegalArgumentException e) {
       throw new CommandFailure(
-          new ApiError(
-              Kind.USAGE,
-              "'" + text + "' is not a time",
-              "",
-              "for example 2h, 14:00 or 2026-01-31T14:00",
-              "correct the time"));
+          Kind.USAGE,
+          "'" + text + "' is not a time",
+          "",
+          "for example 2h, 14:00 or 2026-01-31T14:00",
+          "correct the time");
     }
   }
 }

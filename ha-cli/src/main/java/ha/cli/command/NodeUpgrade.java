@@ -11,7 +11,6 @@ import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.Queries;
 import ha.api.Reply;
-import ha.api.StatusProblem;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.Session;
@@ -21,12 +20,10 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.ledger.OperatorOverride;
-import ha.model.plan.Problem.Severity;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -64,7 +61,7 @@ final class NodeUpgrade {
     this.session = session;
     this.timeout = timeout;
     this.last = status;
-    errors(status).forEach(problem -> knownErrors.add(problem.text()));
+    status.errors().forEach(problem -> knownErrors.add(problem.text()));
   }
 
   /** Why no daemon should be restarted now; empty if one can be. */
@@ -83,7 +80,7 @@ final class NodeUpgrade {
           missing.get().name() + " takes no part, and no other node should be away meanwhile",
           "hactl status; bring it back first, or take it out of the definitions");
     }
-    return errors(last).stream()
+    return last.errors().stream()
         .filter(problem -> !knownErrors.contains(problem.text()))
         .findFirst()
         .flatMap(problem -> doubt(problem.text(), problem.remedy()));
@@ -96,10 +93,6 @@ final class NodeUpgrade {
   /** Whether it was defined, and has never been there; without a vote it is not missed. */
   private static boolean isAwaited(NodeStatus node) {
     return node.incarnation().equals(Incarnation.UNKNOWN);
-  }
-
-  private static List<StatusProblem> errors(ClusterStatus status) {
-    return status.problems().stream().filter(p -> p.severity() == Severity.ERROR).toList();
   }
 
   /** Ends what a call that was broken off has left behind. */
@@ -196,9 +189,7 @@ final class NodeUpgrade {
   }
 
   private NodeStatus of(NodeName node) {
-    return last.nodes().stream()
-        .filter(n -> n.name().equals(node))
-        .findFirst()
+    return last.node(node)
         .orElseThrow(() ->
             new CommandFailure(Kind.NOT_FOUND, node + " is not defined any more", "hactl status"));
   }
@@ -239,30 +230,23 @@ final class NodeUpgrade {
       return Optional.empty();
     }
     Queries.OfNode node = new Queries.OfNode(outdated.node());
-    Reply<Here> reply = session.attempt(Endpoints.RESTART_DAEMON, node, Duration.ZERO);
+    Reply<Here> reply = session.attempt(Endpoints.RESTART_DAEMON, node);
     // It hears of its maintenance a moment after the leader.
     for (int i = 0;
-        i < 20 && failed(reply).filter(e -> e.kind() == Kind.CONFLICT).isPresent();
+        i < 20 && reply.failure().filter(e -> e.kind() == Kind.CONFLICT).isPresent();
         i++) {
       LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
-      reply = session.attempt(Endpoints.RESTART_DAEMON, node, Duration.ZERO);
+      reply = session.attempt(Endpoints.RESTART_DAEMON, node);
     }
     // The answer may be lost with the daemon that gave it.
-    return failed(reply).filter(e -> e.kind() == Kind.CONFLICT || !PASSING.contains(e.kind()));
-  }
-
-  private static Optional<ApiError> failed(Reply<?> reply) {
-    return switch (reply) {
-      case Reply.Done<?> _ -> Optional.empty();
-      case Reply.Failed<?>(ApiError error) -> Optional.of(error);
-    };
+    return reply.failure().filter(e -> e.kind() == Kind.CONFLICT || !PASSING.contains(e.kind()));
   }
 
   /** Asks until it is done, or something else than the moment is against it. */
   private <Q extends Record> Optional<ApiError> insist(Endpoint<Q, ?> endpoint, Q request) {
     long end = System.nanoTime() + timeout.toNanos();
     while (true) {
-      Optional<ApiError> error = failed(session.attempt(endpoint, request, Duration.ZERO));
+      Optional<ApiError> error = session.attempt(endpoint, request).failure();
       boolean passes = error.filter(e -> PASSING.contains(e.kind())).isPresent();
       if (!passes || System.nanoTime() > end) {
         return error;
@@ -275,9 +259,8 @@ final class NodeUpgrade {
   private boolean await(Predicate<ClusterStatus> wanted) {
     long end = System.nanoTime() + timeout.toNanos();
     while (System.nanoTime() < end && !Thread.currentThread().isInterrupted()) {
-      Reply<ClusterStatus> reply =
-          session.attempt(Endpoints.STATUS, new Queries.All(), Duration.ZERO);
-      if (reply instanceof Reply.Done<ClusterStatus>(ClusterStatus status)) {
+      if (session.attempt(Endpoints.STATUS)
+          instanceof Reply.Done<ClusterStatus>(ClusterStatus status)) {
         last = status;
         if (status.leader().isPresent() && wanted.test(status)) {
           return true;

@@ -30,7 +30,6 @@ final class OrderOptions {
       OptionSpec.builder("--timeout")
           .type(Duration.class)
           .initialValue(Duration.ofMinutes(2))
-          .converters(new Converters.OfDuration())
           .paramLabel("TIME")
           .description("How long to wait for that (default: 2min).")
           .build();

@@ -88,7 +88,7 @@ final class OrderRunner {
   }
 
   private int carryOut(Order order, Verdict.Test test) {
-    OrderAccepted accepted = session.ask(Endpoints.ORDER, new OrderRequest(order));
+    OrderAccepted accepted = session.order(order);
     return follow(accepted.cursor(), accepted.text(), test);
   }
 
@@ -143,16 +143,11 @@ final class OrderRunner {
 
   /** Says what came of an order. */
   int finish(OrderOutcome outcome, Duration took) {
-    if (context.json()) {
-      context.printJson(outcome);
-    } else {
-      Line mark = outcome.ok() ? Line.of(Tone.GOOD, "✔ ") : Line.of(Tone.BAD, "✖ ");
-      Line text = Line.of(outcome.text());
-      if (outcome.settled()) {
-        text = text.plus(Tone.FAINT, " (" + Times.precise(took) + ")");
-      }
-      context.print(context.page().add(mark, text));
-    }
+    Line time =
+        outcome.settled() ? Line.of(Tone.FAINT, " (" + Times.precise(took) + ")") : Line.EMPTY;
+    context.show(
+        outcome,
+        page -> page.add(outcome.ok() ? Line.GOOD : Line.BAD, Line.of(outcome.text()).plus(time)));
     return outcome.ok() ? ExitCode.OK : ExitCode.FAILED;
   }
 }

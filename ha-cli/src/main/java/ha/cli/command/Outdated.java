@@ -13,7 +13,6 @@ import ha.cli.CommandFailure;
 import ha.cli.Session;
 import ha.model.NodeName;
 import ha.model.snapshot.Standing;
-import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,8 +40,7 @@ record Outdated(NodeName node, String running, String installed, boolean obeys) 
 
   private static Outdated of(NodeStatus node, Session session) {
     SortedMap<String, String> facts =
-        switch (session.attempt(
-            Endpoints.NODE_FACTS, new Queries.OfNode(node.name()), Duration.ZERO)) {
+        switch (session.attempt(Endpoints.NODE_FACTS, new Queries.OfNode(node.name()))) {
           case Reply.Done<NodeFacts>(NodeFacts answer) -> answer.facts();
           case Reply.Failed<NodeFacts>(ApiError error) when error.kind() == Kind.NOT_FOUND ->
               new TreeMap<>();

@@ -16,10 +16,10 @@ final class PlanView {
 
   static void onto(Page page, PlanSummary plan) {
     if (plan.steps().isEmpty()) {
-      page.gap().add(Line.of(Tone.FAINT, "Nothing is started, stopped or moved."));
+      page.gap().remark("Nothing is started, stopped or moved.");
     } else {
       page.heading("What will be done");
-      Table table = new Table(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
+      Table table = Table.of(3);
       for (Step step : plan.steps()) {
         table.row(
             Line.of(step.action()),
@@ -30,7 +30,7 @@ final class PlanView {
     }
     if (!plan.downtime().isEmpty()) {
       page.heading("Not available meanwhile");
-      Table table = new Table(Integer.MAX_VALUE, Integer.MAX_VALUE);
+      Table table = Table.of(2);
       for (Downtime downtime : plan.downtime()) {
         table.row(
             Line.of(downtime.resource().value()),
@@ -44,7 +44,7 @@ final class PlanView {
     if (!plan.risks().isEmpty()) {
       page.heading("Risks");
       for (String risk : plan.risks()) {
-        page.add(Line.of("  ").plus(Tone.WARNING, "▲ "), Line.of(risk));
+        page.add(Line.of("  ").plus(Tone.WARNING, "▲ "), risk);
       }
     }
   }

@@ -25,8 +25,8 @@ final class Progress implements Consumer<ProgressEvent> {
         switch (event.kind()) {
           case NOTE -> Line.of(Tone.FAINT, "· ");
           case BEGAN -> Line.of(Tone.FAINT, "→ ");
-          case DONE -> Line.of(Tone.GOOD, "✔ ");
-          case FAILED -> Line.of(Tone.BAD, "✖ ");
+          case DONE -> Line.GOOD;
+          case FAILED -> Line.BAD;
         };
     String clock = Times.clock(event.at(), context.zone());
     Line start = Line.of(Tone.FAINT, "  " + clock + "  ").plus(mark);

@@ -6,7 +6,6 @@ import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.status.ProblemsView;
 import ha.cli.text.Line;
-import ha.cli.text.Page;
 import ha.cli.text.Tone;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -27,23 +26,22 @@ final class QuorumCommand implements Callable<Integer> {
   public Integer call() {
     ClusterStatus status = new Session(context).status();
     ClusterStatus.QuorumStatus quorum = status.quorum();
-    if (context.json()) {
-      context.printJson(quorum);
-      return quorum.held() ? ExitCode.OK : ExitCode.NO_QUORUM;
-    }
-    Page page = context.page();
-    String votes =
-        quorum.votes() + " of " + quorum.total() + " votes, " + quorum.needed() + " needed";
-    String leader =
-        status
-            .leader()
-            .map(node -> "led by " + node + ", term " + status.term())
-            .orElse("no leader");
-    Line answer = quorum.held() ? Line.of(Tone.GOOD, "✔ quorum") : Line.of(Tone.BAD, "✖ no quorum");
-    page.add(Line.join(" · ", List.of(answer, Line.of(votes), Line.of(leader))));
-    page.add("  ", "  ", Line.of(quorum.reason()));
-    quorum.waiting().ifPresent(w -> new ProblemsView(status, context::zone).waiting(page, w));
-    context.print(page);
+    context.show(
+        quorum,
+        page -> {
+          String votes =
+              quorum.votes() + " of " + quorum.total() + " votes, " + quorum.needed() + " needed";
+          String leader =
+              status
+                  .leader()
+                  .map(node -> "led by " + node + ", term " + status.term())
+                  .orElse("no leader");
+          Line answer =
+              quorum.held() ? Line.of(Tone.GOOD, "✔ quorum") : Line.of(Tone.BAD, "✖ no quorum");
+          page.add(Line.join(" · ", List.of(answer, Line.of(votes), Line.of(leader))));
+          page.add("  ", "  ", Line.of(quorum.reason()));
+          quorum.waiting().ifPresent(w -> new ProblemsView(status, context::zone).waiting(page, w));
+        });
     return quorum.held() ? ExitCode.OK : ExitCode.NO_QUORUM;
   }
 }

@@ -17,10 +17,7 @@ final class RestartCommand implements Callable<Integer> {
 
   @Mixin private final OrderOptions options = new OrderOptions();
 
-  @Parameters(
-      paramLabel = "RESOURCE",
-      converter = Converters.OfResource.class,
-      description = "What to restart.")
+  @Parameters(paramLabel = "RESOURCE", description = "What to restart.")
   private ResourceId resource = new ResourceId("none");
 
   RestartCommand(Context context) {

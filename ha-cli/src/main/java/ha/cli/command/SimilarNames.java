@@ -1,12 +1,10 @@
 package ha.cli.command;
 
-import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.cli.CommandFailure;
-import ha.model.Nearest;
+import ha.cli.text.Phrases;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Names that users mistype. */
@@ -34,13 +32,12 @@ final class SimilarNames {
 
   /** There is no such thing; names the nearest, or all. */
   static CommandFailure notFound(String kind, String name, List<String> known) {
-    Optional<String> nearest = Nearest.to(name, known);
+
     return new CommandFailure(
-        new ApiError(
-            Kind.NOT_FOUND,
-            "there is no " + kind + " '" + name + "'",
-            "",
-            nearest.map(n -> "perhaps " + n).orElse("one of " + String.join(", ", known)),
-            "hactl status"));
+        Kind.NOT_FOUND,
+        "there is no " + kind + " '" + name + "'",
+        "",
+        Phrases.perhaps(name, known),
+        "hactl status");
   }
 }

@@ -17,7 +17,7 @@ final class StandbyCommand implements Callable<Integer> {
 
   @Mixin private final OrderOptions options = new OrderOptions();
 
-  @Parameters(paramLabel = "NODE", converter = Converters.OfNode.class, description = "Which node.")
+  @Parameters(paramLabel = "NODE", description = "Which node.")
   private NodeName node = new NodeName("none");
 
   @Mixin private final UntilOption until = new UntilOption();

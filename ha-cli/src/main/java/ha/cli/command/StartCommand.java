@@ -16,10 +16,7 @@ final class StartCommand implements Callable<Integer> {
 
   @Mixin private final OrderOptions options = new OrderOptions();
 
-  @Parameters(
-      paramLabel = "RESOURCE",
-      converter = Converters.OfResource.class,
-      description = "What to start.")
+  @Parameters(paramLabel = "RESOURCE", description = "What to start.")
   private ResourceId resource = new ResourceId("none");
 
   @Mixin private final UntilOption until = new UntilOption();

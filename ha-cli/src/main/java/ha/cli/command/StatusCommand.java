@@ -38,7 +38,6 @@ final class StatusCommand implements Callable<Integer> {
   private final OptionSpec node =
       OptionSpec.builder("--node")
           .type(NodeName.class)
-          .converters(new Converters.OfNode())
           .paramLabel("NODE")
           .description("Only what has to do with this node.")
           .build();
@@ -74,7 +73,7 @@ final class StatusCommand implements Callable<Integer> {
     if (only == null) {
       return status;
     }
-    if (status.nodes().stream().noneMatch(n -> n.name().equals(only))) {
+    if (status.node(only).isEmpty()) {
       throw SimilarNames.notFound("node", only.value(), SimilarNames.nodes(status));
     }
     return Located.about(status, only);
@@ -131,7 +130,7 @@ final class StatusCommand implements Callable<Integer> {
   }
 
   private String picture(Session session) {
-    return switch (session.attempt(Endpoints.STATUS, new Queries.All(), Duration.ZERO)) {
+    return switch (session.attempt(Endpoints.STATUS)) {
       case Reply.Done<ClusterStatus>(ClusterStatus status) ->
           context.json() ? Json.text(filtered(status)) + "\n" : page(status).text();
       case Reply.Failed<ClusterStatus>(ApiError error) ->

@@ -18,10 +18,7 @@ final class StopCommand implements Callable<Integer> {
 
   @Mixin private final OrderOptions options = new OrderOptions();
 
-  @Parameters(
-      paramLabel = "RESOURCE",
-      converter = Converters.OfResource.class,
-      description = "What to stop.")
+  @Parameters(paramLabel = "RESOURCE", description = "What to stop.")
   private ResourceId resource = new ResourceId("none");
 
   @Mixin private final UntilOption until = new UntilOption();

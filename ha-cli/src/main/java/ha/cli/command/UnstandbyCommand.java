@@ -19,7 +19,7 @@ final class UnstandbyCommand implements Callable<Integer> {
 
   @Mixin private final OrderOptions options = new OrderOptions();
 
-  @Parameters(paramLabel = "NODE", converter = Converters.OfNode.class, description = "Which node.")
+  @Parameters(paramLabel = "NODE", description = "Which node.")
   private NodeName node = new NodeName("none");
 
   UnstandbyCommand(Context context) {
@@ -33,8 +33,7 @@ final class UnstandbyCommand implements Callable<Integer> {
   }
 
   private Verdict back(ClusterStatus status) {
-    Optional<NodeStatus> found =
-        status.nodes().stream().filter(n -> n.name().equals(node)).findFirst();
+    Optional<NodeStatus> found = status.node(node);
     if (found.filter(NodeStatus::standby).isPresent()) {
       return new Verdict(false, node + " is still on standby: the definitions say so");
     }

@@ -4,7 +4,6 @@ import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -30,9 +29,9 @@ final class UntilOption {
     if (text == null) {
       return Optional.empty();
     }
-    InstantSource clock = context.surroundings().clock();
+
     Instant end = Moments.ahead(text, context);
-    if (!end.isAfter(clock.instant())) {
+    if (!end.isAfter(context.now())) {
       throw new CommandFailure(
           Kind.USAGE, "'" + text + "' is past", "name a later time, or a duration such as 2h");
     }

@@ -45,7 +45,6 @@ final class UpgradeCommand implements Callable<Integer> {
   @Option(
       names = "--timeout",
       paramLabel = "TIME",
-      converter = Converters.OfDuration.class,
       description = "How long a node may take for each step (default: 3min).")
   private Duration timeout = Duration.ofMinutes(3);
 
@@ -84,7 +83,7 @@ final class UpgradeCommand implements Callable<Integer> {
   private void show(List<Outdated> outdated) {
     Page page = context.page();
     if (outdated.isEmpty()) {
-      page.add(Line.of(Tone.GOOD, "✔ ").plus("every node runs the version that is installed"));
+      page.add(Line.GOOD.plus("every node runs the version that is installed"));
     }
     for (Outdated node : outdated) {
       String running = node.running().isEmpty() ? "an older version" : node.running();
@@ -114,7 +113,7 @@ final class UpgradeCommand implements Callable<Integer> {
             context
                 .page()
                 .add(
-                    Line.of(Tone.GOOD, "✔ "),
+                    Line.GOOD,
                     Line.of(node.node() + " runs " + node.installed())
                         .plus(Tone.FAINT, " (" + took + ")")));
       }

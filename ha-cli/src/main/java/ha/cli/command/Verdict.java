@@ -4,6 +4,7 @@ import ha.api.ClusterStatus;
 import ha.api.ResourceStatus;
 import ha.api.StatusProblem;
 import ha.cli.status.Located;
+import ha.cli.text.Phrases;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -87,10 +88,10 @@ record Verdict(boolean ok, String text, List<StatusProblem> why) {
         return UNKNOWN;
       }
       SortedSet<ResourceId> left = Located.activeOn(status, node);
-      String names = String.join(", ", left.stream().map(ResourceId::value).toList());
+
       return left.isEmpty()
           ? new Verdict(true, "nothing runs on " + node)
-          : new Verdict(false, "still on " + node + ": " + names);
+          : new Verdict(false, "still on " + node + ": " + Phrases.list(left));
     };
   }
 
@@ -98,8 +99,7 @@ record Verdict(boolean ok, String text, List<StatusProblem> why) {
   static Test fenced(NodeName node, Incarnation life) {
     return status -> {
       boolean over =
-          status.nodes().stream()
-              .filter(n -> n.name().equals(node))
+          status.node(node).stream()
               .anyMatch(n -> n.standing() == Standing.FENCED || n.incarnation().newerThan(life));
       String why = status.maintenance() ? ": the cluster is in maintenance" : "";
       return over
@@ -135,12 +135,8 @@ record Verdict(boolean ok, String text, List<StatusProblem> why) {
       return resource + " does not run";
     }
     return running.isEmpty()
-        ? resource + " may still run on " + names(active)
-        : resource + " runs on " + names(running);
-  }
-
-  private static String names(SortedSet<NodeName> nodes) {
-    return String.join(", ", nodes.stream().map(NodeName::value).toList());
+        ? resource + " may still run on " + Phrases.list(active)
+        : resource + " runs on " + Phrases.list(running);
   }
 
   /** With what the status says of why the resource is not as it should be, if it says something. */

@@ -8,7 +8,6 @@ import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.text.Line;
-import ha.cli.text.Page;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
@@ -25,11 +24,7 @@ import picocli.CommandLine.Parameters;
 final class WhyRebootedCommand implements Callable<Integer> {
   private final Context context;
 
-  @Parameters(
-      paramLabel = "NODE",
-      arity = "0..1",
-      converter = Converters.OfNode.class,
-      description = "Which node; else this one.")
+  @Parameters(paramLabel = "NODE", arity = "0..1", description = "Which node; else this one.")
   private @Nullable NodeName node;
 
   WhyRebootedCommand(Context context) {
@@ -41,28 +36,26 @@ final class WhyRebootedCommand implements Callable<Integer> {
     Session session = new Session(context);
     NodeName about = node == null ? session.here() : node;
     LastEnd end = session.ask(Endpoints.WHY_REBOOTED, new Queries.OfNode(about));
-    if (context.json()) {
-      context.printJson(end);
-      return ExitCode.OK;
-    }
-    Page page = context.page();
-    Line when =
-        end.at()
-            .map(at -> Line.of(Tone.FAINT, Times.moment(at, context.zone()) + "  "))
-            .orElse(Line.of(""));
-    page.add(when, Line.of(tone(end.cause()), end.verdict()));
-    if (!end.known().isEmpty()) {
-      page.heading("What is known");
-      Table table = new Table(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
-      for (Known known : end.known()) {
-        table.row(
-            Line.of(Tone.FAINT, Times.moment(known.at(), context.zone())),
-            Line.of(Tone.FAINT, known.source()),
-            Line.of(known.text()));
-      }
-      table.onto(page, 2);
-    }
-    context.print(page);
+    context.show(
+        end,
+        page -> {
+          Line when =
+              end.at()
+                  .map(at -> Line.of(Tone.FAINT, Times.moment(at, context.zone()) + "  "))
+                  .orElse(Line.of(""));
+          page.add(when, Line.of(tone(end.cause()), end.verdict()));
+          if (!end.known().isEmpty()) {
+            page.heading("What is known");
+            Table table = Table.of(3);
+            for (Known known : end.known()) {
+              table.row(
+                  Line.of(Tone.FAINT, Times.moment(known.at(), context.zone())),
+                  Line.of(Tone.FAINT, known.source()),
+                  Line.of(known.text()));
+            }
+            table.onto(page, 2);
+          }
+        });
     return ExitCode.OK;
   }
 

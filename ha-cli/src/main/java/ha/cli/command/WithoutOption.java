@@ -10,7 +10,6 @@ final class WithoutOption {
   @Option(
       names = "--without",
       paramLabel = "NODE",
-      converter = Converters.OfNode.class,
       description = "Do not wait for this node, which is away; may be given several times.")
   private final List<NodeName> nodes = new ArrayList<>();
 

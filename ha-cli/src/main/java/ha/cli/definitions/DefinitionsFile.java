@@ -1,6 +1,5 @@
 package ha.cli.definitions;
 
-import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -39,8 +38,7 @@ public record DefinitionsFile(String label, String text) {
       return new DefinitionsFile(file.label(), TextFile.read(file.content()));
     } catch (NotText e) {
       String place = new SourcePosition(file.label(), e.line, e.column).toString();
-      throw new CommandFailure(
-          new ApiError(Kind.USAGE, e.found, place, NotText.EXPECTED, NotText.FIX));
+      throw new CommandFailure(Kind.USAGE, e.found, place, NotText.EXPECTED, NotText.FIX);
     }
   }
 }

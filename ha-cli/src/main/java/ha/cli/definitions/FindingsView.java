@@ -2,6 +2,7 @@ package ha.cli.definitions;
 
 import ha.cli.text.Line;
 import ha.cli.text.Page;
+import ha.cli.text.Phrases;
 import ha.cli.text.Tone;
 import ha.model.yaml.Finding;
 import ha.model.yaml.Finding.Severity;
@@ -33,8 +34,8 @@ public final class FindingsView {
           };
       page.add(where.plus(kind), Line.of("  "), Line.of(finding.message()));
       source(page, finding, lines);
-      detail(page, "expected:", finding.expected(), Tone.PLAIN);
-      detail(page, "fix:", finding.fix(), Tone.COMMAND);
+      page.detail("expected:", Line.of(finding.expected()));
+      page.detail("fix:", Line.of(Tone.COMMAND, finding.fix()));
     }
     page.gap();
   }
@@ -57,19 +58,12 @@ public final class FindingsView {
             .plus(Tone.BAD, "^"));
   }
 
-  private static void detail(Page page, String label, String text, Tone tone) {
-    if (!text.isEmpty()) {
-      Line start = Line.of(Tone.FAINT, "  " + label + " ".repeat(10 - label.length()));
-      page.add(start, Line.of(tone, text));
-    }
-  }
-
   /** {@code 2 errors, 1 warning}. */
   public static String counted(List<Finding> findings) {
     long errors = findings.stream().filter(f -> f.severity() == Severity.ERROR).count();
     long warnings = findings.size() - errors;
-    String first = errors == 0 ? "" : errors + (errors == 1 ? " error" : " errors");
-    String second = warnings == 0 ? "" : warnings + (warnings == 1 ? " warning" : " warnings");
+    String first = errors == 0 ? "" : Phrases.counted(errors, "error");
+    String second = warnings == 0 ? "" : Phrases.counted(warnings, "warning");
     return first.isEmpty() || second.isEmpty() ? first + second : first + ", " + second;
   }
 }

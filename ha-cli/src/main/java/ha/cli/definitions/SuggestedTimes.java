@@ -41,7 +41,7 @@ public final class SuggestedTimes {
     if (definesTimeout(definitions.operationDefaults())) {
       return;
     }
-    Table table = new Table(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
+    Table table = Table.of(3);
     boolean any = false;
     for (Primitive primitive : definitions.primitives()) {
       List<Operation> open =

@@ -1,6 +1,5 @@
 package ha.cli.explain;
 
-import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.Endpoints;
 import ha.api.Explanation;
@@ -15,8 +14,8 @@ import ha.cli.situation.Outlook;
 import ha.cli.situation.SituationOptions;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
+import ha.cli.text.Phrases;
 import ha.cli.text.Tone;
-import ha.model.Nearest;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.plan.Answer;
@@ -27,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -138,28 +138,22 @@ public final class ExplainCommand implements Callable<Integer> {
             facts.witnesses());
     List<Answer> answers = why.about(name, node);
     if (answers.isEmpty()) {
-      String expected =
-          Nearest.to(name, why.names())
-              .map(near -> "perhaps " + near)
-              .orElse("one of " + String.join(", ", why.names()));
       throw new CommandFailure(
-          new ApiError(
-              Kind.NOT_FOUND,
-              "there is no resource or node '" + name + "'",
-              facts.name(),
-              expected,
-              "correct the name"));
+          Kind.NOT_FOUND,
+          "there is no resource or node '" + name + "'",
+          facts.name(),
+          Phrases.perhaps(name, why.names()),
+          "correct the name");
     }
     return new Explanation(
         name, facts.at(), facts.revision(), answers, why.decisions(name), List.of());
   }
 
-  private static <T> T valid(String what, java.util.function.Supplier<T> make) {
+  private static <T> T valid(String what, Supplier<T> make) {
     try {
       return make.get();
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(
-          new ApiError(Kind.USAGE, what + ": " + e.getMessage(), "", "", "hactl explain --help"));
+      throw new CommandFailure(Kind.USAGE, what + ": " + e.getMessage(), "hactl explain --help");
     }
   }
 }

@@ -63,7 +63,7 @@ final class ExplanationView {
               + Times.moment(explanation.at(), zone)
               + " with revision "
               + explanation.revision();
-      page.gap().add(Line.of(Tone.FAINT, made));
+      page.gap().remark(made);
     }
   }
 
@@ -138,7 +138,7 @@ final class ExplanationView {
           case HERE -> Line.of(Tone.GOOD, "● ");
           case NEXT -> Line.of(Tone.WARNING, "→ ");
           case POSSIBLE -> Line.of(Tone.FAINT, "○ ");
-          case NO -> Line.of(Tone.BAD, "✖ ");
+          case NO -> Line.BAD;
         };
     String padded = name + " ".repeat(Math.max(0, width - name.length()) + 2);
     Line first = mark.plus(Tone.STRONG, padded).plus(Tone.FAINT, word(said.verdict()));
@@ -166,7 +166,7 @@ final class ExplanationView {
 
   private static void scores(Page page, Decision decision) {
     page.heading("Scores of " + decision.resource());
-    Table table = new Table(Integer.MAX_VALUE, Integer.MAX_VALUE, 1, Integer.MAX_VALUE);
+    Table table = new Table(Table.KEEP, Table.KEEP, 1, Table.KEEP);
     for (NodeVerdict verdict : decision.nodes()) {
       table.row(
           Line.of(Tone.STRONG, verdict.node().value()),

@@ -1,6 +1,5 @@
 package ha.cli.importing;
 
-import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -118,12 +117,11 @@ public final class ImportCommand implements Callable<Integer> {
 
   private static CommandFailure wrong(String message, String where) {
     return new CommandFailure(
-        new ApiError(
-            Kind.USAGE,
-            message,
-            where,
-            "pacemaker, heartbeat or keepalived, and a file of it",
-            "hactl import pacemaker cib.xml"));
+        Kind.USAGE,
+        message,
+        where,
+        "pacemaker, heartbeat or keepalived, and a file of it",
+        "hactl import pacemaker cib.xml");
   }
 
   private Imported imported(Tool tool, InputFile file) {
@@ -132,7 +130,7 @@ public final class ImportCommand implements Callable<Integer> {
           PacemakerImport.of(
               CibDocument.read(file.label(), file.content(), context.surroundings().zone()),
               nodes(FileFormat.COROSYNC).map(conf -> CorosyncConf.read(conf.label(), conf.text())),
-              context.surroundings().clock().instant());
+              context.now());
       case HEARTBEAT ->
           HeartbeatImport.of(
               file.label(),

@@ -1,6 +1,5 @@
 package ha.cli.importing;
 
-import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -10,6 +9,7 @@ import ha.cli.definitions.FindingsView;
 import ha.cli.definitions.OfflineCheck;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
+import ha.cli.text.Phrases;
 import ha.cli.text.Tone;
 import ha.model.json.Json;
 import ha.model.yaml.Finding;
@@ -84,12 +84,11 @@ final class ImportResult {
       Files.writeString(to, yaml, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     } catch (FileAlreadyExistsException e) {
       throw new CommandFailure(
-          new ApiError(
-              Kind.REFUSED,
-              "the file is there already, and somebody may have worked on it",
-              to.toString(),
-              "",
-              "name another file, or move it away"));
+          Kind.REFUSED,
+          "the file is there already, and somebody may have worked on it",
+          to.toString(),
+          "",
+          "name another file, or move it away");
     } catch (IOException e) {
       throw new CommandFailure(
           Kind.INTERNAL, to + " cannot be written: " + e.getMessage(), "name another file");
@@ -112,8 +111,7 @@ final class ImportResult {
             + " left out, "
             + count(report, ImportNote.Kind.CHANGED)
             + " changed, "
-            + report.findings().size()
-            + (report.findings().size() == 1 ? " finding" : " findings");
+            + Phrases.counted(report.findings().size(), "finding");
     return page.gap().add(to.map(file -> file + " is written: ").orElse("") + counted);
   }
 
@@ -132,7 +130,7 @@ final class ImportResult {
       String where = note.position().line() == 0 ? "" : note.position() + ": ";
       page.add(Line.of("  ").plus(tone, mark), Line.of(Tone.STRONG, where).plus(note.text()));
       if (!note.advice().isEmpty()) {
-        page.add(Line.of(Tone.FAINT, "    → "), Line.of(note.advice()));
+        page.add(Line.of(Tone.FAINT, "    → "), note.advice());
       }
     }
   }

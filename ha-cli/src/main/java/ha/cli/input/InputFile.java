@@ -1,6 +1,5 @@
 package ha.cli.input;
 
-import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -52,12 +51,11 @@ public final class InputFile {
         .filter(format -> !List.of(formats).contains(format))
         .ifPresent(format -> {
           throw new CommandFailure(
-              new ApiError(
-                  Kind.INVALID,
-                  "this is " + format.description(),
-                  label(name),
-                  expected,
-                  format.command(name.equals("-") ? name : Shell.word(name))));
+              Kind.INVALID,
+              "this is " + format.description(),
+              label(name),
+              expected,
+              format.command(name.equals("-") ? name : Shell.word(name)));
         });
     return new InputFile(label(name), content);
   }
@@ -74,8 +72,7 @@ public final class InputFile {
   }
 
   private static CommandFailure unusable(String name, String why, String expected) {
-    return new CommandFailure(
-        new ApiError(Kind.USAGE, why, label(name), expected, "name another file"));
+    return new CommandFailure(Kind.USAGE, why, label(name), expected, "name another file");
   }
 
   private static String label(String name) {

@@ -1,6 +1,5 @@
 package ha.cli.report;
 
-import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
@@ -15,10 +14,10 @@ import ha.model.ResourceId;
 import ha.model.json.Json;
 import ha.model.ledger.Revision;
 import ha.model.snapshot.Standing;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,7 +28,6 @@ import java.util.TreeMap;
  */
 final class Collector {
   private static final Queries.All ALL = new Queries.All();
-  private static final int WHOLE_HISTORY = 100_000;
 
   private final Session session;
   private final Masking masking = new Masking();
@@ -52,11 +50,7 @@ final class Collector {
     Optional<ClusterStatus> status = json("status.json", Endpoints.STATUS, ALL);
     definitions();
     json("situation.json", Endpoints.SITUATION, ALL);
-    json(
-        "history.json",
-        Endpoints.HISTORY,
-        new Queries.OfHistory(
-            Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(WHOLE_HISTORY)));
+    json("history.json", Endpoints.HISTORY, Queries.OfHistory.WHOLE);
     json("fence-history.json", Endpoints.FENCE_HISTORY, ALL);
     json("attributes.json", Endpoints.ATTRIBUTES, ALL);
     status.ifPresent(s -> {
@@ -83,10 +77,7 @@ final class Collector {
   /** Logs may repeat what was taken out of the definitions since. */
   private void learn(long revision) {
     Queries.OfRevision query = new Queries.OfRevision(Optional.of(revision));
-    if (session.attempt(Endpoints.CONFIG, query, Duration.ZERO)
-        instanceof Reply.Done<Revision>(Revision former)) {
-      masking.learn(former.yaml());
-    }
+    session.attempt(Endpoints.CONFIG, query).done().map(Revision::yaml).ifPresent(masking::learn);
   }
 
   private void decisions(ResourceId resource) {
@@ -112,7 +103,7 @@ final class Collector {
   private static String absent(NodeName node, Standing standing) {
     return node
         + " is no member now ("
-        + standing.name().toLowerCase(java.util.Locale.ROOT)
+        + standing.name().toLowerCase(Locale.ROOT)
         + "): its log, black box and machine are not in here; run hactl report there";
   }
 
@@ -139,12 +130,8 @@ final class Collector {
   }
 
   private <Q extends Record, A> Optional<A> ask(String file, Endpoint<Q, A> endpoint, Q query) {
-    return switch (session.attempt(endpoint, query, Duration.ZERO)) {
-      case Reply.Done<A>(A answer) -> Optional.of(answer);
-      case Reply.Failed<A>(ApiError error) -> {
-        missing.add(file + ": " + error.message());
-        yield Optional.empty();
-      }
-    };
+    Reply<A> reply = session.attempt(endpoint, query);
+    reply.failure().ifPresent(error -> missing.add(file + ": " + error.message()));
+    return reply.done();
   }
 }

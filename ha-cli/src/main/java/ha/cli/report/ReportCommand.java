@@ -8,7 +8,6 @@ import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
-import ha.cli.text.Tone;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
@@ -48,7 +47,7 @@ public final class ReportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Instant now = context.surroundings().clock().instant();
+    Instant now = context.now();
     String stem = "hactl-report-" + STAMP.format(now);
     Path file = context.outputFile().orElseGet(() -> Path.of(stem + ".tar.gz"));
     Collector.Found found = new Collector(new Session(context)).collect();
@@ -57,11 +56,7 @@ public final class ReportCommand implements Callable<Integer> {
     write(file, stem, texts, now);
     Written written =
         new Written(file.toString(), List.copyOf(found.texts().keySet()), found.missing());
-    if (context.json()) {
-      context.printJson(written);
-    } else {
-      context.print(page(written));
-    }
+    context.show(written, page -> show(page, written));
     return found.texts().isEmpty() ? ExitCode.FAILED : ExitCode.OK;
   }
 
@@ -95,20 +90,17 @@ public final class ReportCommand implements Callable<Integer> {
     }
   }
 
-  private Page page(Written written) {
-    Page page = context.page();
+  private static void show(Page page, Written written) {
     boolean whole = written.missing().isEmpty();
     page.add(
-        Line.of(whole ? Tone.GOOD : Tone.WARNING, whole ? "✔ " : "▲ "),
-        Line.of(
-            written.file()
-                + ": "
-                + written.texts().size()
-                + " files, secrets masked, readable by you only"));
+        whole ? Line.GOOD : Line.WARNING,
+        written.file()
+            + ": "
+            + written.texts().size()
+            + " files, secrets masked, readable by you only");
     if (!whole) {
       page.heading("Asked for in vain");
       written.missing().forEach(why -> page.add(Line.of("  "), Line.of("    "), Line.of(why)));
     }
-    return page;
   }
 }

@@ -3,8 +3,6 @@ package ha.cli.setup;
 import ha.cli.Context;
 import ha.cli.Hactl;
 import ha.cli.Surroundings;
-import ha.cli.text.Line;
-import ha.cli.text.Tone;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -37,8 +35,7 @@ final class OtherCommand {
 
   private static int run(
       Context context, List<String> words, InputStream in, Surroundings surroundings) {
-    context.print(
-        context.page().gap().add(Line.of(Tone.FAINT, "$ hactl " + String.join(" ", words))));
+    context.print(context.page().gap().remark("$ hactl " + String.join(" ", words)));
     List<String> all = new ArrayList<>(List.of("--socket", context.socket().toString()));
     all.addAll(words);
     return Hactl.run(all, in, context.out(), context.err(), context.environment(), surroundings);

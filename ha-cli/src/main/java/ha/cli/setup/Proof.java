@@ -2,7 +2,6 @@ package ha.cli.setup;
 
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
-import ha.api.Queries;
 import ha.api.Reply;
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -63,7 +62,7 @@ record Proof(Context context, SetupQuestions questions) {
     Session session = new Session(context);
     long end = System.nanoTime() + PATIENCE.toNanos();
     while (System.nanoTime() < end) {
-      if (session.attempt(Endpoints.STATUS, new Queries.All(), Duration.ZERO)
+      if (session.attempt(Endpoints.STATUS)
               instanceof Reply.Done<ClusterStatus>(ClusterStatus status)
           && status.settled()
           && status.nodes().stream().allMatch(node -> node.standing() == Standing.MEMBER)) {

@@ -3,7 +3,6 @@ package ha.cli.setup;
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
-import ha.api.Here;
 import ha.api.KeyAcceptance;
 import ha.api.NodeKeyList;
 import ha.api.NodeStatus;
@@ -22,7 +21,6 @@ import ha.setup.survey.Concern.Gravity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -40,11 +38,10 @@ record RunningCluster(Context context, Session session) implements ClusterText {
    */
   static Optional<ClusterText> here(Context context) throws SetupFailure {
     Session session = new Session(context);
-    if (!(session.attempt(Endpoints.HERE, new Queries.All(), Duration.ZERO)
-        instanceof Reply.Done<Here>(Here _))) {
+    if (session.attempt(Endpoints.HERE).done().isEmpty()) {
       return Optional.empty();
     }
-    if (session.attempt(Endpoints.CONFIG, new Queries.OfRevision(Optional.empty()), Duration.ZERO)
+    if (session.attempt(Endpoints.CONFIG, new Queries.OfRevision(Optional.empty()))
             instanceof Reply.Failed<Revision>(ApiError error)
         && error.kind() == ApiError.Kind.NOT_FOUND) {
       throw new SetupFailure(
@@ -93,7 +90,7 @@ record RunningCluster(Context context, Session session) implements ClusterText {
 
   @Override
   public String read() {
-    return session.ask(Endpoints.CONFIG, new Queries.OfRevision(Optional.empty())).yaml();
+    return session.revision(Optional.empty()).yaml();
   }
 
   @Override
@@ -141,8 +138,7 @@ record RunningCluster(Context context, Session session) implements ClusterText {
 
   @Override
   public SortedMap<NodeName, String> keys() {
-    Reply<NodeKeyList> reply =
-        session.attempt(Endpoints.NODE_KEYS, new Queries.All(), Duration.ZERO);
+    Reply<NodeKeyList> reply = session.attempt(Endpoints.NODE_KEYS);
     // A daemon that is too old to be asked has none. Any other would not hear the new node.
     if (reply instanceof Reply.Failed<NodeKeyList>(ApiError error)
         && error.kind() != ApiError.Kind.NOT_FOUND) {

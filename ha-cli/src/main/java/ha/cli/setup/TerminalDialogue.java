@@ -16,17 +16,17 @@ record TerminalDialogue(Context context) implements Dialogue {
 
   @Override
   public void well(String text) {
-    context.print(context.page().add(Line.of(Tone.GOOD, "✔ "), Line.of(text)));
+    context.print(context.page().add(Line.GOOD, text));
   }
 
   @Override
   public void concern(Concern concern) {
     Line mark =
         switch (concern.gravity()) {
-          case REFUSES -> Line.of(Tone.BAD, "✖ ");
-          case WARNS, UNSEEN -> Line.of(Tone.WARNING, "▲ ");
+          case REFUSES -> Line.BAD;
+          case WARNS, UNSEEN -> Line.WARNING;
         };
-    var page = context.page().add(mark, Line.of(concern.cause()));
+    var page = context.page().add(mark, concern.cause());
     if (!concern.remedy().isEmpty()) {
       page.add(Line.of("  "), Line.of(Tone.COMMAND, concern.remedy()));
     }

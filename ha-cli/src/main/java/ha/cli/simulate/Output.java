@@ -43,8 +43,7 @@ final class Output {
           switch (format) {
             case JSON -> encoded(CorpusJson.error(name, error) + "\n");
             case TEXT ->
-                page(page ->
-                    page.add(Line.of(Tone.BAD, "✖ ").plus(Tone.STRONG, name).plus(": " + error)));
+                page(page -> page.add(Line.BAD.plus(Tone.STRONG, name).plus(": " + error)));
             case DOT -> encoded("// " + name + ": " + error.replace('\n', ' ') + "\n");
             case SVG -> encoded("<!-- " + name + ": " + error.replace("--", "- -") + " -->\n");
           };

@@ -1,6 +1,5 @@
 package ha.cli.simulate;
 
-import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -100,8 +99,7 @@ public final class SimulateCommand implements Callable<Integer> {
       Files.writeString(file, Json.pretty(facts.situation()) + "\n");
     } catch (IOException e) {
       throw new CommandFailure(
-          new ApiError(
-              Kind.INTERNAL, "it cannot be written: " + e, file.toString(), "", "name another"));
+          Kind.INTERNAL, "it cannot be written: " + e, file.toString(), "", "name another");
     }
   }
 

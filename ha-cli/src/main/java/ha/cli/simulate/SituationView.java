@@ -24,7 +24,6 @@ import java.util.TreeMap;
 
 /** A situation for people: problems, what changes and why, the steps in order, how it ends. */
 final class SituationView {
-  private static final int ALWAYS = Integer.MAX_VALUE;
 
   private final SimulatedCase.Decided situation;
   private final boolean everything;
@@ -48,7 +47,7 @@ final class SituationView {
     circles(page, graph);
     List<PlanStep> steps = PlanStep.of(graph, everything);
     if (steps.isEmpty() && changes.isEmpty()) {
-      page.gap().add(Line.of(Tone.FAINT, "Nothing would be done."));
+      page.gap().remark("Nothing would be done.");
     }
     changes(page, changes);
     steps(page, steps);
@@ -67,7 +66,7 @@ final class SituationView {
     page.add(
         Line.of(Tone.STRONG, situation.name())
             .plus(Tone.FAINT, "  as of " + situation.facts().at()));
-    Table table = new Table(ALWAYS, ALWAYS);
+    Table table = Table.of(2);
     nodes.forEach((standing, names) ->
         table.row(
             Line.of(tone(standing), standing.name().toLowerCase(Locale.ROOT)),
@@ -95,7 +94,7 @@ final class SituationView {
     for (Problem problem : situation.plan().problems()) {
       boolean error = problem.severity() == Problem.Severity.ERROR;
       Line mark = error ? Line.of(Tone.BAD, "  ✖ ") : Line.of(Tone.WARNING, "  ▲ ");
-      page.add(mark, Line.of(problem.text()));
+      page.add(mark, problem.text());
       detail(page, "then: ", Line.of(problem.next()));
       detail(page, "do:   ", Line.of(Tone.COMMAND, problem.remedy()));
     }
@@ -109,7 +108,7 @@ final class SituationView {
               + ActionWords.what(action)
               + where
               + "': a bug of the engine";
-      page.add(Line.of(Tone.BAD, "  ✖ "), Line.of(text));
+      page.add(Line.of(Tone.BAD, "  ✖ "), text);
     }
   }
 
@@ -132,7 +131,7 @@ final class SituationView {
       return;
     }
     page.heading("What changes");
-    Table table = new Table(ALWAYS, ALWAYS, ALWAYS);
+    Table table = Table.of(3);
     for (Decision change : changes) {
       Optional<Reason> reason = change.reasons().stream().findFirst();
       Line why = reason.map(SituationView::why).orElse(Line.EMPTY);
@@ -176,7 +175,7 @@ final class SituationView {
       return;
     }
     page.heading("Steps");
-    Table table = new Table(ALWAYS, ALWAYS, ALWAYS, 2, 1);
+    Table table = new Table(Table.KEEP, Table.KEEP, Table.KEEP, 2, 1);
     for (PlanStep step : steps) {
       Tone tone = step.action() instanceof PlannedAction.Fence ? Tone.BAD : Tone.PLAIN;
       table.row(
@@ -189,12 +188,10 @@ final class SituationView {
     table.onto(page, 2);
     int watched = PlanStep.hidden(situation.plan(), everything);
     if (watched > 0) {
-      page.add(
-          Line.of(
-              Tone.FAINT,
-              "  and "
-                  + (watched == 1 ? "once" : watched + " times")
-                  + " watching begins or ends; -o wide shows each"));
+      page.remark(
+          "  and "
+              + (watched == 1 ? "once" : watched + " times")
+              + " watching begins or ends; -o wide shows each");
     }
   }
 
@@ -208,7 +205,7 @@ final class SituationView {
       return;
     }
     page.heading("Afterwards");
-    Table table = new Table(ALWAYS, ALWAYS);
+    Table table = Table.of(2);
     places.forEach((resource, where) ->
         table.row(
             Line.of(Tone.STRONG, resource.value()),

@@ -1,10 +1,9 @@
 package ha.cli.situation;
 
-import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterSituation;
 import ha.cli.CommandFailure;
-import ha.model.Nearest;
+import ha.cli.text.Phrases;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.snapshot.Snapshot;
@@ -81,20 +80,20 @@ public record Facts(
     WhatIf.Outcome imagined = WhatIf.apply(definitions, before, at, injections);
     if (!imagined.unknown().isEmpty()) {
       Unknown unknown = imagined.unknown().getFirst();
-      throw new CommandFailure(
-          new ApiError(Kind.NOT_FOUND, sentence(unknown), name, "", "correct the name"));
+      throw new CommandFailure(Kind.NOT_FOUND, sentence(unknown), name, "", "correct the name");
     }
     return imagined.snapshot();
   }
 
   private static String sentence(Unknown unknown) {
-    Optional<String> nearest = Nearest.to(unknown.name(), unknown.known());
+
     String hint =
         unknown.known().isEmpty()
             ? "none is defined"
-            : nearest
-                .map(near -> "perhaps " + near)
-                .orElse("expected one of " + String.join(", ", unknown.known()));
+            : Phrases.perhaps(
+                unknown.name(),
+                unknown.known(),
+                "expected one of " + String.join(", ", unknown.known()));
     return "there is no " + unknown.kind() + " '" + unknown.name() + "'; " + hint;
   }
 }

@@ -1,6 +1,7 @@
 package ha.cli.situation;
 
 import ha.cli.CommandFailure;
+import ha.cli.text.Phrases;
 import ha.model.Durations;
 import ha.model.Nearest;
 import ha.model.NodeName;
@@ -184,9 +185,7 @@ public final class InjectionOptions {
     if (!OPERATIONS.contains(operation)) {
       throw SituationOptions.wrong(
           "--fail: there is no operation '" + operation + "'",
-          Nearest.to(operation, OPERATIONS)
-              .map(near -> "perhaps " + near)
-              .orElse("one of " + String.join(", ", OPERATIONS)));
+          Phrases.perhaps(operation, OPERATIONS));
     }
     return new Injection.Result(
         named("--fail", parts.group("resource"), ResourceId::new),

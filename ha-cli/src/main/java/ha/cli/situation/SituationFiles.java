@@ -1,6 +1,5 @@
 package ha.cli.situation;
 
-import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ApiJson;
 import ha.api.ClusterSituation;
@@ -49,7 +48,7 @@ public final class SituationFiles {
    */
   public SituationFiles(Optional<Instant> date, Context context) {
     this.date = date;
-    this.now = context.surroundings().clock().instant();
+    this.now = context.now();
     this.context = context;
   }
 
@@ -114,14 +113,11 @@ public final class SituationFiles {
   private static CommandFailure broken(String label, ReadResult read) {
     Finding first = read.error().orElseThrow();
     return new CommandFailure(
-        new ApiError(
-            Kind.INVALID,
-            first.message(),
-            first.position().toString(),
-            first.expected(),
-            (first.fix().isEmpty() ? "" : first.fix() + "; ")
-                + "hactl check "
-                + Shell.word(label)));
+        Kind.INVALID,
+        first.message(),
+        first.position().toString(),
+        first.expected(),
+        (first.fix().isEmpty() ? "" : first.fix() + "; ") + "hactl check " + Shell.word(label));
   }
 
   /**
@@ -135,12 +131,11 @@ public final class SituationFiles {
             .whole()
             .orElseThrow(() ->
                 new CommandFailure(
-                    new ApiError(
-                        Kind.USAGE,
-                        "it holds a state, but not the definitions that this belongs to",
-                        file.toString(),
-                        "a file that hactl simulate --save wrote",
-                        "name the definitions too: -f cluster.yaml")));
+                    Kind.USAGE,
+                    "it holds a state, but not the definitions that this belongs to",
+                    file.toString(),
+                    "a file that hactl simulate --save wrote",
+                    "name the definitions too: -f cluster.yaml"));
     return Facts.of(name(file), whole, date);
   }
 
@@ -160,12 +155,7 @@ public final class SituationFiles {
       return new Saved(Json.read(json, Snapshot.class), Optional.empty());
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(
-          new ApiError(
-              Kind.USAGE,
-              String.valueOf(e.getMessage()),
-              file.toString(),
-              SAVED,
-              "name another file"));
+          Kind.USAGE, String.valueOf(e.getMessage()), file.toString(), SAVED, "name another file");
     }
   }
 }

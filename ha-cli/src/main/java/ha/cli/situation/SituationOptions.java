@@ -1,10 +1,8 @@
 package ha.cli.situation;
 
-import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterSituation;
 import ha.api.Endpoints;
-import ha.api.Queries;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.Session;
@@ -107,8 +105,7 @@ public final class SituationOptions {
   }
 
   private Facts live(Context context) {
-    ClusterSituation answer =
-        new Session(context).ask(Endpoints.SITUATION, new Queries.All()).situation();
+    ClusterSituation answer = new Session(context).ask(Endpoints.SITUATION).situation();
     return Facts.of(answer.definitions().cluster().name(), answer, moment());
   }
 
@@ -125,6 +122,6 @@ public final class SituationOptions {
   }
 
   static CommandFailure wrong(String message, String expected) {
-    return new CommandFailure(new ApiError(Kind.USAGE, message, "", expected, "see --help"));
+    return new CommandFailure(Kind.USAGE, message, "", expected, "see --help");
   }
 }

@@ -36,8 +36,7 @@ final class FailuresView {
       return;
     }
     page.heading("Failed operations");
-    int kept = Integer.MAX_VALUE;
-    Table table = new Table(kept, kept, 2, 1, kept);
+    Table table = new Table(Table.KEEP, Table.KEEP, 2, 1, Table.KEEP);
     failures.stream()
         .collect(Collectors.groupingBy(Alike::of, LinkedHashMap::new, Collectors.toList()))
         .forEach((what, alike) -> {

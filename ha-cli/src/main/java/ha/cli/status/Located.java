@@ -3,6 +3,7 @@ package ha.cli.status;
 import ha.api.ClusterStatus;
 import ha.api.ResourceStatus;
 import ha.api.ResourceStatus.Instance;
+import ha.api.ResourceStatus.State;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class Located {
 
   /** Nodes on which it is active, or may be as far as anybody can tell. */
   public static SortedSet<NodeName> activeOn(ResourceStatus resource) {
-    return nodes(resource, Located::active);
+    return nodes(resource, state -> state != State.STOPPED);
   }
 
   /** Resources that should run, or go on running, and do not; of groups their members. */
@@ -63,29 +64,14 @@ public final class Located {
 
   /** Nodes on which it runs, and has not failed. */
   public static SortedSet<NodeName> runsOn(ResourceStatus resource) {
-    return nodes(resource, Located::runs);
+    return nodes(resource, State::runs);
   }
 
-  private static SortedSet<NodeName> nodes(ResourceStatus resource, Predicate<Instance> wanted) {
+  private static SortedSet<NodeName> nodes(ResourceStatus resource, Predicate<State> wanted) {
     return instances(resource).stream()
-        .filter(wanted)
+        .filter(i -> wanted.test(i.state()))
         .flatMap(i -> i.node().stream())
         .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  /** Whether an instance does anything, or may. */
-  static boolean active(Instance instance) {
-    return switch (instance.state()) {
-      case STOPPED -> false;
-      case STARTED, UNPROMOTED, PROMOTED, FAILED, UNKNOWN -> true;
-    };
-  }
-
-  private static boolean runs(Instance instance) {
-    return switch (instance.state()) {
-      case STARTED, UNPROMOTED, PROMOTED -> true;
-      case STOPPED, FAILED, UNKNOWN -> false;
-    };
   }
 
   /** The part of {@code status} that has to do with {@code node}. */

@@ -8,11 +8,11 @@ import ha.api.NodeStatus.LinkState;
 import ha.api.NodeStatus.LinkStatus;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
+import ha.cli.text.Phrases;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.Incarnation;
-import ha.model.ResourceId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,8 +34,7 @@ final class NodesView {
       return;
     }
     page.heading("Nodes");
-    int kept = Integer.MAX_VALUE;
-    Table table = new Table(kept, kept, 1, 3, 2, 0, kept);
+    Table table = new Table(Table.KEEP, Table.KEEP, 1, 3, 2, 0, Table.KEEP);
     for (NodeStatus node : status.nodes()) {
       table.row(
           mark(node).plus(" ").plus(Tone.STRONG, node.name().value()),
@@ -143,7 +142,7 @@ final class NodesView {
         node.pending()
             .map(p -> Line.of(Tone.WARNING, p.text()).plus(Tone.FAINT, " for " + age(p.since())))
             .orElse(Line.EMPTY);
-    String kept = String.join(", ", node.keeps().stream().map(ResourceId::value).toList());
+    String kept = Phrases.list(node.keeps());
     Line goesOn =
         kept.isEmpty() ? Line.EMPTY : Line.of(Tone.WARNING, kept + " running without had");
     return Line.join(

@@ -28,7 +28,7 @@ final class OverridesView {
       return;
     }
     page.heading("Orders in force");
-    Table table = new Table(Integer.MAX_VALUE, 1, Integer.MAX_VALUE, Integer.MAX_VALUE);
+    Table table = new Table(Table.KEEP, 1, Table.KEEP, Table.KEEP);
     for (OverrideFact active : status.overrides()) {
       String until =
           active

@@ -6,9 +6,9 @@ import ha.api.ClusterStatus.Waiting;
 import ha.api.StatusProblem;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
+import ha.cli.text.Phrases;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
-import ha.model.NodeName;
 import ha.model.plan.Problem.Severity;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -47,7 +47,7 @@ public final class ProblemsView {
 
   /** Puts what is missing for quorum on {@code page}, below its reason. */
   public void waiting(Page page, Waiting waiting) {
-    String names = String.join(", ", waiting.nodes().stream().map(NodeName::value).toList());
+    String names = Phrases.list(waiting.nodes());
     String age = Times.rough(Duration.between(waiting.since(), status.at()));
     detail(page, "waits", Line.of("for " + names + ", since " + age));
     if (!waiting.text().equals(status.quorum().reason())) {

@@ -7,6 +7,7 @@ import ha.api.ResourceStatus.Kind;
 import ha.api.ResourceStatus.State;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
+import ha.cli.text.Phrases;
 import ha.cli.text.Table;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
@@ -30,8 +31,7 @@ final class ResourcesView {
     this.part = part;
     this.wide = wide;
     this.words = new InstanceWords(status.at());
-    int kept = Integer.MAX_VALUE;
-    this.table = new Table(kept, kept, 1, kept);
+    this.table = new Table(Table.KEEP, Table.KEEP, 1, Table.KEEP);
   }
 
   void onto(Page page) {
@@ -92,7 +92,7 @@ final class ResourcesView {
         resource.instances().stream()
             .allMatch(i ->
                 i.running().isEmpty() && i.state() != State.FAILED && i.state() != State.UNKNOWN);
-    boolean copies = isClone(resource) && !resource.instances().isEmpty();
+    boolean copies = resource.kind().isClone() && !resource.instances().isEmpty();
     return copies && (wide || !calm || resource.kind() == Kind.PROMOTABLE_CLONE)
         ? resource.instances()
         : List.of();
@@ -102,7 +102,7 @@ final class ResourcesView {
     if (resource.kind() == Kind.GROUP) {
       return group(resource);
     }
-    if (isClone(resource)) {
+    if (resource.kind().isClone()) {
       return instanceRows(resource).isEmpty()
           ? clone(resource)
           : Line.of(Tone.FAINT, kind(resource));
@@ -125,7 +125,7 @@ final class ResourcesView {
     }
     String count =
         active == group.children().size() ? "" : active + " of " + group.children().size() + " ";
-    return Line.of(Tone.FAINT, "group " + count + "on ").plus(joined(nodes));
+    return Line.of(Tone.FAINT, "group " + count + "on ").plus(Phrases.list(nodes));
   }
 
   private Line clone(ResourceStatus clone) {
@@ -133,7 +133,7 @@ final class ResourcesView {
     if (nodes.isEmpty()) {
       return Line.of(Tone.FAINT, "clone ").plus(nowhere(clone));
     }
-    return Line.of(Tone.FAINT, "clone on ").plus(joined(nodes));
+    return Line.of(Tone.FAINT, "clone on ").plus(Phrases.list(nodes));
   }
 
   /** What is active on no node that is known: stopped, rightly or not, or nobody can tell. */
@@ -144,14 +144,6 @@ final class ResourcesView {
         .findFirst()
         .map(i -> words.with(i, wanted))
         .orElseGet(() -> words.stopped(wanted));
-  }
-
-  private static String joined(SortedSet<NodeName> nodes) {
-    return String.join(", ", nodes.stream().map(NodeName::value).toList());
-  }
-
-  private static boolean isClone(ResourceStatus resource) {
-    return resource.kind() == Kind.CLONE || resource.kind() == Kind.PROMOTABLE_CLONE;
   }
 
   private static String kind(ResourceStatus resource) {

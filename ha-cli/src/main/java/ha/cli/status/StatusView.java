@@ -4,10 +4,10 @@ import ha.api.ClusterStatus;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
+import ha.cli.text.Phrases;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
-import ha.model.plan.Problem.Severity;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,19 +95,19 @@ public final class StatusView {
   }
 
   private Line summary() {
-    long errors = status.problems().stream().filter(p -> p.severity() == Severity.ERROR).count();
+    long errors = status.errors().size();
     long warnings = status.problems().size() - errors;
     if (!status.quorum().held()) {
       return Line.of(Tone.BAD, "✖ no quorum");
     }
     if (errors > 0) {
-      return Line.of(Tone.BAD, "✖ " + counted(errors, "problem"));
+      return Line.of(Tone.BAD, "✖ " + Phrases.counted(errors, "problem"));
     }
     if (status.maintenance()) {
       return Line.of(Tone.WARNING, "▲ maintenance, hands off");
     }
     if (warnings > 0) {
-      return Line.of(Tone.WARNING, "▲ " + counted(warnings, "warning"));
+      return Line.of(Tone.WARNING, "▲ " + Phrases.counted(warnings, "warning"));
     }
     return status.settled() ? Line.of(Tone.GOOD, "✔ healthy") : Line.of(Tone.WARNING, "◐ working");
   }
@@ -117,9 +117,5 @@ public final class StatusView {
     return quorum.held()
         ? Line.of("quorum with " + votes)
         : Line.of(Tone.BAD, votes + ", " + quorum.needed() + " needed");
-  }
-
-  private static String counted(long count, String noun) {
-    return count + " " + noun + (count == 1 ? "" : "s");
   }
 }

@@ -7,6 +7,11 @@ import java.util.List;
 public record Line(List<Span> spans) {
   public static final Line EMPTY = new Line(List.of());
 
+  // Marks before what is told.
+  public static final Line GOOD = of(Tone.GOOD, "✔ ");
+  public static final Line WARNING = of(Tone.WARNING, "▲ ");
+  public static final Line BAD = of(Tone.BAD, "✖ ");
+
   /** A space at which no line is broken; printed as a space. */
   static final char UNBROKEN = '\u00A0';
 

@@ -41,6 +41,23 @@ public final class Page {
     return add(Line.of(text));
   }
 
+  /** Adds plain text that begins with {@code mark}, the broken-off rest indented as far. */
+  public Page add(Line mark, String text) {
+    return add(mark, Line.of(text));
+  }
+
+  /** Adds a remark in the background. */
+  public Page remark(String text) {
+    return add(Line.of(Tone.FAINT, text));
+  }
+
+  /** Adds what belongs to the line above, after a short label; nothing if it is empty. */
+  public Page detail(String label, Line text) {
+    return text.isEmpty()
+        ? this
+        : add(Line.of(Tone.FAINT, "  " + label + " ".repeat(10 - label.length())), text);
+  }
+
   /** Adds a line that begins with {@code first}, the broken-off rest with {@code rest}. */
   public Page add(String first, String rest, Line line) {
     return add(Line.of(first), Line.of(rest), line);

@@ -2,6 +2,7 @@ package ha.cli.text;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,9 @@ import java.util.Map;
  * are worth least go.
  */
 public final class Table {
+  /** The worth of a column that never goes. */
+  public static final int KEEP = Integer.MAX_VALUE;
+
   private static final int BETWEEN = 2;
   private static final int LITTLE = 32;
   private static final int DEEPER = 4;
@@ -37,11 +41,16 @@ public final class Table {
   /**
    * An empty table.
    *
-   * @param worth of each column; 0 goes first, {@link Integer#MAX_VALUE} never
+   * @param worth of each column; 0 goes first, {@link #KEEP} never
    */
   public Table(Integer... worth) {
     this.worth = List.of(worth);
     this.widths = new int[worth.length];
+  }
+
+  /** An empty table none of whose columns goes. */
+  public static Table of(int columns) {
+    return new Table(Collections.nCopies(columns, KEEP).toArray(Integer[]::new));
   }
 
   /** Adds a row; cells that are missing at its end are empty. */
@@ -109,7 +118,7 @@ public final class Table {
     while (kept.size() > 1 && needed(kept) > available) {
       int least =
           kept.stream().min((a, b) -> Integer.compare(worth.get(a), worth.get(b))).orElseThrow();
-      if (worth.get(least) == Integer.MAX_VALUE) {
+      if (worth.get(least) == KEEP) {
         break;
       }
       kept.removeIf(column -> column == least);
@@ -121,6 +130,6 @@ public final class Table {
   private int needed(List<Integer> columns) {
     int all = columns.stream().mapToInt(c -> widths[c] + BETWEEN).sum() - BETWEEN;
     int last = columns.getLast();
-    return worth.get(last) == Integer.MAX_VALUE ? all - widths[last] - BETWEEN : all;
+    return worth.get(last) == KEEP ? all - widths[last] - BETWEEN : all;
   }
 }
