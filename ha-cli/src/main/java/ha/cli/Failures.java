@@ -20,12 +20,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The one place where failures are shown, and turned into exit codes. */
-final class Failures {
-  private final Context context;
-
-  Failures(Context context) {
-    this.context = context;
-  }
+record Failures(Context context) {
 
   /** A writer on {@code stream} in the stream's own encoding. */
   static PrintWriter writer(PrintStream stream) {

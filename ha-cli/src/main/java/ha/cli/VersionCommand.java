@@ -6,14 +6,7 @@ import picocli.CommandLine.Command;
 
 /** {@code hactl version}. */
 @Command(name = "version", description = "Prints the version of hactl and of its Java.")
-public final class VersionCommand implements Callable<Integer> {
-  private final Context context;
-
-  /** The command in a surrounding. */
-  public VersionCommand(Context context) {
-    this.context = context;
-  }
-
+public record VersionCommand(Context context) implements Callable<Integer> {
   /** What is printed with {@code -o json}. */
   record Version(String version, String java) {}
 

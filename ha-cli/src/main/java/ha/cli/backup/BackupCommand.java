@@ -43,7 +43,6 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", "Example: hactl backup alice.zip"})
 public final class BackupCommand implements Callable<Integer> {
-
   private final Context context;
   private final NavigableSet<Path> own = new TreeSet<>();
   private final SortedMap<String, byte[]> files = new TreeMap<>();

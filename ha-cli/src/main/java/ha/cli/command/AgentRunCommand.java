@@ -107,12 +107,9 @@ final class AgentRunCommand implements Callable<Integer> {
     AgentResult result = agent.perform(withSecrets(call(resource, wanted, agents), agent));
     show(resource, wanted, result);
     return switch (result) {
-      case AgentResult.Ok ok -> ExitCode.OK;
-      case AgentResult.Promoted promoted -> ExitCode.OK;
-      case AgentResult.NotRunning not -> ExitCode.CONDITION_FALSE;
-      case AgentResult.Failed failed -> ExitCode.FAILED;
-      case AgentResult.TimedOut timedOut -> ExitCode.FAILED;
-      case AgentResult.Unknown unknown -> ExitCode.FAILED;
+      case AgentResult.Ok _, AgentResult.Promoted _ -> ExitCode.OK;
+      case AgentResult.NotRunning _ -> ExitCode.CONDITION_FALSE;
+      case AgentResult.Failed _, AgentResult.TimedOut _, AgentResult.Unknown _ -> ExitCode.FAILED;
     };
   }
 
@@ -208,12 +205,10 @@ final class AgentRunCommand implements Callable<Integer> {
     resource.left().ifPresent(left -> page.add(Line.WARNING.plus(left)));
     Line mark =
         switch (result) {
-          case AgentResult.Ok ok -> Line.GOOD;
-          case AgentResult.Promoted promoted -> Line.GOOD;
-          case AgentResult.NotRunning not -> Line.of(Tone.FAINT, "○ ");
-          case AgentResult.Failed failed -> Line.BAD;
-          case AgentResult.TimedOut timedOut -> Line.BAD;
-          case AgentResult.Unknown unknown -> Line.of(Tone.WARNING, "? ");
+          case AgentResult.Ok _, AgentResult.Promoted _ -> Line.GOOD;
+          case AgentResult.NotRunning _ -> Line.of(Tone.FAINT, "○ ");
+          case AgentResult.Failed _, AgentResult.TimedOut _ -> Line.BAD;
+          case AgentResult.Unknown _ -> Line.of(Tone.WARNING, "? ");
         };
     String said = result.reason().isEmpty() ? "" : ": " + result.reason();
     context.print(

@@ -12,7 +12,6 @@ import ha.cli.setup.InitCommand;
 import ha.cli.setup.JoinCommand;
 import ha.cli.simulate.SimulateCommand;
 import java.util.List;
-import picocli.CommandLine;
 
 /** The commands that come with {@code hactl}; each is made only when it is meant. */
 public final class BuiltInCommands implements CommandCatalog {
@@ -77,43 +76,40 @@ public final class BuiltInCommands implements CommandCatalog {
       case "audit" -> new AuditCommand(context);
       case "console" -> new ConsoleCommand(context);
       case "metrics" -> new MetricsCommand(context);
-      case "alerts" ->
-          new CommandLine(new AlertsCommand(context)).addSubcommand(new AlertsTestCommand(context));
+      case "alerts" -> new AlertsCommands(context).group();
       case "report" -> new ReportCommand(context);
       case "check" -> new CheckCommand(context);
       case "simulate" -> new SimulateCommand(context).spec();
       case "import" -> new ImportCommand(context);
       case "apply" -> new ApplyCommand(context);
-      case "config" ->
-          CommandGroup.CONFIG.with(
-              new ConfigShowCommand(context),
-              new ConfigDiffCommand(context),
-              new ConfigHistoryCommand(context),
-              new ConfigRollbackCommand(context));
+      case "config" -> new ConfigCommands(context).group();
       case "migrate" -> new MigrateCommand(context).spec();
-      case "start" -> new StartCommand(context);
-      case "stop" -> new StopCommand(context);
-      case "restart" -> new RestartCommand(context);
-      case "cleanup" -> new CleanupCommand(context);
-      case "standby" -> new StandbyCommand(context);
-      case "unstandby" -> new UnstandbyCommand(context);
+      case "start" -> new ResourceCommands(context).new Start();
+      case "stop" -> new ResourceCommands(context).new Stop();
+      case "restart" -> new ResourceCommands(context).new Restart();
+      case "cleanup" -> new ResourceCommands(context).new Cleanup();
+      case "standby" -> new StandbyCommands(context).new Standby();
+      case "unstandby" -> new StandbyCommands(context).new Unstandby();
       case "maintenance" -> new MaintenanceCommand(context);
       case "upgrade" -> new UpgradeCommand(context);
       case "ticket" -> TicketOrderCommand.group(context);
-      case "fence" -> fence(context);
-      case "quorum" ->
-          new CommandLine(new QuorumCommand(context)).addSubcommand(new LeadAloneCommand(context));
-      case "key" -> key(context);
+      case "fence" -> new FenceCommands(context).group();
+      case "quorum" -> new QuorumCommands(context).group();
+      case "key" -> new KeyCommands(context).group();
       case "backup" -> new BackupCommand(context);
       case "restore" -> new RestoreCommand(context);
-      case "agents" ->
-          CommandGroup.AGENTS.with(
-              new AgentsListCommand(context),
-              new AgentsShowCommand(context),
-              new AgentsTestCommand(context));
-      case "agent" -> CommandGroup.AGENT.with(new AgentRunCommand(context));
+      case "agents" -> new AgentsCommands(context).group();
+      case "agent" ->
+          CommandGroup.of(
+              "agent",
+              "Runs the agent of one resource by hand.",
+              "say run RESOURCE OPERATION",
+              new AgentRunCommand(context));
       case "drbd" ->
-          CommandGroup.DRBD.with(
+          CommandGroup.of(
+              "drbd",
+              "Replicated volumes: both sides of each, and what to do.",
+              "say status, resolve or fence-peer",
               new DrbdStatusCommand(context),
               new DrbdResolveCommand(context),
               new DrbdFencePeerCommand(context));
@@ -121,23 +117,5 @@ public final class BuiltInCommands implements CommandCatalog {
       case "version" -> new VersionCommand(context);
       default -> throw new IllegalArgumentException("no command " + name);
     };
-  }
-
-  private static Object key(Context context) {
-    return CommandGroup.KEY.with(
-        new KeyShowCommand(context), new KeyAcceptCommand(context), new KeyRenewCommand(context));
-  }
-
-  private static CommandLine fence(Context context) {
-    return CommandGroup.FENCE.with(
-        new FenceHistoryCommand(context),
-        new FenceConfirmCommand(context),
-        new FenceTestCommand(context),
-        new FenceNowCommand(context),
-        new FencePasswordCommand(context),
-        CommandGroup.FENCE_DISK.with(
-            new FenceDiskCreateCommand(context),
-            new FenceDiskListCommand(context),
-            new FenceDiskClearCommand(context)));
   }
 }

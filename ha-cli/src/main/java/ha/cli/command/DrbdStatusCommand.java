@@ -25,14 +25,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = "status",
     description = "Shows each replicated volume from both sides; exits with 3 if one is not whole.")
-final class DrbdStatusCommand implements Callable<Integer> {
+record DrbdStatusCommand(Context context) implements Callable<Integer> {
   private static final String UP_TO_DATE = "UpToDate";
-
-  private final Context context;
-
-  DrbdStatusCommand(Context context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() {

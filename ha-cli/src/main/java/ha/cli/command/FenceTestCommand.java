@@ -190,9 +190,7 @@ final class FenceTestCommand implements Callable<Integer> {
               node
                   + " was switched off by "
                   + done.by()
-                  + done.ended()
-                      .map(end -> " in " + Times.precise(Duration.between(done.ordered(), end)))
-                      .orElse("")
+                  + FenceCommands.took(done)
                   + ", read back, and told to switch on again");
       case FAILED, UNDER_WAY -> new Verdict(false, node + " is not off: " + done.detail());
     };

@@ -17,13 +17,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "metrics",
     description = "Prints metrics in the text format of Prometheus, as this node knows them.")
-final class MetricsCommand implements Callable<Integer> {
-  private final Context context;
-
-  MetricsCommand(Context context) {
-    this.context = context;
-  }
-
+record MetricsCommand(Context context) implements Callable<Integer> {
   @Override
   public Integer call() {
     Session session = new Session(context);

@@ -68,12 +68,6 @@ final class OrderRunner {
     return carryOut(order, test);
   }
 
-  /** Orders what relies on a person's word; always asks, {@code consequences} first. */
-  int runOnWord(Order order, List<String> consequences, String question, Verdict.Test test) {
-    confirm(consequences, question);
-    return carryOut(order, test);
-  }
-
   /** As {@link Consent#ask(List, String)}. */
   void confirm(List<String> consequences, String question) {
     consent().ask(consequences, question);
@@ -87,7 +81,8 @@ final class OrderRunner {
     return new Consent(context, options.yes());
   }
 
-  private int carryOut(Order order, Verdict.Test test) {
+  /** Orders without asking. */
+  int carryOut(Order order, Verdict.Test test) {
     OrderAccepted accepted = session.order(order);
     return follow(accepted.cursor(), accepted.text(), test);
   }
@@ -104,7 +99,7 @@ final class OrderRunner {
     InterruptNotice leftAlone = new InterruptNotice(context);
     boolean settled;
     try {
-      settled = new UntilSettled(session).await(cursor, options.timeout(), new Progress(context));
+      settled = new Progress(context, session).awaitSettled(cursor, options.timeout());
     } finally {
       leftAlone.takeBack();
     }

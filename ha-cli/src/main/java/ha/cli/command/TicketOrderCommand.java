@@ -42,7 +42,10 @@ final class TicketOrderCommand implements Callable<Integer> {
 
   /** {@code hactl ticket}, with one command for each state. */
   static CommandLine group(Context context) {
-    return CommandGroup.TICKET.with(
+    return CommandGroup.of(
+        "ticket",
+        "Whether this site may run what needs a ticket; status shows which it holds.",
+        "say grant, standby or revoke",
         Stream.of(TicketOrder.State.values())
             .map(state -> new TicketOrderCommand(context, state).line())
             .toArray());

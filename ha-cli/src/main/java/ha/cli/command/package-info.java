@@ -1,6 +1,6 @@
 /**
- * The commands of {@code hactl}, one class each, but for those that only hold others ({@link
- * ha.cli.command.CommandGroup}); {@link ha.cli.command.BuiltInCommands} lists them.
+ * The commands of {@code hactl}, one class each; short ones that belong together share a file.
+ * {@link ha.cli.command.BuiltInCommands} lists them.
  *
  * <p>Commands that change something go through {@link ha.cli.command.OrderRunner}: show the
  * consequences, ask, order, follow until the cluster has settled, look whether it is as it should

@@ -23,24 +23,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Answers for people: the sentence first, what decided it, each node, what happened lately. */
-final class ExplanationView {
+/**
+ * Answers for people: the sentence first, what decided it, each node, what happened lately.
+ *
+ * @param everything also each score
+ */
+record ExplanationView(Explanation explanation, ZoneId zone, boolean everything) {
   private static final int LABEL = 6;
-
-  private final Explanation explanation;
-  private final ZoneId zone;
-  private final boolean everything;
-
-  /**
-   * A view.
-   *
-   * @param everything also each score
-   */
-  ExplanationView(Explanation explanation, ZoneId zone, boolean everything) {
-    this.explanation = explanation;
-    this.zone = zone;
-    this.everything = everything;
-  }
 
   void onto(Page page) {
     explanation.answers().forEach(answer -> answer(page, answer));

@@ -26,18 +26,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Where an import goes: the definitions to a file or the output, and a report beside them. */
-final class ImportResult {
-  private final Context context;
-  private final boolean json;
-
-  /**
-   * @param json whether the report is printed as JSON
-   */
-  ImportResult(Context context, boolean json) {
-    this.context = context;
-    this.json = json;
-  }
+/**
+ * Where an import goes: the definitions to a file or the output, and a report beside them.
+ *
+ * @param json whether the report is printed as JSON
+ */
+record ImportResult(Context context, boolean json) {
 
   /**
    * Imports, writes and reports.

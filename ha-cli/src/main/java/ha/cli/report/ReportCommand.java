@@ -31,16 +31,9 @@ import picocli.CommandLine.Command;
       "Secrets are masked. --output FILE names the file; situation.json in it can be replayed."
     },
     footer = {"", "Example: hactl report --output incident.tar.gz"})
-public final class ReportCommand implements Callable<Integer> {
+public record ReportCommand(Context context) implements Callable<Integer> {
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
-
-  private final Context context;
-
-  /** The command in a surrounding. */
-  public ReportCommand(Context context) {
-    this.context = context;
-  }
 
   /** What is printed with {@code -o json}. */
   record Written(String file, List<String> texts, List<String> missing) {}

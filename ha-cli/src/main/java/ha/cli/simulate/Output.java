@@ -8,14 +8,7 @@ import ha.pacemaker.report.CorpusJson;
 import java.util.function.Consumer;
 
 /** Shows situations in the format that was asked for. */
-final class Output {
-  private final Context context;
-  private final SimulateCommand.Format format;
-
-  Output(Context context, SimulateCommand.Format format) {
-    this.context = context;
-    this.format = format;
-  }
+record Output(Context context, SimulateCommand.Format format) {
 
   void print(byte[] text) {
     context.out().writeBytes(text); // at once, not in the pieces of an encoder

@@ -22,21 +22,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A situation for people: problems, what changes and why, the steps in order, how it ends. */
-final class SituationView {
-
-  private final SimulatedCase.Decided situation;
-  private final boolean everything;
-
-  /**
-   * A view.
-   *
-   * @param everything also each probe and recurring monitor by itself
-   */
-  SituationView(SimulatedCase.Decided situation, boolean everything) {
-    this.situation = situation;
-    this.everything = everything;
-  }
+/**
+ * A situation for people: problems, what changes and why, the steps in order, how it ends.
+ *
+ * @param everything also each probe and recurring monitor by itself
+ */
+record SituationView(SimulatedCase.Decided situation, boolean everything) {
 
   void onto(Page page) {
     head(page);

@@ -20,14 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Operations that failed and are still counted. */
-final class FailuresView {
-  private final ClusterStatus status;
-  private final Supplier<ZoneId> zone;
-
-  FailuresView(ClusterStatus status, Supplier<ZoneId> zone) {
-    this.status = status;
-    this.zone = zone;
-  }
+record FailuresView(ClusterStatus status, Supplier<ZoneId> zone) {
 
   void onto(Page page) {
     List<Failure> failures =

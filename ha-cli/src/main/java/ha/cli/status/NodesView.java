@@ -20,14 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** One line a node. */
-final class NodesView {
-  private final ClusterStatus status;
-  private final boolean wide;
-
-  NodesView(ClusterStatus status, boolean wide) {
-    this.status = status;
-    this.wide = wide;
-  }
+record NodesView(ClusterStatus status, boolean wide) {
 
   void onto(Page page) {
     if (status.nodes().isEmpty()) {

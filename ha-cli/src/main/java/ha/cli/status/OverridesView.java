@@ -14,14 +14,7 @@ import java.util.Locale;
 import java.util.function.Supplier;
 
 /** Operators' orders in force: what, by whom, why, until when. */
-final class OverridesView {
-  private final ClusterStatus status;
-  private final Supplier<ZoneId> zone;
-
-  OverridesView(ClusterStatus status, Supplier<ZoneId> zone) {
-    this.status = status;
-    this.zone = zone;
-  }
+record OverridesView(ClusterStatus status, Supplier<ZoneId> zone) {
 
   void onto(Page page) {
     if (status.overrides().isEmpty()) {

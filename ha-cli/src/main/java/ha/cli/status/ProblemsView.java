@@ -15,15 +15,7 @@ import java.time.ZoneId;
 import java.util.function.Supplier;
 
 /** What is wrong: each with what happens next by itself, when, and what helps. */
-public final class ProblemsView {
-  private final ClusterStatus status;
-  private final Supplier<ZoneId> zone;
-
-  /** Shows the problems of {@code status}. */
-  public ProblemsView(ClusterStatus status, Supplier<ZoneId> zone) {
-    this.status = status;
-    this.zone = zone;
-  }
+public record ProblemsView(ClusterStatus status, Supplier<ZoneId> zone) {
 
   /** Puts them on {@code page}; nothing if there are none. */
   public void onto(Page page) {

@@ -2,6 +2,7 @@ package ha.cli.status;
 
 import ha.api.ClusterStatus;
 import ha.api.ResourceStatus;
+import ha.api.ResourceStatus.InFlight;
 import ha.api.ResourceStatus.Instance;
 import ha.api.ResourceStatus.Kind;
 import ha.api.ResourceStatus.State;
@@ -9,10 +10,12 @@ import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Phrases;
 import ha.cli.text.Table;
+import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
 import ha.model.Role;
 import ha.model.ledger.ClusterRecord.TimeoutFact;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -22,7 +25,7 @@ final class ResourcesView {
   private final ClusterStatus status;
   private final boolean part;
   private final boolean wide;
-  private final InstanceWords words;
+
   private final Table table;
 
   /** Leaves out what is not active if {@code part}. */
@@ -30,7 +33,7 @@ final class ResourcesView {
     this.status = status;
     this.part = part;
     this.wide = wide;
-    this.words = new InstanceWords(status.at());
+
     this.table = new Table(Table.KEEP, Table.KEEP, 1, Table.KEEP);
   }
 
@@ -81,7 +84,7 @@ final class ResourcesView {
     String name = instance.node().map(NodeName::value).orElse(instance.id().value());
     table.row(
         Line.of(Tone.FAINT, branch).plus(Health.of(instance).mark()).plus(" " + name),
-        words.without(instance),
+        stateAlone(instance),
         Line.EMPTY,
         Line.EMPTY);
   }
@@ -112,7 +115,7 @@ final class ResourcesView {
         : Line.join(
             ", ",
             resource.instances().stream()
-                .map(i -> words.with(i, resource.targetRole() != Role.STOPPED))
+                .map(i -> stateAndNode(i, resource.targetRole() != Role.STOPPED))
                 .toList());
   }
 
@@ -142,8 +145,8 @@ final class ResourcesView {
     return Located.instances(resource).stream()
         .filter(i -> i.state() == State.UNKNOWN)
         .findFirst()
-        .map(i -> words.with(i, wanted))
-        .orElseGet(() -> words.stopped(wanted));
+        .map(i -> stateAndNode(i, wanted))
+        .orElseGet(() -> stopped(wanted));
   }
 
   private static String kind(ResourceStatus resource) {
@@ -173,5 +176,73 @@ final class ResourcesView {
               "monitor slow: timed out " + times + " on " + timeouts.node() + ", asked again"));
     }
     return Line.join(" · ", notes);
+  }
+
+  // ---- instances -----------------------------------------------------------------------------
+
+  /** {@code started on alice}, {@code starting on bob for 3 s}. */
+  private Line stateAndNode(Instance instance, boolean wanted) {
+    if (instance.node().isEmpty()) {
+      return instance.state() == State.UNKNOWN ? state(instance) : stopped(wanted);
+    }
+    NodeName node = instance.node().orElseThrow();
+    Line state =
+        instance.running().isPresent() ? doing(instance.running().orElseThrow()) : state(instance);
+    String where = migrates(instance) ? " from " : " on ";
+    return state.plus(Tone.FAINT, where).plus(node.value()).plus(age(instance));
+  }
+
+  /** {@code started}, {@code starting for 3 s}; for lines that already name the node. */
+  private Line stateAlone(Instance instance) {
+    return instance.running().isPresent()
+        ? doing(instance.running().orElseThrow()).plus(age(instance))
+        : state(instance);
+  }
+
+  /** What is stopped, rightly or not. */
+  private static Line stopped(boolean wanted) {
+    return wanted ? Line.of(Tone.BAD, "not running") : Line.of(Tone.FAINT, "stopped");
+  }
+
+  private static Line state(Instance instance) {
+    return switch (instance.state()) {
+      case STOPPED -> Line.of(Tone.FAINT, "stopped");
+      case STARTED -> Line.of("started");
+      case UNPROMOTED -> Line.of("unpromoted");
+      case PROMOTED -> Line.of(Tone.STRONG, "promoted");
+      case FAILED -> Line.of(Tone.BAD, "failed");
+      case UNKNOWN ->
+          Line.of(
+              Tone.WARNING,
+              instance.node().isPresent() ? "unknown" : "unknown: not all nodes are heard");
+    };
+  }
+
+  private static boolean migrates(Instance instance) {
+    return instance.running().flatMap(InFlight::target).isPresent();
+  }
+
+  private static Line doing(InFlight running) {
+    String verb =
+        switch (running.operation()) {
+          case "start" -> "starting";
+          case "stop" -> "stopping";
+          case "promote" -> "being promoted";
+          case "demote" -> "being demoted";
+          case "migrate_to", "migrate_from" -> "migrating";
+          case "monitor" -> "being probed";
+          case "reload" -> "reloading";
+          case String other -> "in " + other;
+        };
+    String target = running.target().map(node -> " to " + node).orElse("");
+    return Line.of(Tone.WARNING, verb + target);
+  }
+
+  private Line age(Instance instance) {
+    return instance
+        .running()
+        .map(r ->
+            Line.of(Tone.FAINT, " for " + Times.rough(Duration.between(r.since(), status.at()))))
+        .orElse(Line.EMPTY);
   }
 }

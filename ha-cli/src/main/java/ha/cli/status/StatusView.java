@@ -38,8 +38,7 @@ public final class StatusView {
 
   /** Puts everything on {@code page}. */
   public void onto(Page page) {
-    header(page);
-    new ProblemsView(shown, zone).onto(page);
+    problemsOnto(page);
     new NodesView(shown, wide).onto(page);
     new ResourcesView(shown, part, wide).onto(page);
     new OverridesView(shown, zone).onto(page);
