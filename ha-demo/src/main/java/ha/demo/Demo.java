@@ -55,11 +55,11 @@ final class Demo {
       context.err().println("hactl demo: " + e.getMessage());
       return false;
     }
-    Workspace workspace = Workspace.create(plan.nodes(), home.resolve("bin/had"));
-    plan.write(workspace);
+    DemoDirectory directory = DemoDirectory.create(plan.nodes(), home.resolve("bin/had"));
+    plan.write(directory);
     boolean done;
-    try (DemoCluster cluster = new DemoCluster(plan, workspace, home.resolve("bin/had"));
-        Prober client = new Prober(DemoPlan.SERVICE_ADDRESS, plan.servicePort())) {
+    try (DemoCluster cluster = new DemoCluster(plan, directory, home.resolve("bin/had"));
+        ServiceClient client = new ServiceClient(DemoPlan.SERVICE_ADDRESS, plan.servicePort())) {
       Thread stop = Thread.ofPlatform().unstarted(cluster::close);
       Runtime.getRuntime().addShutdownHook(stop);
       done = tell(cluster, client, report);
@@ -69,18 +69,18 @@ final class Demo {
               ? "Nothing was lost, nothing ran twice. Took "
                   + Duration.ofNanos(System.nanoTime() - began).toSeconds()
                   + " s."
-              : "FAILED: " + String.join("; ", failures) + ". Logs: " + workspace.root());
+              : "FAILED: " + String.join("; ", failures) + ". Logs: " + directory.root());
       if (keep) {
         keepRunning(cluster);
       }
     }
     if (done) {
-      Workspace.delete(workspace.root());
+      DemoDirectory.delete(directory.root());
     }
     return done;
   }
 
-  private boolean tell(DemoCluster cluster, Prober client, @Nullable Path report)
+  private boolean tell(DemoCluster cluster, ServiceClient client, @Nullable Path report)
       throws IOException, InterruptedException {
     Optional<DemoTimeline> timeline = Optional.empty();
     try {
@@ -92,7 +92,7 @@ final class Demo {
     } catch (DemoFailed e) {
       failures.add(e.getMessage());
     }
-    int doubles = cluster.workspace().sharedLines("double-starts").size();
+    int doubles = cluster.directory().sharedLines("double-starts").size();
     if (doubles > 0) {
       failures.add(doubles + " double starts");
     }
@@ -104,7 +104,8 @@ final class Demo {
 
   // ---- the chapters --------------------------------------------------------------------------
 
-  private void comeUp(DemoCluster cluster, Prober client) throws InterruptedException, DemoFailed {
+  private void comeUp(DemoCluster cluster, ServiceClient client)
+      throws InterruptedException, DemoFailed {
     title(count + " nodes start, each a daemon of its own, with two links and a BMC");
     long began = System.nanoTime();
     cluster.start();
@@ -143,7 +144,7 @@ final class Demo {
     cluster.await("the cluster is healthy again", RECOVERY, DemoCluster::isHealthy);
   }
 
-  private DemoTimeline lose(DemoCluster cluster, Prober client)
+  private DemoTimeline lose(DemoCluster cluster, ServiceClient client)
       throws IOException, InterruptedException, DemoFailed {
     awaitAnswer(client);
     NodeName victim =
@@ -169,7 +170,7 @@ final class Demo {
 
   /** Detection, fencing and start, as the survivors recorded them. */
   private void collect(DemoCluster cluster, NodeName asked, Instant since, DemoTimeline timeline) {
-    ApiClient api = new ApiClient(cluster.workspace().socket(asked), Duration.ofSeconds(5));
+    ApiClient api = new ApiClient(cluster.directory().socket(asked), Duration.ofSeconds(5));
     Queries.OfHistory query =
         new Queries.OfHistory(
             Optional.empty(), Optional.empty(), Optional.of(since), Optional.empty());
@@ -212,7 +213,7 @@ final class Demo {
     return cluster.await("a node answers", RECOVERY, s -> s.leader().isPresent());
   }
 
-  private static void awaitAnswer(Prober client) throws InterruptedException, DemoFailed {
+  private static void awaitAnswer(ServiceClient client) throws InterruptedException, DemoFailed {
     long end = System.nanoTime() + RECOVERY.toNanos();
     while (!client.isAnswering()) {
       if (System.nanoTime() - end > 0) {
@@ -222,7 +223,7 @@ final class Demo {
     }
   }
 
-  private static void awaitAnswerAfter(Prober client, Instant struck)
+  private static void awaitAnswerAfter(ServiceClient client, Instant struck)
       throws InterruptedException, DemoFailed {
     long end = System.nanoTime() + RECOVERY.toNanos();
     while (client.firstAfterGap().filter(t -> t.isAfter(struck)).isEmpty()) {
@@ -237,7 +238,7 @@ final class Demo {
   private void hactl(DemoCluster cluster, NodeName asked, String... arguments) throws DemoFailed {
     say("  $ hactl " + String.join(" ", arguments));
     Map<String, String> environment = new TreeMap<>(context.environment());
-    environment.put("HACTL_SOCKET", cluster.workspace().socket(asked).toString());
+    environment.put("HACTL_SOCKET", cluster.directory().socket(asked).toString());
     int code =
         Hactl.run(
             List.of(arguments),
@@ -260,7 +261,8 @@ final class Demo {
     say("");
   }
 
-  private void write(Path report, Optional<DemoTimeline> timeline, Prober client, int doubles)
+  private void write(
+      Path report, Optional<DemoTimeline> timeline, ServiceClient client, int doubles)
       throws IOException {
     long gap =
         client.firstAfterGap().isPresent() && client.lastBeforeGap().isPresent()
@@ -278,15 +280,15 @@ final class Demo {
     say("");
     say("The cluster goes on. In another terminal:");
     for (NodeName node : cluster.plan().nodes()) {
-      say("  hactl --socket " + cluster.workspace().socket(node) + " status");
+      say("  hactl --socket " + cluster.directory().socket(node) + " status");
     }
     say("  curl http://" + DemoPlan.SERVICE_ADDRESS + ":" + cluster.plan().servicePort() + "/");
     say("For a link to the web console, which lets your browser in once:");
     say(
         "  hactl --socket "
-            + cluster.workspace().socket(cluster.plan().nodes().getFirst())
+            + cluster.directory().socket(cluster.plan().nodes().getFirst())
             + " console");
-    say("Logs and definitions: " + cluster.workspace().root());
+    say("Logs and definitions: " + cluster.directory().root());
     say("To stop everything: Ctrl-C here, or kill " + ProcessHandle.current().pid());
     Thread.currentThread().join();
   }

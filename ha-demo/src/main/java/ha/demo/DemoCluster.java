@@ -25,16 +25,16 @@ final class DemoCluster implements AutoCloseable {
   private static final Duration CALL = Duration.ofSeconds(3);
 
   private final DemoPlan plan;
-  private final Workspace workspace;
+  private final DemoDirectory directory;
   private final Map<NodeName, DemoNode> nodes = new LinkedHashMap<>();
 
-  DemoCluster(DemoPlan plan, Workspace workspace, Path had) throws IOException {
+  DemoCluster(DemoPlan plan, DemoDirectory directory, Path had) throws IOException {
     this.plan = plan;
-    this.workspace = workspace;
+    this.directory = directory;
     for (NodeName name : plan.nodes()) {
       InetSocketAddress bmc =
           new InetSocketAddress(InetAddress.ofLiteral(plan.bmcAddress(name)), plan.bmcPort());
-      nodes.put(name, new DemoNode(name, workspace, had, bmc));
+      nodes.put(name, new DemoNode(name, directory, had, bmc));
     }
   }
 
@@ -46,8 +46,8 @@ final class DemoCluster implements AutoCloseable {
     return Optional.ofNullable(nodes.get(name)).orElseThrow();
   }
 
-  Workspace workspace() {
-    return workspace;
+  DemoDirectory directory() {
+    return directory;
   }
 
   DemoPlan plan() {
@@ -66,7 +66,7 @@ final class DemoCluster implements AutoCloseable {
 
   Optional<ClusterStatus> status(NodeName askedNode) {
     Reply<ClusterStatus> reply =
-        new ApiClient(workspace.socket(askedNode), CALL).call(Endpoints.STATUS, new Queries.All());
+        new ApiClient(directory.socket(askedNode), CALL).call(Endpoints.STATUS, new Queries.All());
     return reply instanceof Reply.Done<ClusterStatus> done
         ? Optional.of(done.answer())
         : Optional.empty();

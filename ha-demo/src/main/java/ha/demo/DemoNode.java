@@ -30,7 +30,7 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
   private static final Duration CENSUS = Duration.ofMillis(100);
 
   private final NodeName name;
-  private final Workspace workspace;
+  private final DemoDirectory directory;
   private final Path had;
   private final SimulatedBmc bmc;
   private final Map<Long, Instant> processes = new ConcurrentHashMap<>();
@@ -39,12 +39,12 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
   private volatile boolean on;
   private @Nullable Thread booting;
 
-  DemoNode(NodeName name, Workspace workspace, Path had, InetSocketAddress bmcAddress)
+  DemoNode(NodeName name, DemoDirectory directory, Path had, InetSocketAddress bmcAddress)
       throws IOException {
     this.name = name;
-    this.workspace = workspace;
+    this.directory = directory;
     this.had = had;
-    String password = Files.readString(workspace.password(name));
+    String password = Files.readString(directory.password(name));
     this.bmc =
         SimulatedBmc.of(this, BmcUser.administrator("ha", password)).listen(bmcAddress).start();
     this.census = Thread.ofVirtual().name("census-" + name).start(this::count);
@@ -85,13 +85,13 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
 
   private void startDaemon() {
     try {
-      Workspace.delete(workspace.run(name));
+      DemoDirectory.delete(directory.run(name));
       daemon =
           Optional.of(
               new ProcessBuilder(
-                      had.toString(), "--foreground", "--config", workspace.config(name).toString())
+                      had.toString(), "--foreground", "--config", directory.config(name).toString())
                   .redirectErrorStream(true)
-                  .redirectOutput(ProcessBuilder.Redirect.appendTo(workspace.log(name).toFile()))
+                  .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.log(name).toFile()))
                   .start());
       remember(daemon.get().toHandle());
     } catch (IOException e) {
@@ -168,7 +168,7 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
    * nobody's child, and it holds the lock.
    */
   private void killHolder() {
-    for (String pid : workspace.sharedLines("holder")) {
+    for (String pid : directory.sharedLines("holder")) {
       if (pid.matches("[0-9]{1,18}")) {
         ProcessHandle.of(Long.parseLong(pid))
             .filter(p -> p.parent().map(parent -> parent.pid() == 1).orElse(true))
@@ -186,11 +186,11 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
   }
 
   private String sharedPath() {
-    return workspace.shared().toString();
+    return directory.shared().toString();
   }
 
   private static boolean isService(String[] arguments) {
-    return List.of(arguments).contains("ha.demo.service.WebService");
+    return List.of(arguments).contains(WebService.class.getName());
   }
 
   /** Ended means that it does nothing any more; who reaps it, and when, is not waited for. */

@@ -1,6 +1,5 @@
 package ha.demo;
 
-import ha.demo.service.WebService;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -82,8 +81,8 @@ record DemoPlan(
   }
 
   /** Writes the definitions that the nodes start with. */
-  void write(Workspace workspace) throws IOException {
-    Files.writeString(workspace.clusterFile(), YamlWriter.write(definitions(workspace.shared())));
+  void write(DemoDirectory directory) throws IOException {
+    Files.writeString(directory.clusterFile(), YamlWriter.write(definitions(directory.shared())));
   }
 
   private Definitions definitions(Path shared) {

@@ -15,7 +15,7 @@ final class DaemonMetrics {
 
   private DaemonMetrics() {}
 
-  static void add(MetricFacts facts, Families families) {
+  static void add(MetricFacts facts, MetricFamilies families) {
     fenceChecks(facts, families);
     links(facts, families);
     alerts(facts, families);
@@ -24,7 +24,7 @@ final class DaemonMetrics {
     families
         .counter("had_decision_seconds_total", "How long it took to make them.")
         .add(seconds(counts.deciding()));
-    Family runTimes =
+    MetricFamily runTimes =
         families.gauge(
             "had_operation_seconds", "How long the newest run of an operation took on this node.");
     facts
@@ -36,26 +36,26 @@ final class DaemonMetrics {
                 run.resource().base(),
                 "operation",
                 run.operation()));
-    Family history =
+    MetricFamily history =
         families.counter(
             "had_history_entries_total", "Lines of the history since this daemon began, by kind.");
     counts.history().forEach((kind, count) -> history.add(count, "kind", kind));
   }
 
-  private static void alerts(MetricFacts facts, Families families) {
-    Family failing =
+  private static void alerts(MetricFacts facts, MetricFamilies families) {
+    MetricFamily failing =
         families.gauge(
             "had_alert_failing_nodes",
             "Nodes whose last attempt to reach a recipient of alerts failed.");
     facts.alerts().forEach((name, nodes) -> failing.add(nodes.size(), "alert", name));
   }
 
-  private static void fenceChecks(MetricFacts facts, Families families) {
-    Family success =
+  private static void fenceChecks(MetricFacts facts, MetricFamilies families) {
+    MetricFamily success =
         families.gauge(
             "had_fence_check_success",
             "Whether the device would fence the node, asked by a member.");
-    Family times =
+    MetricFamily times =
         families.gauge(
             "had_fence_check_timestamp_seconds",
             "When the device was asked last, in Unix seconds.");
@@ -65,14 +65,15 @@ final class DaemonMetrics {
           "node", node.node().value(), "device", check.device().value(), "by", check.by().value()
         };
         success.add(check.state() == CheckState.OK, labels);
-        check.at().ifPresent(at -> times.add(Families.seconds(at), labels));
+        check.at().ifPresent(at -> times.add(MetricFamilies.seconds(at), labels));
       }
     }
   }
 
-  private static void links(MetricFacts facts, Families families) {
-    Family up = families.gauge("had_link_up", "Whether the link to the node works, both ways.");
-    Family lost =
+  private static void links(MetricFacts facts, MetricFamilies families) {
+    MetricFamily up =
+        families.gauge("had_link_up", "Whether the link to the node works, both ways.");
+    MetricFamily lost =
         families.gauge("had_link_lost_ratio", "Share of what is sent to the node that gets lost.");
     facts
         .links()

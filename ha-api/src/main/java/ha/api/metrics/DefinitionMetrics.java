@@ -13,23 +13,23 @@ import java.util.Locale;
 final class DefinitionMetrics {
   private DefinitionMetrics() {}
 
-  static void add(MetricFacts facts, Families families) {
+  static void add(MetricFacts facts, MetricFamilies families) {
     families
         .gauge("ha_cluster_pacemaker_stonith_enabled", "Whether lost nodes are fenced.")
         .add(facts.fencing());
-    Family attributes =
+    MetricFamily attributes =
         families.gauge("ha_cluster_pacemaker_node_attributes", "An attribute of a node; always 1.");
     facts
         .attributes()
         .forEach((node, values) ->
             values.forEach((name, value) ->
                 attributes.add(1, "node", node.value(), "name", name, "value", value)));
-    Family preferences =
+    MetricFamily preferences =
         families.gauge(
             "ha_cluster_pacemaker_location_constraints",
             "How much the resource wants the node, as a score.");
     facts.preferences().forEach(preference -> preference(preference, preferences));
-    Family disks =
+    MetricFamily disks =
         families.gauge(
             "ha_cluster_sbd_devices", "A shared disk over which nodes are fenced; always 1.");
     facts
@@ -39,7 +39,7 @@ final class DefinitionMetrics {
                 1, "device", path, "status", isHealthy(device, facts) ? "healthy" : "unhealthy"));
   }
 
-  private static void preference(NodePreference preference, Family family) {
+  private static void preference(NodePreference preference, MetricFamily family) {
     Score score = preference.score();
     double value =
         score.isInfinite()

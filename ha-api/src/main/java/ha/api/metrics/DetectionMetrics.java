@@ -10,8 +10,8 @@ import java.util.Comparator;
 final class DetectionMetrics {
   private DetectionMetrics() {}
 
-  static void add(DetectionStatus detection, Families families) {
-    Family times =
+  static void add(DetectionStatus detection, MetricFamilies families) {
+    MetricFamily times =
         families.gauge(
             "had_detection_seconds",
             "Silence after which a node is lost: in force, its bounds, and proposed if any is.");
@@ -22,11 +22,11 @@ final class DetectionMetrics {
     families
         .gauge("had_lease_seconds", "How long a confirmation of membership is good for.")
         .add(seconds(detection.lease()));
-    Family lengths =
+    MetricFamily lengths =
         families.gauge(
             "had_silence_seconds",
             "The silence that the detection stems from; if none does, the longest remembered.");
-    Family moments =
+    MetricFamily moments =
         families.gauge("had_silence_timestamp_seconds", "When that ended, in Unix seconds.");
     detection
         .cause()
@@ -34,7 +34,7 @@ final class DetectionMetrics {
         .ifPresent(silence -> {
           String[] labels = {"node", silence.node().value(), "kind", Spelling.of(silence.kind())};
           lengths.add(seconds(silence.length()), labels);
-          moments.add(Families.seconds(silence.at()), labels);
+          moments.add(MetricFamilies.seconds(silence.at()), labels);
         });
   }
 

@@ -22,7 +22,7 @@ public final class Metrics {
    * @param took how long the answers took
    */
   public static String text(Optional<ClusterStatus> status, MetricFacts facts, Duration took) {
-    Families families = new Families();
+    MetricFamilies families = new MetricFamilies();
     status.ifPresent(known -> {
       NodeMetrics.add(known, families);
       new ResourceMetrics(known, facts, families).add();
@@ -37,11 +37,11 @@ public final class Metrics {
     return families.text();
   }
 
-  private static void scrape(boolean known, Duration took, Families families) {
-    Family success =
+  private static void scrape(boolean known, Duration took, MetricFamilies families) {
+    MetricFamily success =
         families.gauge(
             "ha_cluster_scrape_success", "Whether the metrics of that part are complete.");
-    Family duration =
+    MetricFamily duration =
         families.gauge("ha_cluster_scrape_duration_seconds", "How long the answers took.");
     for (String part : List.of("pacemaker", "corosync", "drbd")) {
       success.add(known || !part.equals("pacemaker"), "collector", part);

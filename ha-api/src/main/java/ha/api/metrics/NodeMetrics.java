@@ -9,8 +9,8 @@ import java.util.Optional;
 final class NodeMetrics {
   private NodeMetrics() {}
 
-  static void add(ClusterStatus status, Families families) {
-    Family nodes =
+  static void add(ClusterStatus status, MetricFamilies families) {
+    MetricFamily nodes =
         families.gauge(
             "ha_cluster_pacemaker_nodes", "Whether the node is in that status: 1 yes, 0 no.");
     status.nodes().forEach(node -> node(node, status, nodes));
@@ -19,14 +19,14 @@ final class NodeMetrics {
             "ha_cluster_pacemaker_maintenance_mode_enabled",
             "Whether the whole cluster is in maintenance.")
         .add(status.maintenance());
-    Family change =
+    MetricFamily change =
         families.gauge(
             "ha_cluster_pacemaker_config_last_change",
             "When the definitions were changed last, in Unix seconds.");
     status.lastChange().ifPresent(last -> change.add(last.at().getEpochSecond()));
   }
 
-  private static void node(NodeStatus node, ClusterStatus status, Family nodes) {
+  private static void node(NodeStatus node, ClusterStatus status, MetricFamily nodes) {
     Standing standing = node.standing();
     boolean member = standing == Standing.MEMBER;
     boolean lost = standing == Standing.LOST;
@@ -43,7 +43,7 @@ final class NodeMetrics {
     status(nodes, node, "dc", leads);
   }
 
-  private static void status(Family nodes, NodeStatus node, String status, boolean is) {
+  private static void status(MetricFamily nodes, NodeStatus node, String status, boolean is) {
     nodes.add(is, "node", node.name().value(), "type", "member", "status", status);
   }
 }

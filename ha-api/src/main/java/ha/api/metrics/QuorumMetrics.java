@@ -8,18 +8,18 @@ import ha.api.NodeStatus.LinkState;
 final class QuorumMetrics {
   private QuorumMetrics() {}
 
-  static void add(MetricFacts facts, Families families) {
+  static void add(MetricFacts facts, MetricFamilies families) {
     QuorumStatus quorum = facts.quorum();
     families
         .gauge("ha_cluster_corosync_quorate", "Whether this node has quorum.")
         .add(quorum.held());
-    Family votes =
+    MetricFamily votes =
         families.gauge("ha_cluster_corosync_quorum_votes", "Votes, as this node sees it.");
     votes.add(quorum.total(), "type", "expected_votes");
     votes.add(quorum.total(), "type", "highest_expected");
     votes.add(quorum.votes(), "type", "total_votes");
     votes.add(quorum.needed(), "type", "quorum");
-    Family members =
+    MetricFamily members =
         families.gauge(
             "ha_cluster_corosync_member_votes", "Votes of the nodes that agree with this one.");
     facts
@@ -31,8 +31,8 @@ final class QuorumMetrics {
     links(facts, families);
   }
 
-  private static void links(MetricFacts facts, Families families) {
-    Family rings =
+  private static void links(MetricFacts facts, MetricFamilies families) {
+    MetricFamily rings =
         families.gauge(
             "ha_cluster_corosync_rings", "Whether the link reaches all nodes that are not off.");
     int faulty = 0;

@@ -12,11 +12,12 @@ import java.util.Map;
 final class ReplicaMetrics {
   private ReplicaMetrics() {}
 
-  static void add(MetricFacts facts, Families families) {
-    Family resources = families.gauge("ha_cluster_drbd_resources", "A replica here; always 1.");
-    Family connections =
+  static void add(MetricFacts facts, MetricFamilies families) {
+    MetricFamily resources =
+        families.gauge("ha_cluster_drbd_resources", "A replica here; always 1.");
+    MetricFamily connections =
         families.gauge("ha_cluster_drbd_connections", "The way to another replica; always 1.");
-    Family splitBrain =
+    MetricFamily splitBrain =
         families.gauge(
             "ha_cluster_drbd_split_brain",
             "Replicas that were written apart from each other; 1, or absent.");
@@ -34,7 +35,7 @@ final class ReplicaMetrics {
         });
   }
 
-  private static void side(Replica side, Family resources, Family connections) {
+  private static void side(Replica side, MetricFamily resources, MetricFamily connections) {
     disks(side.disk())
         .forEach((volume, disk) ->
             resources.add(

@@ -20,11 +20,11 @@ final class ResourceMetrics {
   private final ClusterStatus status;
   private final MetricFacts facts;
   private final Set<NodeName> inMaintenance;
-  private final Family resources;
-  private final Family failCounts;
-  private final Family thresholds;
+  private final MetricFamily resources;
+  private final MetricFamily failCounts;
+  private final MetricFamily thresholds;
 
-  ResourceMetrics(ClusterStatus status, MetricFacts facts, Families families) {
+  ResourceMetrics(ClusterStatus status, MetricFacts facts, MetricFamilies families) {
     this.status = status;
     this.facts = facts;
     this.inMaintenance =

@@ -12,13 +12,14 @@ import java.util.Locale;
 final class StatusMetrics {
   private StatusMetrics() {}
 
-  static void add(ClusterStatus status, Families families) {
+  static void add(ClusterStatus status, MetricFamilies families) {
     families
         .gauge(
             "had_view_of_leader",
             "Whether this is the cluster as its leader sees it; 0: as this node alone does.")
         .add(status.leader().isPresent());
-    Family versions = families.gauge("had_build_info", "Version of a node's daemon; always 1.");
+    MetricFamily versions =
+        families.gauge("had_build_info", "Version of a node's daemon; always 1.");
     status
         .nodes()
         .forEach(node ->
@@ -31,19 +32,19 @@ final class StatusMetrics {
     families
         .gauge("had_actions_pending", "Operations and fencings under way.")
         .add(pending(status));
-    Family problems = families.gauge("had_problems", "Problems that hactl status shows.");
+    MetricFamily problems = families.gauge("had_problems", "Problems that hactl status shows.");
     for (Severity severity : Severity.values()) {
       problems.add(
           status.problems().stream().map(StatusProblem::severity).filter(severity::equals).count(),
           "severity",
           severity.name().toLowerCase(Locale.ROOT));
     }
-    Family down =
+    MetricFamily down =
         families.gauge("had_resource_down", "Whether the resource is to run, and runs nowhere.");
     status.allResources().stream()
         .filter(resource -> !resource.instances().isEmpty())
         .forEach(resource -> down.add(isDown(resource), "resource", name(resource)));
-    Family overrides =
+    MetricFamily overrides =
         families.gauge(
             "had_override_set_timestamp_seconds",
             "Since when an order beyond the definitions is in force, in Unix seconds.");
@@ -68,10 +69,10 @@ final class StatusMetrics {
         && resource.instances().stream().noneMatch(one -> one.state().runs());
   }
 
-  private static void override(OverrideFact fact, Family overrides) {
+  private static void override(OverrideFact fact, MetricFamily overrides) {
     String key = fact.override().key();
     overrides.add(
-        Families.seconds(fact.since()),
+        MetricFamilies.seconds(fact.since()),
         "kind",
         key.split("/", 2)[0],
         "override",

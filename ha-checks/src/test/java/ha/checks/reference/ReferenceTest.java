@@ -10,7 +10,7 @@ import ha.model.key.Keys;
 import ha.model.key.Kind;
 import ha.model.yaml.NodeConfigReader;
 import ha.model.yaml.YamlReader;
-import ha.setup.guide.SetupQuestions;
+import ha.setup.SetupQuestions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -17,8 +17,8 @@ import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
-import ha.cli.definitions.DefinitionsFile;
-import ha.cli.status.Located;
+import ha.cli.input.DefinitionsFile;
+import ha.cli.status.StatusLookup;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Tone;
@@ -142,7 +142,7 @@ final class AgentRunCommand implements Callable<Integer> {
 
   /** The cluster must keep its hands off what is changed by hand. */
   private void permit(Primitive resource, Operation wanted, Optional<ClusterStatus> status) {
-    Optional<ResourceStatus> known = status.flatMap(s -> Located.resource(s, resource.id()));
+    Optional<ResourceStatus> known = status.flatMap(s -> StatusLookup.resource(s, resource.id()));
     if (known.filter(ResourceStatus::managed).isPresent()) {
       throw new CommandFailure(
           Kind.REFUSED,
@@ -190,7 +190,7 @@ final class AgentRunCommand implements Callable<Integer> {
         Optional.empty(),
         Optional.empty(),
         AttributeSink.NONE,
-        trace ? new Tracing(commands, context.err()) : commands,
+        trace ? new TracingCommands(commands, context.err()) : commands,
         MonoClock.SYSTEM);
   }
 

@@ -1,7 +1,7 @@
 package ha.cli.command;
 
 import ha.cli.Context;
-import ha.cli.definitions.DefinitionsFile;
+import ha.cli.input.DefinitionsFile;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +32,7 @@ final class ApplyCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     DefinitionsFile file = DefinitionsFile.read(name, context);
-    Applying applying = new Applying(context, options);
-    return dryRun ? applying.showOnly(file) : applying.apply(file, options.reason());
+    ApplyRunner runner = new ApplyRunner(context, options);
+    return dryRun ? runner.showOnly(file) : runner.apply(file, options.reason());
   }
 }

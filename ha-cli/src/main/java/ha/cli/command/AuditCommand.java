@@ -83,7 +83,8 @@ final class AuditCommand implements Callable<Integer> {
   }
 
   private Gathered gather(Session session) {
-    Optional<Instant> from = Optional.ofNullable(since).map(text -> Moments.back(text, context));
+    Optional<Instant> from =
+        Optional.ofNullable(since).map(text -> TimeArguments.back(text, context));
     Function<NodeName, Queries.OfAudit> query =
         node -> new Queries.OfAudit(node, from, Optional.of(limit));
     NodeName here = session.here();

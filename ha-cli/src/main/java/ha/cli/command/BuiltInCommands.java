@@ -3,14 +3,11 @@ package ha.cli.command;
 import ha.cli.CommandCatalog;
 import ha.cli.Context;
 import ha.cli.VersionCommand;
-import ha.cli.backup.BackupCommand;
-import ha.cli.backup.RestoreCommand;
-import ha.cli.explain.ExplainCommand;
-import ha.cli.importing.ImportCommand;
 import ha.cli.report.ReportCommand;
 import ha.cli.setup.InitCommand;
 import ha.cli.setup.JoinCommand;
-import ha.cli.simulate.SimulateCommand;
+import ha.cli.situation.ExplainCommand;
+import ha.cli.situation.SimulateCommand;
 import java.util.List;
 
 /** The commands that come with {@code hactl}; each is made only when it is meant. */

@@ -7,8 +7,8 @@ import ha.api.Endpoints;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
-import ha.cli.definitions.DefinitionsFile;
-import ha.cli.definitions.FindingsView;
+import ha.cli.input.DefinitionsFile;
+import ha.cli.input.FindingsView;
 import ha.cli.text.Line;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
@@ -69,7 +69,7 @@ record ConfigCommands(Context context) {
     @Override
     public Integer call() {
       DefinitionsFile file = DefinitionsFile.read(name, context);
-      ApplyAnswer answer = new Applying(context, new OrderOptions()).dryRun(file);
+      ApplyAnswer answer = new ApplyRunner(context, new OrderOptions()).dryRun(file);
       context.show(
           answer,
           page -> {
@@ -131,10 +131,10 @@ record ConfigCommands(Context context) {
     public Integer call() {
       Revision found = new Session(context).revision(Optional.of(revision));
       DefinitionsFile file = new DefinitionsFile("revision " + revision, found.yaml());
-      Applying applying = new Applying(context, options);
+      ApplyRunner runner = new ApplyRunner(context, options);
       String back = "back to revision " + revision;
       String reason = options.reason().isEmpty() ? back : back + ": " + options.reason();
-      return dryRun ? applying.showOnly(file) : applying.apply(file, reason);
+      return dryRun ? runner.showOnly(file) : runner.apply(file, reason);
     }
   }
 }

@@ -58,7 +58,8 @@ final class HistoryCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Session session = new Session(context);
-    Optional<Instant> from = Optional.ofNullable(since).map(text -> Moments.back(text, context));
+    Optional<Instant> from =
+        Optional.ofNullable(since).map(text -> TimeArguments.back(text, context));
     HistoryPage history =
         until == null
             ? session.ask(Endpoints.HISTORY, query(session, from, Optional.ofNullable(limit)))
@@ -101,8 +102,8 @@ final class HistoryCommand implements Callable<Integer> {
 
   /** Of a night: {@code --since 22:00 --until 06:00}, also while it lasts. */
   private Instant end(String text, Optional<Instant> from) {
-    Instant end = Moments.back(text, context);
-    return from.filter(end::isBefore).isPresent() ? Moments.ahead(text, context) : end;
+    Instant end = TimeArguments.back(text, context);
+    return from.filter(end::isBefore).isPresent() ? TimeArguments.ahead(text, context) : end;
   }
 
   /** The daemon keeps the newest of what it is asked for, so the limit counts from the end here. */

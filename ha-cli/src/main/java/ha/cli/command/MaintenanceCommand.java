@@ -6,7 +6,7 @@ import ha.api.NodeStatus;
 import ha.api.Order;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
-import ha.cli.status.Located;
+import ha.cli.status.StatusLookup;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.util.Optional;
@@ -78,7 +78,7 @@ final class MaintenanceCommand implements Callable<Integer> {
             || target.node().flatMap(status::node).filter(NodeStatus::maintenance).isPresent()
             || target
                 .resource()
-                .flatMap(r -> Located.resource(status, r))
+                .flatMap(r -> StatusLookup.resource(status, r))
                 .filter(r -> !r.managed())
                 .isPresent();
     return off

@@ -14,7 +14,7 @@ import ha.api.Reply;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.Session;
-import ha.cli.status.Located;
+import ha.cli.status.StatusLookup;
 import ha.cli.text.Times;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -118,7 +118,7 @@ final class NodeUpgrade {
    *
    * @throws CommandFailure at the first doubt; says what is left to do
    */
-  void upgrade(Outdated outdated) {
+  void upgrade(OutdatedNode outdated) {
     NodeName node = outdated.node();
     await(status -> status.settled() && doubt().isEmpty());
     doubt().ifPresent(NodeUpgrade::stop);
@@ -147,7 +147,7 @@ final class NodeUpgrade {
     look(outdated, runs, seen);
   }
 
-  private void look(Outdated outdated, Set<ResourceId> runs, boolean seen) {
+  private void look(OutdatedNode outdated, Set<ResourceId> runs, boolean seen) {
     NodeName node = outdated.node();
     String version = of(node).version().orElse("");
     if (!version.equals(outdated.installed())) {
@@ -201,7 +201,7 @@ final class NodeUpgrade {
   private Set<ResourceId> running(NodeName node) {
     Set<ResourceId> runs = new TreeSet<>();
     last.allResources().stream()
-        .filter(resource -> Located.runsOn(resource).contains(node))
+        .filter(resource -> StatusLookup.runsOn(resource).contains(node))
         .forEach(resource -> runs.add(resource.id()));
     return runs;
   }
@@ -220,7 +220,7 @@ final class NodeUpgrade {
   }
 
   /** Why it is not restarted; empty if it may be. */
-  private Optional<ApiError> restart(Outdated outdated) {
+  private Optional<ApiError> restart(OutdatedNode outdated) {
     if (!outdated.obeys()) {
       context
           .err()

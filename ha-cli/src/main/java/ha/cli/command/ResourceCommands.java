@@ -5,7 +5,7 @@ import ha.api.Order;
 import ha.api.ResourceStatus;
 import ha.api.ResourceStatus.Failure;
 import ha.cli.Context;
-import ha.cli.status.Located;
+import ha.cli.status.StatusLookup;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -106,7 +106,9 @@ record ResourceCommands(Context context) {
         ClusterStatus status, Optional<ResourceId> of, Optional<NodeName> on) {
       List<ResourceStatus> looked =
           of.map(id ->
-                  Located.resource(status, id).stream().flatMap(r -> r.all().stream()).toList())
+                  StatusLookup.resource(status, id).stream()
+                      .flatMap(r -> r.all().stream())
+                      .toList())
               .orElseGet(status::allResources);
       List<Failure> left =
           looked.stream()

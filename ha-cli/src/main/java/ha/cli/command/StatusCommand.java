@@ -9,7 +9,7 @@ import ha.api.Reply;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
-import ha.cli.status.Located;
+import ha.cli.status.StatusLookup;
 import ha.cli.status.StatusView;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
@@ -76,7 +76,7 @@ final class StatusCommand implements Callable<Integer> {
     if (status.node(only).isEmpty()) {
       throw SimilarNames.notFound("node", only.value(), SimilarNames.nodes(status));
     }
-    return Located.about(status, only);
+    return StatusLookup.about(status, only);
   }
 
   private int show(ClusterStatus status) {

@@ -5,7 +5,7 @@ import ha.api.ClusterStatus;
 import ha.api.Order.TicketOrder;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
-import ha.cli.status.Located;
+import ha.cli.status.StatusLookup;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Shell;
@@ -109,7 +109,10 @@ final class TicketOrderCommand implements Callable<Integer> {
     boolean promoted = set.role().equals(Optional.of(Role.PROMOTED));
     return set.members().stream()
         .filter(member ->
-            Located.resource(status, member).map(Located::instances).orElse(List.of()).stream()
+            StatusLookup.resource(status, member)
+                .map(StatusLookup::instances)
+                .orElse(List.of())
+                .stream()
                 .anyMatch(i ->
                     switch (i.state()) {
                       case STOPPED -> false;

@@ -30,7 +30,7 @@ final class UntilOption {
       return Optional.empty();
     }
 
-    Instant end = Moments.ahead(text, context);
+    Instant end = TimeArguments.ahead(text, context);
     if (!end.isAfter(context.now())) {
       throw new CommandFailure(
           Kind.USAGE, "'" + text + "' is past", "name a later time, or a duration such as 2h");

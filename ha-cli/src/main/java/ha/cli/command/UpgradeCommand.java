@@ -57,7 +57,7 @@ final class UpgradeCommand implements Callable<Integer> {
    *
    * @param done whether {@code nodes} were upgraded; else they are only to be
    */
-  record Outcome(boolean done, List<Outdated> nodes) {
+  record Outcome(boolean done, List<OutdatedNode> nodes) {
     Outcome {
       nodes = List.copyOf(nodes);
     }
@@ -67,7 +67,7 @@ final class UpgradeCommand implements Callable<Integer> {
   public Integer call() {
     Session session = new Session(context);
     ClusterStatus status = session.status();
-    List<Outdated> outdated = Outdated.in(status, session);
+    List<OutdatedNode> outdated = OutdatedNode.in(status, session);
     if (!context.json()) {
       show(outdated);
     }
@@ -80,12 +80,12 @@ final class UpgradeCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private void show(List<Outdated> outdated) {
+  private void show(List<OutdatedNode> outdated) {
     Page page = context.page();
     if (outdated.isEmpty()) {
       page.add(Line.GOOD.plus("every node runs the version that is installed"));
     }
-    for (Outdated node : outdated) {
+    for (OutdatedNode node : outdated) {
       String running = node.running().isEmpty() ? "an older version" : node.running();
       page.add(
           Line.of(Tone.STRONG, node.node().value())
@@ -94,7 +94,7 @@ final class UpgradeCommand implements Callable<Integer> {
     context.print(page);
   }
 
-  private void upgrade(List<Outdated> outdated, NodeUpgrade upgrade) {
+  private void upgrade(List<OutdatedNode> outdated, NodeUpgrade upgrade) {
     if (!outdated.isEmpty()) {
       upgrade
           .doubt()
@@ -104,7 +104,7 @@ final class UpgradeCommand implements Callable<Integer> {
       new Consent(context, yes).ask(CONSEQUENCES, "Go on?");
     }
     upgrade.tidy();
-    for (Outdated node : outdated) {
+    for (OutdatedNode node : outdated) {
       long began = System.nanoTime();
       upgrade.upgrade(node);
       if (!context.json()) {

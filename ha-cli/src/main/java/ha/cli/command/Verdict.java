@@ -3,7 +3,7 @@ package ha.cli.command;
 import ha.api.ClusterStatus;
 import ha.api.ResourceStatus;
 import ha.api.StatusProblem;
-import ha.cli.status.Located;
+import ha.cli.status.StatusLookup;
 import ha.cli.text.Phrases;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -87,7 +87,7 @@ record Verdict(boolean ok, String text, List<StatusProblem> why) {
       if (status.leader().isEmpty()) {
         return UNKNOWN;
       }
-      SortedSet<ResourceId> left = Located.activeOn(status, node);
+      SortedSet<ResourceId> left = StatusLookup.activeOn(status, node);
 
       return left.isEmpty()
           ? new Verdict(true, "nothing runs on " + node)
@@ -110,14 +110,16 @@ record Verdict(boolean ok, String text, List<StatusProblem> why) {
 
   /** Nodes on which the resource is active, or may be. */
   static SortedSet<NodeName> nodes(ClusterStatus status, ResourceId resource) {
-    return Located.resource(status, resource)
-        .map((ResourceStatus found) -> Located.activeOn(found))
+    return StatusLookup.resource(status, resource)
+        .map((ResourceStatus found) -> StatusLookup.activeOn(found))
         .orElseGet(TreeSet::new);
   }
 
   /** Nodes on which the resource runs for certain. */
   static SortedSet<NodeName> running(ClusterStatus status, ResourceId resource) {
-    return Located.resource(status, resource).map(Located::runsOn).orElseGet(TreeSet::new);
+    return StatusLookup.resource(status, resource)
+        .map(StatusLookup::runsOn)
+        .orElseGet(TreeSet::new);
   }
 
   private static Verdict about(ResourceId resource, ClusterStatus status, boolean ok) {
@@ -160,7 +162,7 @@ record Verdict(boolean ok, String text, List<StatusProblem> why) {
     if (status.maintenance()) {
       return Optional.of("the cluster is in maintenance");
     }
-    if (Located.resource(status, resource).filter(r -> !r.managed()).isPresent()) {
+    if (StatusLookup.resource(status, resource).filter(r -> !r.managed()).isPresent()) {
       return Optional.of("hands off " + resource);
     }
     SortedSet<NodeName> nodes = nodes(status, resource);

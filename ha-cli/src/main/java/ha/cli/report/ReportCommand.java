@@ -43,7 +43,7 @@ public record ReportCommand(Context context) implements Callable<Integer> {
     Instant now = context.now();
     String stem = "hactl-report-" + STAMP.format(now);
     Path file = context.outputFile().orElseGet(() -> Path.of(stem + ".tar.gz"));
-    Collector.Found found = new Collector(new Session(context)).collect();
+    ReportCollector.Found found = new ReportCollector(new Session(context)).collect();
     SortedMap<String, String> texts = new TreeMap<>(found.texts());
     texts.put("README.txt", readme(now, found));
     write(file, stem, texts, now);
@@ -53,7 +53,7 @@ public record ReportCommand(Context context) implements Callable<Integer> {
     return found.texts().isEmpty() ? ExitCode.FAILED : ExitCode.OK;
   }
 
-  private static String readme(Instant now, Collector.Found found) {
+  private static String readme(Instant now, ReportCollector.Found found) {
     StringBuilder text = new StringBuilder();
     text.append("hactl report of ").append(now).append(", hactl ").append(Product.version());
     text.append(", Java ").append(Runtime.version()).append("\n\nIn here:\n");

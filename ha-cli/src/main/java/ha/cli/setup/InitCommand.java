@@ -6,15 +6,15 @@ import ha.cli.Session;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.yaml.YamlReader;
+import ha.setup.Admission;
+import ha.setup.Applicant;
+import ha.setup.ClusterYaml;
+import ha.setup.Door;
+import ha.setup.FirstServer;
+import ha.setup.FutureNode;
 import ha.setup.SetupFailure;
-import ha.setup.door.Door;
-import ha.setup.door.Guest;
-import ha.setup.door.SetupFile;
-import ha.setup.guide.Admission;
-import ha.setup.guide.ClusterText;
-import ha.setup.guide.FirstServer;
-import ha.setup.guide.FutureNode;
-import ha.setup.guide.SetupQuestions;
+import ha.setup.SetupFile;
+import ha.setup.SetupQuestions;
 import ha.setup.survey.Concern;
 import ha.setup.survey.MachineFacts;
 import java.io.IOException;
@@ -57,9 +57,9 @@ public final class InitCommand implements Callable<Integer> {
   private int init() throws SetupFailure {
     FutureNode machine = options.machine();
     SetupQuestions questions = options.questions("hactl init", dialogue);
-    Optional<ClusterText> running = RunningCluster.here(context);
+    Optional<ClusterYaml> running = RunningCluster.here(context);
     MachineFacts here = SetupOptions.look(machine, dialogue);
-    ClusterText cluster = running.isPresent() ? running.get() : clusterText(machine, here);
+    ClusterYaml cluster = running.isPresent() ? running.get() : clusterText(machine, here);
     if (cluster.inForce()) {
       Session session = new Session(context);
       dialogue.say(
@@ -72,20 +72,20 @@ public final class InitCommand implements Callable<Integer> {
     if (joined.isEmpty()) {
       return ExitCode.FAILED;
     }
-    Proof proof = new Proof(context, questions);
-    proof.awaitWhole();
+    SetupCheck check = new SetupCheck(context, questions);
+    check.awaitWhole();
     if (cluster.inForce()) {
-      proof.tellOthers(joined.get(), machine.read("secrets/" + joined.get() + "-bmc").orElse(""));
+      check.tellOthers(joined.get(), machine.read("secrets/" + joined.get() + "-bmc").orElse(""));
     }
-    return proof.of(here.name(), joined.get());
+    return check.of(here.name(), joined.get());
   }
 
-  private ClusterText clusterText(FutureNode machine, MachineFacts here) throws SetupFailure {
+  private ClusterYaml clusterText(FutureNode machine, MachineFacts here) throws SetupFailure {
     if (here.former().ledger()) {
       throw new SetupFailure(
           here.name() + " is a node already, and its had does not run", "systemctl start had");
     }
-    return new ClusterText() {
+    return new ClusterYaml() {
       @Override
       public String read() throws SetupFailure {
         return machine.read(FirstServer.DEFINITIONS).orElse("");
@@ -110,18 +110,18 @@ public final class InitCommand implements Callable<Integer> {
 
   /** Waits at the door until a server has become a node; says which. */
   private Optional<String> letIn(
-      SetupQuestions questions, FutureNode machine, MachineFacts here, ClusterText cluster)
+      SetupQuestions questions, FutureNode machine, MachineFacts here, ClusterYaml cluster)
       throws SetupFailure {
     try (Door door = open(questions, here, cluster)) {
       dialogue.say("Type this on the other server, within " + OPEN.toMinutes() + " minutes:");
       dialogue.command("hactl join " + door.code());
-      Optional<Guest> guest = door.next();
-      while (guest.isPresent()) {
-        if (letIn(questions, machine, here, cluster, guest.get())) {
-          return Optional.of(guest.get().facts().name());
+      Optional<Applicant> applicant = door.next();
+      while (applicant.isPresent()) {
+        if (letIn(questions, machine, here, cluster, applicant.get())) {
+          return Optional.of(applicant.get().facts().name());
         }
         dialogue.say("The code is still good: type the same line again");
-        guest = door.next();
+        applicant = door.next();
       }
       throw new SetupFailure(
           door.guessed() ? "somebody tried wrong codes" : "nobody came in time",
@@ -136,12 +136,13 @@ public final class InitCommand implements Callable<Integer> {
       SetupQuestions questions,
       FutureNode machine,
       MachineFacts here,
-      ClusterText cluster,
-      Guest guest) {
-    try (guest) {
+      ClusterYaml cluster,
+      Applicant applicant) {
+    try (applicant) {
       Admission admission =
-          new Admission(questions, machine, here, cluster, context.surroundings().clock(), guest);
-      if (!admission.welcome(guest.from())) {
+          new Admission(
+              questions, machine, here, cluster, context.surroundings().clock(), applicant);
+      if (!admission.welcome(applicant.from())) {
         return false;
       }
       admission.admit();
@@ -153,7 +154,7 @@ public final class InitCommand implements Callable<Integer> {
     }
   }
 
-  private Door open(SetupQuestions questions, MachineFacts here, ClusterText cluster)
+  private Door open(SetupQuestions questions, MachineFacts here, ClusterYaml cluster)
       throws SetupFailure {
     Definitions definitions =
         new YamlReader()

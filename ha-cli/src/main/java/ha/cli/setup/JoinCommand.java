@@ -2,9 +2,9 @@ package ha.cli.setup;
 
 import ha.cli.Context;
 import ha.cli.ExitCode;
+import ha.setup.FutureNode;
+import ha.setup.JoiningServer;
 import ha.setup.SetupFailure;
-import ha.setup.guide.FutureNode;
-import ha.setup.guide.JoiningServer;
 import ha.setup.survey.MachineFacts;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

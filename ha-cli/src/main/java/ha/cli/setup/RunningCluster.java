@@ -14,8 +14,8 @@ import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.model.NodeName;
 import ha.model.ledger.Revision;
+import ha.setup.ClusterYaml;
 import ha.setup.SetupFailure;
-import ha.setup.guide.ClusterText;
 import ha.setup.survey.Concern;
 import ha.setup.survey.Concern.Gravity;
 import java.io.IOException;
@@ -30,13 +30,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The definitions in force, changed as by {@code hactl apply}, with its preview. */
-record RunningCluster(Context context, Session session) implements ClusterText {
+record RunningCluster(Context context, Session session) implements ClusterYaml {
   /**
    * That of this machine's daemon; empty if none runs.
    *
    * @throws SetupFailure if it runs without definitions, and so keeps the set-up from its port
    */
-  static Optional<ClusterText> here(Context context) throws SetupFailure {
+  static Optional<ClusterYaml> here(Context context) throws SetupFailure {
     Session session = new Session(context);
     if (session.attempt(Endpoints.HERE).done().isEmpty()) {
       return Optional.empty();
@@ -99,7 +99,7 @@ record RunningCluster(Context context, Session session) implements ClusterText {
       Path file = Files.createTempFile("hactl-init", ".yaml");
       try {
         Files.writeString(file, text);
-        int code = OtherCommand.run(context, List.of("apply", file.toString(), "--reason", why));
+        int code = NestedCommand.run(context, List.of("apply", file.toString(), "--reason", why));
         if (code != ExitCode.OK) {
           throw new SetupFailure("the definitions were not changed", "hactl status");
         }

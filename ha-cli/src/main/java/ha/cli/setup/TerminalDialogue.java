@@ -3,7 +3,7 @@ package ha.cli.setup;
 import ha.cli.Context;
 import ha.cli.text.Line;
 import ha.cli.text.Tone;
-import ha.setup.guide.Dialogue;
+import ha.setup.Dialogue;
 import ha.setup.survey.Concern;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package ha.cli.situation;
 
 import ha.agents.StartForecast;
-import ha.cli.situation.Facts.Origin;
+import ha.cli.situation.SituationFacts.Origin;
 import ha.model.plan.Plan;
 import ha.model.snapshot.PromotionScore;
 import ha.model.snapshot.Snapshot;
@@ -18,17 +18,17 @@ import java.util.SortedSet;
  * something is to happen to such a cluster, all ran well before.
  */
 final class Assumptions {
-  private final Facts facts;
+  private final SituationFacts facts;
   private final LookAhead ahead;
   private final List<String> assumed = new ArrayList<>();
   private final List<String> options = new ArrayList<>();
 
-  Assumptions(Facts facts) {
+  Assumptions(SituationFacts facts) {
     this.facts = facts;
     this.ahead = new LookAhead(facts.definitions(), facts.at(), StartForecast.usual()::attributes);
   }
 
-  Outlook with(List<Injection> injections) {
+  SimulatedPlan with(List<Injection> injections) {
     Snapshot before = facts.snapshot();
     if (facts.origin() == Origin.DEFINITIONS) {
       before = facts.imagined(before, injections.stream().filter(Assumptions::saysMore).toList());
@@ -37,10 +37,10 @@ final class Assumptions {
       assumed.add(happens ? "everything ran well before" : "nothing runs yet");
       ofTickets();
     }
-    Facts then = facts.with(facts.imagined(before, injections));
+    SituationFacts then = facts.with(facts.imagined(before, injections));
     Plan plan = ahead.plan(then.snapshot());
     ofAgents();
-    return new Outlook(then, plan, sentences(then.snapshot()));
+    return new SimulatedPlan(then, plan, sentences(then.snapshot()));
   }
 
   /** What is said to fail somewhere has run there. */

@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Options that imagine something. */
-public final class InjectionOptions {
+final class InjectionOptions {
   private static final Pattern FAILURE =
       Pattern.compile(
           "(?<resource>.+):(?<op>[A-Za-z_-]+)(/(?<every>\\w+))?@(?<node>[^@=]+)=(?<rc>\\d{1,3})");
@@ -74,7 +74,7 @@ public final class InjectionOptions {
   }
 
   /** Makes these options of a command. */
-  public void addTo(CommandSpec spec) {
+  void addTo(CommandSpec spec) {
     spec.addOption(down)
         .addOption(up)
         .addOption(standby)
@@ -90,7 +90,7 @@ public final class InjectionOptions {
    *
    * @throws CommandFailure if one of them cannot be understood
    */
-  public List<Injection> parsed() {
+  List<Injection> parsed() {
     List<Injection> injections = new ArrayList<>();
     values(up).forEach(name -> injections.add(new Injection.NodeUp(node("--node-up", name))));
     values(down).forEach(name -> injections.add(new Injection.NodeDown(node("--node-down", name))));

@@ -5,10 +5,9 @@ import ha.api.ApiJson;
 import ha.api.ClusterSituation;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
-import ha.cli.definitions.DefinitionsFile;
-import ha.cli.input.CibFile;
+import ha.cli.input.DefinitionsFile;
 import ha.cli.input.InputFile;
-import ha.cli.situation.Facts.Origin;
+import ha.cli.situation.SituationFacts.Origin;
 import ha.model.Shell;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
@@ -30,7 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads situations from files. */
-public final class SituationFiles {
+final class SituationFiles {
   private static final int LARGEST_MIB = 512;
   private static final String SAVED =
       "what hactl simulate --save wrote, or a snapshot as JSON:"
@@ -46,14 +45,14 @@ public final class SituationFiles {
    * @param date as of when to decide, if the user named it; else the file's moment, or now
    * @param context whose clock and time zone count where a file names none
    */
-  public SituationFiles(Optional<Instant> date, Context context) {
+  SituationFiles(Optional<Instant> date, Context context) {
     this.date = date;
     this.now = context.now();
     this.context = context;
   }
 
   /** What a file's situation is called. */
-  public static String name(Path file) {
+  static String name(Path file) {
     String name = String.valueOf(file.getFileName());
     return name.equals("-")
         ? "stdin"
@@ -65,15 +64,22 @@ public final class SituationFiles {
    *
    * @throws CommandFailure if it cannot be read
    */
-  public Facts ofCib(Path file) {
-    InputFile read = CibFile.read(file.toString(), context);
+  SituationFacts ofCib(Path file) {
+    InputFile read =
+        InputFile.read(
+            file.toString(),
+            "what cibadmin --query prints",
+            LARGEST_MIB,
+            context,
+            FileFormat.CIB,
+            FileFormat.CRM_SHELL);
     try {
       var in = new ByteArrayInputStream(read.content());
       Cib cib = CibReader.read(read.label(), in, context.surroundings().zone());
       Instant at = date.or(cib::executionDate).orElse(now);
       // What crm configure show prints has no state.
       boolean stateless = FileFormat.of(read.content()).equals(Optional.of(FileFormat.CRM_SHELL));
-      return new Facts(
+      return new SituationFacts(
           name(file),
           cib.definitions(),
           stateless ? WhatIf.allUp(cib.definitions()) : cib.snapshot(),
@@ -93,13 +99,13 @@ public final class SituationFiles {
    *
    * @throws CommandFailure if a file cannot be read
    */
-  public Facts ofDefinitions(String file, Optional<Path> state) {
+  SituationFacts ofDefinitions(String file, Optional<Path> state) {
     DefinitionsFile text = DefinitionsFile.read(file, context);
     ReadResult read = new YamlReader().lenient().read(text.label(), text.text());
     Definitions all = read.definitions().orElseThrow(() -> broken(text.label(), read));
     Definitions definitions = all.withoutWitnesses();
     Optional<Saved> saved = state.map(this::saved);
-    return new Facts(
+    return new SituationFacts(
         name(Path.of(file)),
         definitions,
         saved.map(Saved::snapshot).orElseGet(() -> WhatIf.allUp(definitions)),
@@ -125,7 +131,7 @@ public final class SituationFiles {
    *
    * @throws CommandFailure if it cannot be read, or holds a state without definitions
    */
-  public Facts ofSaved(Path file) {
+  SituationFacts ofSaved(Path file) {
     ClusterSituation whole =
         saved(file)
             .whole()
@@ -136,7 +142,7 @@ public final class SituationFiles {
                     file.toString(),
                     "a file that hactl simulate --save wrote",
                     "name the definitions too: -f cluster.yaml"));
-    return Facts.of(name(file), whole, date);
+    return SituationFacts.of(name(file), whole, date);
   }
 
   /** A state, or more than that. */

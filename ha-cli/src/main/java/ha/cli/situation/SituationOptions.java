@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Options that say where a situation comes from. Without any, it is that of the cluster. */
-public final class SituationOptions {
+final class SituationOptions {
   private final OptionSpec cibs =
       OptionSpec.builder("--cib")
           .arity("1..*")
@@ -47,12 +47,12 @@ public final class SituationOptions {
           .build();
 
   /** Makes these options of a command. */
-  public void addTo(CommandSpec spec) {
+  void addTo(CommandSpec spec) {
     spec.addOption(cibs).addOption(file).addOption(snapshot).addOption(date);
   }
 
   /** Whether neither a file nor a moment is named: what the daemon has decided is the answer. */
-  public boolean isLive() {
+  boolean isLive() {
     return cibs.getValue() == null
         && file.getValue() == null
         && snapshot.getValue() == null
@@ -64,7 +64,7 @@ public final class SituationOptions {
    *
    * @throws CommandFailure if both are
    */
-  public List<Path> cibs() {
+  List<Path> cibs() {
     List<Path> named = cibs.getValue();
     if (named == null) {
       return List.of();
@@ -79,7 +79,7 @@ public final class SituationOptions {
   }
 
   /** Reads files as of the moment that was named. */
-  public SituationFiles files(Context context) {
+  SituationFiles files(Context context) {
     return new SituationFiles(moment(), context);
   }
 
@@ -88,7 +88,7 @@ public final class SituationOptions {
    *
    * @throws CommandFailure if it cannot be read, or several are named
    */
-  public Facts one(Context context) {
+  SituationFacts one(Context context) {
     List<Path> files = cibs();
     if (files.size() > 1) {
       throw wrong("--cib names " + files.size() + " files", "one file");
@@ -104,9 +104,9 @@ public final class SituationOptions {
     return state != null ? files(context).ofSaved(state) : live(context);
   }
 
-  private Facts live(Context context) {
+  private SituationFacts live(Context context) {
     ClusterSituation answer = new Session(context).ask(Endpoints.SITUATION).situation();
-    return Facts.of(answer.definitions().cluster().name(), answer, moment());
+    return SituationFacts.of(answer.definitions().cluster().name(), answer, moment());
   }
 
   private Optional<Instant> moment() {

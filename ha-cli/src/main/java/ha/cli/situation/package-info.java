@@ -1,6 +1,7 @@
 /**
- * Where a situation comes from: the cluster as it is, a saved one, a file of definitions, or
- * Pacemaker's. Nothing here decides or changes anything.
+ * Situations: where one comes from (the cluster as it is, a saved one, a file of definitions, or
+ * Pacemaker's), what the policy engine would do in it ({@code hactl simulate}) and why ({@code
+ * hactl explain}). Nothing here changes anything.
  */
 @NullMarked
 package ha.cli.situation;

@@ -49,7 +49,7 @@ final class ResourcesView {
   }
 
   private List<ResourceStatus> shown(List<ResourceStatus> resources) {
-    return resources.stream().filter(r -> !part || !Located.activeOn(r).isEmpty()).toList();
+    return resources.stream().filter(r -> !part || !StatusLookup.activeOn(r).isEmpty()).toList();
   }
 
   /**
@@ -120,9 +120,11 @@ final class ResourcesView {
   }
 
   private Line group(ResourceStatus group) {
-    SortedSet<NodeName> nodes = Located.activeOn(group);
+    SortedSet<NodeName> nodes = StatusLookup.activeOn(group);
     long active =
-        group.children().stream().filter(member -> !Located.activeOn(member).isEmpty()).count();
+        group.children().stream()
+            .filter(member -> !StatusLookup.activeOn(member).isEmpty())
+            .count();
     if (active == 0) {
       return nowhere(group);
     }
@@ -132,7 +134,7 @@ final class ResourcesView {
   }
 
   private Line clone(ResourceStatus clone) {
-    SortedSet<NodeName> nodes = Located.activeOn(clone);
+    SortedSet<NodeName> nodes = StatusLookup.activeOn(clone);
     if (nodes.isEmpty()) {
       return Line.of(Tone.FAINT, "clone ").plus(nowhere(clone));
     }
@@ -142,7 +144,7 @@ final class ResourcesView {
   /** What is active on no node that is known: stopped, rightly or not, or nobody can tell. */
   private Line nowhere(ResourceStatus resource) {
     boolean wanted = resource.targetRole() != Role.STOPPED;
-    return Located.instances(resource).stream()
+    return StatusLookup.instances(resource).stream()
         .filter(i -> i.state() == State.UNKNOWN)
         .findFirst()
         .map(i -> stateAndNode(i, wanted))

@@ -30,7 +30,7 @@ public final class StatusView {
   public StatusView(
       ClusterStatus status, Optional<NodeName> only, Supplier<ZoneId> zone, boolean wide) {
     this.status = status;
-    this.shown = only.map(node -> Located.about(status, node)).orElse(status);
+    this.shown = only.map(node -> StatusLookup.about(status, node)).orElse(status);
     this.part = only.isPresent();
     this.zone = zone;
     this.wide = wide;

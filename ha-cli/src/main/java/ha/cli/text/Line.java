@@ -22,11 +22,11 @@ public record Line(List<Span> spans) {
   /** A run of one tone. */
   public record Span(Tone tone, String text) {
     public Span {
-      text = Plain.of(text);
+      text = PrintableText.of(text);
     }
 
     int width() {
-      return Plain.width(text);
+      return PrintableText.width(text);
     }
   }
 
@@ -132,7 +132,7 @@ public record Line(List<Span> spans) {
           current = current.width() < limit ? current.plus(span.tone(), " ") : current;
         } else {
           run.appendCodePoint(c);
-          if (word.width() + Plain.width(run.toString()) >= limit) {
+          if (word.width() + PrintableText.width(run.toString()) >= limit) {
             word = word.plus(span.tone(), run.toString());
             run.setLength(0);
             endWord();

@@ -31,7 +31,7 @@ final class AutostartedMachines {
    *
    * @param known what is managed is known, so that others are nobody's concern
    */
-  static List<Concern> of(FactSource ground, boolean known, List<Primitive> resources) {
+  static List<Concern> of(FactSource source, boolean known, List<Primitive> resources) {
     Set<String> managed = new HashSet<>();
     for (Primitive resource : resources) {
       if (AGENTS.contains(resource.agent().toString())) {
@@ -42,13 +42,13 @@ final class AutostartedMachines {
       }
     }
     List<Concern> found = new ArrayList<>();
-    for (Path link : ground.in(ground.at("/etc/xen/auto"))) {
+    for (Path link : source.in(source.at("/etc/xen/auto"))) {
       if (!known || managed.contains(plain(link)) || managed.contains(plain(target(link)))) {
         found.add(twice(known, "xendomains", plain(link), "rm /etc/xen/auto/" + last(link)));
       }
     }
     LIBVIRT.forEach((driver, address) -> {
-      for (Path link : ground.in(ground.at("/etc/libvirt/" + driver + "/autostart"))) {
+      for (Path link : source.in(source.at("/etc/libvirt/" + driver + "/autostart"))) {
         String name = plain(link);
         if (link.toString().endsWith(".xml") && (!known || managed.contains(name))) {
           String remedy = "virsh -c " + address + " autostart --disable " + name;
@@ -56,7 +56,7 @@ final class AutostartedMachines {
         }
       }
     });
-    ground.text(ground.at("/etc/pve/ha/resources.cfg")).stream()
+    source.text(source.at("/etc/pve/ha/resources.cfg")).stream()
         .flatMap(text -> PROXMOX.matcher(text).results())
         .map(guest -> guest.group(1) + ":" + guest.group(2))
         .forEach(guest ->

@@ -29,8 +29,8 @@ interface BmcDriver {
   default OwnBmc look() {
     Optional<String> guid =
         ask(APPLICATION, GET_SYSTEM_GUID)
-            .filter(g -> g.length >= MachineNumber.BYTES)
-            .map(g -> HexFormat.of().formatHex(g, 0, MachineNumber.BYTES));
+            .filter(g -> g.length >= MachineUuid.BYTES)
+            .map(g -> HexFormat.of().formatHex(g, 0, MachineUuid.BYTES));
     for (int channel = 1; channel <= LAST_CHANNEL; channel++) {
       Optional<byte[]> info = ask(APPLICATION, GET_CHANNEL_INFO, channel);
       if (info.isPresent() && info.get().length > 1 && (info.get()[1] & 0x7f) == LAN) {

@@ -91,8 +91,8 @@ public final class BmcTrial {
     return owner
         .bmc()
         .flatMap(MachineFacts.OwnBmc::guid)
-        .flatMap(MachineNumber::of)
-        .filter(own -> MachineNumber.of(told).isPresent())
+        .flatMap(MachineUuid::of)
+        .filter(own -> MachineUuid.of(told).isPresent())
         .map(own ->
             Concern.warns(
                 bmc + " has another number than the one that " + owner.name() + " finds in itself",
@@ -102,12 +102,12 @@ public final class BmcTrial {
   }
 
   private static boolean is(String told, MachineFacts machine) {
-    return MachineNumber.of(told).stream()
+    return MachineUuid.of(told).stream()
         .anyMatch(number ->
             Stream.concat(
                     machine.uuid().stream(),
                     machine.bmc().flatMap(MachineFacts.OwnBmc::guid).stream())
-                .flatMap(known -> MachineNumber.of(known).stream())
+                .flatMap(known -> MachineUuid.of(known).stream())
                 .anyMatch(number::sameAs));
   }
 }

@@ -11,14 +11,14 @@ import java.util.Optional;
 final class BootMounts {
   private BootMounts() {}
 
-  static List<Concern> of(FactSource ground, List<Primitive> resources) {
+  static List<Concern> of(FactSource source, List<Primitive> resources) {
     List<MountedFileSystem> managed =
         resources.stream().flatMap(r -> MountedFileSystem.of(r).stream()).toList();
     List<Concern> found = new ArrayList<>();
     List<String> lines =
         managed.isEmpty()
             ? List.of()
-            : ground.text(ground.at("/etc/fstab")).map(t -> t.lines().toList()).orElse(List.of());
+            : source.text(source.at("/etc/fstab")).map(t -> t.lines().toList()).orElse(List.of());
     for (int i = 0; i < lines.size(); i++) {
       String[] fields = lines.get(i).strip().split("\\s+");
       if (fields.length < 3 || fields[0].startsWith("#")) {

@@ -18,18 +18,18 @@ final class DrbdPromotion {
 
   private DrbdPromotion() {}
 
-  static List<Concern> of(FactSource ground, List<Primitive> resources) {
+  static List<Concern> of(FactSource source, List<Primitive> resources) {
     List<Concern> found = new ArrayList<>();
     boolean nine =
-        ground
-            .text(ground.at("/sys/module/drbd/version"))
+        source
+            .text(source.at("/sys/module/drbd/version"))
             .filter(version -> !version.startsWith("8"))
             .isPresent();
     resources.stream()
         .flatMap(r -> DrbdVolumes.name(r).stream())
         .distinct()
         .forEach(volume -> {
-          Optional<String> dump = ground.says("drbdadm", "dump", volume);
+          Optional<String> dump = source.says("drbdadm", "dump", volume);
           if (dump.isEmpty()) {
             found.add(
                 Concern.unseen(

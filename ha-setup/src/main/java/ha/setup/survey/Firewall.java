@@ -30,30 +30,30 @@ public final class Firewall {
     return opening(FactSource.here(), port, protocol);
   }
 
-  static Optional<String> opening(FactSource ground, int port, Protocol protocol) {
-    return opening(ground, port, protocol, true);
+  static Optional<String> opening(FactSource source, int port, Protocol protocol) {
+    return opening(source, port, protocol, true);
   }
 
   /** The same where something is known to filter. */
-  static String open(FactSource ground, int port) {
-    return opening(ground, port, Protocol.UDP, false)
+  static String open(FactSource source, int port) {
+    return opening(source, port, Protocol.UDP, false)
         .orElse("let UDP port " + port + " through, whatever filters it there");
   }
 
   private static Optional<String> opening(
-      FactSource ground, int port, Protocol protocol, boolean onlyWhatRefuses) {
+      FactSource source, int port, Protocol protocol, boolean onlyWhatRefuses) {
     String what = port + "/" + protocol;
-    if (ground.says("firewall-cmd", "--state").isPresent()) {
+    if (source.says("firewall-cmd", "--state").isPresent()) {
       return Optional.of(
           "firewall-cmd --permanent --add-port=" + what + " && firewall-cmd --reload");
     }
-    if (ground
-        .text(ground.at("/etc/ufw/ufw.conf"))
+    if (source
+        .text(source.at("/etc/ufw/ufw.conf"))
         .filter(text -> text.lines().anyMatch(l -> l.strip().equalsIgnoreCase("ENABLED=yes")))
         .isPresent()) {
       return Optional.of("ufw allow " + what);
     }
-    return ground
+    return source
         .says("nft", "list", "ruleset")
         .flatMap(rules -> input(rules, onlyWhatRefuses))
         .map(chain ->

@@ -30,13 +30,13 @@ public final class LinkTrial implements AutoCloseable {
 
   private final String node;
   private final int port;
-  private final FactSource ground;
-  private final List<TriedLink> links;
+  private final FactSource source;
+  private final List<LinkTrialSocket> links;
 
-  private LinkTrial(String node, int port, FactSource ground, List<TriedLink> links) {
+  private LinkTrial(String node, int port, FactSource source, List<LinkTrialSocket> links) {
     this.node = node;
     this.port = port;
-    this.ground = ground;
+    this.source = source;
     this.links = links;
   }
 
@@ -77,12 +77,12 @@ public final class LinkTrial implements AutoCloseable {
     return open(FactSource.here(), node, own, port, token);
   }
 
-  static LinkTrial open(FactSource ground, String node, List<String> own, int port, String token) {
-    List<TriedLink> links = new ArrayList<>();
+  static LinkTrial open(FactSource source, String node, List<String> own, int port, String token) {
+    List<LinkTrialSocket> links = new ArrayList<>();
     for (String address : own) {
-      links.add(TriedLink.listen(address, port, token + "/" + links.size()));
+      links.add(LinkTrialSocket.listen(address, port, token + "/" + links.size()));
     }
-    return new LinkTrial(node, port, ground, links);
+    return new LinkTrial(node, port, source, links);
   }
 
   /**
@@ -98,14 +98,14 @@ public final class LinkTrial implements AutoCloseable {
         links.get(i).begin(selector, peers.get(i), port);
       }
       while (System.nanoTime() < end && farewells > 0) {
-        links.forEach(TriedLink::send);
+        links.forEach(LinkTrialSocket::send);
         long next = System.nanoTime() + PACE.toNanos();
         for (long left = PACE.toMillis(); left > 0; left = (next - System.nanoTime()) / 1_000_000) {
           selector.select(left);
           selector.selectedKeys().clear();
-          links.forEach(TriedLink::receive);
+          links.forEach(LinkTrialSocket::receive);
         }
-        farewells -= links.stream().allMatch(TriedLink::isKnown) ? 1 : 0;
+        farewells -= links.stream().allMatch(LinkTrialSocket::isKnown) ? 1 : 0;
       }
     } catch (IOException e) {
       links.forEach(link -> link.failed(e));
@@ -113,8 +113,8 @@ public final class LinkTrial implements AutoCloseable {
     return new Heard(
         node,
         port,
-        Firewall.open(ground, port),
-        links.stream().map(link -> link.heard(Neighbours.answers(ground, link.peer()))).toList());
+        Firewall.open(source, port),
+        links.stream().map(link -> link.heard(Neighbours.answers(source, link.peer()))).toList());
   }
 
   /** What is wrong with the links, from what both heard. */
@@ -124,6 +124,6 @@ public final class LinkTrial implements AutoCloseable {
 
   @Override
   public void close() {
-    links.forEach(TriedLink::close);
+    links.forEach(LinkTrialSocket::close);
   }
 }

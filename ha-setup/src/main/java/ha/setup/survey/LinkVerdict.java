@@ -68,7 +68,7 @@ final class LinkVerdict {
   /** From {@code sender} to whoever heard, or did not. */
   private static Optional<Concern> direction(int i, String sender, Heard at, OverLink link) {
     String way = "link " + i + ": from " + sender + " (" + link.peer() + ") to " + at.node();
-    if (link.trouble().equals(TriedLink.PORT_TAKEN)) {
+    if (link.trouble().equals(LinkTrialSocket.PORT_TAKEN)) {
       return Optional.of(
           Concern.unseen(
               way + " could not be tried, for the daemon or another program has the port there",

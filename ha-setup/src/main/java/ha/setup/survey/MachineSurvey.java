@@ -41,19 +41,19 @@ public record MachineSurvey(MachineFacts facts, List<Concern> concerns) {
     return of(FactSource.here(), config);
   }
 
-  static MachineSurvey of(FactSource ground, Path config) {
+  static MachineSurvey of(FactSource source, Path config) {
     List<Concern> concerns = new ArrayList<>();
-    String name = ground.text(ground.at("/proc/sys/kernel/hostname")).orElse("");
+    String name = source.text(source.at("/proc/sys/kernel/hostname")).orElse("");
     name(name).ifPresent(concerns::add);
-    Former former = Former.of(ground, config, name);
+    FormerSetupSurvey former = FormerSetupSurvey.of(source, config, name);
     concerns.addAll(former.concerns());
-    Optional<List<OwnAddress>> addresses = OwnNetworks.of(ground, moved(former.definitions()));
-    concerns.addAll(networks(ground, addresses));
-    List<WatchdogFound> watchdogs = Watchdogs.of(ground);
-    concerns.addAll(Watchdogs.concerns(ground, watchdogs));
+    Optional<List<OwnAddress>> addresses = OwnNetworks.of(source, moved(former.definitions()));
+    concerns.addAll(networks(source, addresses));
+    List<WatchdogFound> watchdogs = Watchdogs.of(source);
+    concerns.addAll(Watchdogs.concerns(source, watchdogs));
     Optional<OwnBmc> bmc = bmc();
     if (bmc.isEmpty()) {
-      concerns.addAll(withoutDriver(ground));
+      concerns.addAll(withoutDriver(source));
     }
     long free = room(former.state());
     room(former.state(), free).ifPresent(concerns::add);
@@ -64,7 +64,7 @@ public record MachineSurvey(MachineFacts facts, List<Concern> concerns) {
             build.version(),
             build.needs(),
             build.knows(),
-            ground.text(ground.at("/sys/class/dmi/id/product_uuid")),
+            source.text(source.at("/sys/class/dmi/id/product_uuid")),
             addresses.orElse(List.of()),
             watchdogs,
             bmc,
@@ -103,7 +103,7 @@ public record MachineSurvey(MachineFacts facts, List<Concern> concerns) {
     }
   }
 
-  private static List<Concern> networks(FactSource ground, Optional<List<OwnAddress>> addresses) {
+  private static List<Concern> networks(FactSource source, Optional<List<OwnAddress>> addresses) {
     if (addresses.isEmpty()) {
       return List.of(
           Concern.unseen("the addresses of this machine cannot be read", "apt install iproute2"));
@@ -122,7 +122,7 @@ public record MachineSurvey(MachineFacts facts, List<Concern> concerns) {
               "connect the machines by a second cable, with addresses of its own"));
     }
     Set<String> cables = new TreeSet<>();
-    links.forEach(link -> cables.addAll(OwnNetworks.cables(ground, link.port())));
+    links.forEach(link -> cables.addAll(OwnNetworks.cables(source, link.port())));
     if (links.size() > 1 && cables.size() == 1) {
       concerns.add(
           Concern.warns(
@@ -158,8 +158,8 @@ public record MachineSurvey(MachineFacts facts, List<Concern> concerns) {
   }
 
   /** Firmware tells of a BMC in a table of type 38 (SMBIOS 7.39), driver or not. */
-  private static List<Concern> withoutDriver(FactSource ground) {
-    return Files.exists(ground.at("/sys/firmware/dmi/entries/38-0"))
+  private static List<Concern> withoutDriver(FactSource source) {
+    return Files.exists(source.at("/sys/firmware/dmi/entries/38-0"))
         ? List.of(
             Concern.unseen(
                 "this machine has a BMC, but the kernel's driver for it cannot be asked",

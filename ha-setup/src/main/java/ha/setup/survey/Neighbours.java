@@ -9,8 +9,8 @@ final class Neighbours {
   private Neighbours() {}
 
   /** False only where the kernel has asked in vain. */
-  static boolean answers(FactSource ground, String address) {
-    return ground
+  static boolean answers(FactSource source, String address) {
+    return source
         .says("ip", "neighbour", "show", "to", address)
         .filter(shown -> SILENT.matcher(shown).find())
         .isEmpty();

@@ -100,17 +100,17 @@ public final class OtherManagers {
     return of(FactSource.here(), definitions);
   }
 
-  static List<Concern> of(FactSource ground, Optional<Definitions> definitions) {
+  static List<Concern> of(FactSource source, Optional<Definitions> definitions) {
     List<Primitive> resources = definitions.map(Definitions::primitives).orElse(List.of());
-    List<Concern> concerns = new ArrayList<>(units(ground, definitions, resources));
-    concerns.addAll(AutostartedMachines.of(ground, definitions.isPresent(), resources));
-    concerns.addAll(BootMounts.of(ground, resources));
-    concerns.addAll(DrbdPromotion.of(ground, resources));
+    List<Concern> concerns = new ArrayList<>(units(source, definitions, resources));
+    concerns.addAll(AutostartedMachines.of(source, definitions.isPresent(), resources));
+    concerns.addAll(BootMounts.of(source, resources));
+    concerns.addAll(DrbdPromotion.of(source, resources));
     return concerns;
   }
 
   private static List<Concern> units(
-      FactSource ground, Optional<Definitions> definitions, List<Primitive> resources) {
+      FactSource source, Optional<Definitions> definitions, List<Primitive> resources) {
     Map<String, List<String>> managed = new LinkedHashMap<>();
     for (Primitive resource : resources) {
       units(resource)
@@ -122,7 +122,7 @@ public final class OtherManagers {
             .toList();
     List<String> words = new ArrayList<>(List.of("show", PROPERTIES, "--"));
     words.addAll(names);
-    Optional<String> shown = ground.says("systemctl", words.toArray(String[]::new));
+    Optional<String> shown = source.says("systemctl", words.toArray(String[]::new));
     List<Optional<UnitState>> states =
         shown.stream()
             .flatMap(text -> Stream.of(text.strip().split("\n\\s*\n")))

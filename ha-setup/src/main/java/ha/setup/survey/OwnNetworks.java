@@ -1,7 +1,7 @@
 package ha.setup.survey;
 
+import ha.setup.survey.IpInterface.Address;
 import ha.setup.survey.MachineFacts.OwnAddress;
-import ha.setup.survey.PortText.Held;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,14 +21,14 @@ final class OwnNetworks {
   /** Of the links by which the kernel shows what a port stands on. */
   private static final String BELOW = "lower_";
 
-  private final FactSource ground;
+  private final FactSource source;
   private final Set<String> moved;
 
   /** Which address each port has as a link already. */
   private final Map<String, String> links = new HashMap<>();
 
-  private OwnNetworks(FactSource ground, Set<String> moved) {
-    this.ground = ground;
+  private OwnNetworks(FactSource source, Set<String> moved) {
+    this.source = source;
     this.moved = moved;
   }
 
@@ -38,13 +38,13 @@ final class OwnNetworks {
    * @param moved addresses that the cluster moves
    * @return empty if they cannot be read
    */
-  static Optional<List<OwnAddress>> of(FactSource ground, Set<String> moved) {
-    OwnNetworks networks = new OwnNetworks(ground, moved);
-    return ground
+  static Optional<List<OwnAddress>> of(FactSource source, Set<String> moved) {
+    OwnNetworks networks = new OwnNetworks(source, moved);
+    return source
         .says("ip", "-json", "address", "show")
         .map(json -> {
           List<OwnAddress> all = new ArrayList<>();
-          PortText.read(json).stream()
+          IpInterface.read(json).stream()
               .filter(port -> !port.is("LOOPBACK"))
               .forEach(port -> all.addAll(networks.on(port)));
           all.sort(Comparator.comparing(a -> a.unfit().isPresent()));
@@ -52,10 +52,10 @@ final class OwnNetworks {
         });
   }
 
-  private List<OwnAddress> on(PortText port) {
+  private List<OwnAddress> on(IpInterface port) {
     List<OwnAddress> found = new ArrayList<>();
     String name = String.valueOf(port.name());
-    for (Held held : port.addresses() == null ? List.<Held>of() : port.addresses()) {
+    for (Address held : port.addresses() == null ? List.<Address>of() : port.addresses()) {
       String address = held.local();
       if (address != null) {
         int prefix = held.prefix() == null ? 0 : held.prefix();
@@ -72,7 +72,7 @@ final class OwnNetworks {
   }
 
   private Optional<String> unfit(
-      PortText port, String name, Held held, String address, int prefix) {
+      IpInterface port, String name, Address held, String address, int prefix) {
     if ("link".equals(held.scope())) {
       return Optional.of("is known on " + name + " alone");
     }
@@ -99,21 +99,21 @@ final class OwnNetworks {
 
   /** Whether it is a bridge or tunnel that ends in this machine. */
   private boolean forGuests(String name) {
-    Path port = ground.at("/sys/class/net/" + name);
+    Path port = source.at("/sys/class/net/" + name);
     return Files.exists(port.resolve("tun_flags"))
         || (Files.exists(port.resolve("bridge")) && !leadsOut(port, DEEPEST));
   }
 
   /** The ports without any below them that packets of this one go through. */
-  static Set<String> cables(FactSource ground, String name) {
+  static Set<String> cables(FactSource source, String name) {
     Set<String> cables = new TreeSet<>();
-    collect(ground, name, DEEPEST, cables);
+    collect(source, name, DEEPEST, cables);
     return cables;
   }
 
-  private static void collect(FactSource ground, String name, int floors, Set<String> cables) {
+  private static void collect(FactSource source, String name, int floors, Set<String> cables) {
     List<String> below =
-        ground.in(ground.at("/sys/class/net/" + name)).stream()
+        source.in(source.at("/sys/class/net/" + name)).stream()
             .map(entry -> entry.getFileName().toString())
             .filter(entry -> entry.startsWith(BELOW))
             .map(entry -> entry.substring(BELOW.length()))
@@ -121,14 +121,14 @@ final class OwnNetworks {
     if (below.isEmpty() || floors == 0) {
       cables.add(name);
     } else {
-      below.forEach(port -> collect(ground, port, floors - 1, cables));
+      below.forEach(port -> collect(source, port, floors - 1, cables));
     }
   }
 
   private boolean leadsOut(Path port, int floors) {
     return Files.exists(port.resolve("device"))
         || (floors > 0
-            && ground.in(port).stream()
+            && source.in(port).stream()
                 .filter(below -> below.getFileName().toString().startsWith(BELOW))
                 .anyMatch(below -> leadsOut(below, floors - 1)));
   }

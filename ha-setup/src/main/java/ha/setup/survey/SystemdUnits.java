@@ -9,8 +9,8 @@ public final class SystemdUnits {
     return known(FactSource.here(), unit);
   }
 
-  static boolean known(FactSource ground, String unit) {
-    return ground
+  static boolean known(FactSource source, String unit) {
+    return source
         .says("systemctl", "show", "--property=LoadState", "--value", "--", unit)
         .filter(state -> state.strip().equals("not-found"))
         .isEmpty();

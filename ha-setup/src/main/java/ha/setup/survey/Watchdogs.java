@@ -23,13 +23,13 @@ final class Watchdogs {
   private Watchdogs() {}
 
   /** Free ones first, of those in hardware first. */
-  static List<WatchdogFound> of(FactSource ground) {
-    List<Path> watchdogs = ground.in(ground.at("/sys/class/watchdog"));
-    Map<String, String> users = watchdogs.isEmpty() ? Map.of() : users(ground);
+  static List<WatchdogFound> of(FactSource source) {
+    List<Path> watchdogs = source.in(source.at("/sys/class/watchdog"));
+    Map<String, String> users = watchdogs.isEmpty() ? Map.of() : users(source);
     List<WatchdogFound> found = new ArrayList<>();
     for (Path watchdog : watchdogs) {
       String device = "/dev/" + watchdog.getFileName();
-      boolean runs = ground.text(watchdog.resolve("state")).filter("active"::equals).isPresent();
+      boolean runs = source.text(watchdog.resolve("state")).filter("active"::equals).isPresent();
       Optional<String> user =
           Optional.ofNullable(users.get(device))
               .or(() ->
@@ -38,7 +38,7 @@ final class Watchdogs {
                       : Optional.empty())
               .or(() -> runs ? Optional.of("another program") : Optional.empty());
       found.add(
-          new WatchdogFound(device, ground.text(watchdog.resolve("identity")).orElse(""), user));
+          new WatchdogFound(device, source.text(watchdog.resolve("identity")).orElse(""), user));
     }
     found.sort(
         Comparator.<WatchdogFound, Boolean>comparing(w -> w.user().isPresent())
@@ -47,14 +47,14 @@ final class Watchdogs {
   }
 
   /** Which program has which of them open; only root sees those of others. */
-  private static Map<String, String> users(FactSource ground) {
+  private static Map<String, String> users(FactSource source) {
     Map<String, String> users = new HashMap<>();
-    for (Path process : ground.in(ground.at("/proc"))) {
+    for (Path process : source.in(source.at("/proc"))) {
       if (process.getFileName().toString().matches("[0-9]+")) {
-        for (Path file : ground.in(process.resolve("fd"))) {
+        for (Path file : source.in(process.resolve("fd"))) {
           target(file)
               .filter(t -> t.startsWith("/dev/watchdog"))
-              .ifPresent(t -> users.put(t, ground.text(process.resolve("comm")).orElse("?")));
+              .ifPresent(t -> users.put(t, source.text(process.resolve("comm")).orElse("?")));
         }
       }
     }
@@ -70,13 +70,13 @@ final class Watchdogs {
   }
 
   /** What to say of them. */
-  static List<Concern> concerns(FactSource ground, List<WatchdogFound> watchdogs) {
+  static List<Concern> concerns(FactSource source, List<WatchdogFound> watchdogs) {
     if (watchdogs.isEmpty()) {
       return List.of(
           Concern.warns(
               "there is no watchdog, so nothing resets this machine when its daemon hangs;"
                   + " one is recommended, but you can go on without",
-              "modprobe softdog && " + atEachBoot(ground)));
+              "modprobe softdog && " + atEachBoot(source)));
     }
     WatchdogFound best = watchdogs.getFirst();
     return best.user().filter(user -> !OURS.contains(user)).stream()
@@ -88,11 +88,11 @@ final class Watchdogs {
   }
 
   /** Ubuntu's kernels come with a list of what systemd must not load by itself. */
-  private static String atEachBoot(FactSource ground) {
+  private static String atEachBoot(FactSource source) {
     boolean denied =
         Stream.of("/lib/modprobe.d", "/etc/modprobe.d")
-            .flatMap(directory -> ground.in(ground.at(directory)).stream())
-            .flatMap(file -> ground.text(file).stream())
+            .flatMap(directory -> source.in(source.at(directory)).stream())
+            .flatMap(file -> source.text(file).stream())
             .flatMap(String::lines)
             .anyMatch(line -> line.strip().equals("blacklist softdog"));
     return denied

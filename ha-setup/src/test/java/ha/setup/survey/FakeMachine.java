@@ -17,7 +17,7 @@ record FakeMachine(Path root, Map<String, String> programs) implements Commands 
     return new FakeMachine(root, new TreeMap<>());
   }
 
-  FactSource ground() {
+  FactSource source() {
     return new FactSource(root, this);
   }
 

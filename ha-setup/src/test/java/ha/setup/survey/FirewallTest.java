@@ -35,27 +35,27 @@ class FirewallTest {
   @Test
   void chainThatRefusesNothingNeedsNoCommand() {
     machine.says("nft list ruleset", CHAINS.replace("drop", "accept"));
-    assertThat(Firewall.opening(machine.ground(), 7806, Protocol.TCP)).isEmpty();
+    assertThat(Firewall.opening(machine.source(), 7806, Protocol.TCP)).isEmpty();
 
     machine.says("nft list ruleset", CHAINS);
-    assertThat(Firewall.opening(machine.ground(), 7806, Protocol.TCP))
+    assertThat(Firewall.opening(machine.source(), 7806, Protocol.TCP))
         .hasValueSatisfying(command ->
             assertThat(command).startsWith("nft insert rule inet filter input tcp dport 7806 "));
   }
 
   @Test
   void eachIsOpenedByItsOwnTool() throws IOException {
-    assertThat(Firewall.open(machine.ground(), 7805)).startsWith("let UDP port 7805 through");
+    assertThat(Firewall.open(machine.source(), 7805)).startsWith("let UDP port 7805 through");
 
     machine.says("nft list ruleset", CHAINS);
-    assertThat(Firewall.open(machine.ground(), 7805))
+    assertThat(Firewall.open(machine.source(), 7805))
         .startsWith("nft insert rule inet filter input udp dport 7805 accept #");
 
     machine.file("/etc/ufw/ufw.conf", "# comment\nENABLED=yes\nLOGLEVEL=low\n");
-    assertThat(Firewall.open(machine.ground(), 7805)).isEqualTo("ufw allow 7805/udp");
+    assertThat(Firewall.open(machine.source(), 7805)).isEqualTo("ufw allow 7805/udp");
 
     machine.says("firewall-cmd --state", "running\n");
-    assertThat(Firewall.open(machine.ground(), 7805))
+    assertThat(Firewall.open(machine.source(), 7805))
         .isEqualTo("firewall-cmd --permanent --add-port=7805/udp && firewall-cmd --reload");
   }
 }

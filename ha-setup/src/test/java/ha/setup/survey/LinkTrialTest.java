@@ -18,7 +18,7 @@ class LinkTrialTest {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final List<String> ALICE = List.of("127.0.7.1", "127.0.8.1");
   private static final List<String> BOB = List.of("127.0.7.2", "127.0.8.2");
-  private final FactSource ground = FakeMachine.in(Path.of("/nowhere")).ground();
+  private final FactSource source = FakeMachine.in(Path.of("/nowhere")).source();
 
   private static int freePort() throws IOException {
     try (DatagramSocket socket = new DatagramSocket(0, InetAddress.ofLiteral("127.0.7.1"))) {
@@ -27,8 +27,8 @@ class LinkTrialTest {
   }
 
   private List<Concern> tried(int port, Duration limit) {
-    try (LinkTrial alice = LinkTrial.open(ground, "alice", ALICE, port, "token");
-        LinkTrial bob = LinkTrial.open(ground, "bob", BOB, port, "token")) {
+    try (LinkTrial alice = LinkTrial.open(source, "alice", ALICE, port, "token");
+        LinkTrial bob = LinkTrial.open(source, "bob", BOB, port, "token")) {
       CompletableFuture<Heard> atBob = CompletableFuture.supplyAsync(() -> bob.run(ALICE, limit));
       return LinkTrial.judge(alice.run(BOB, limit), atBob.join());
     }

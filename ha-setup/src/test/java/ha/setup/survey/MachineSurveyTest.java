@@ -64,7 +64,7 @@ class MachineSurveyTest {
   }
 
   private MachineSurvey look() {
-    return MachineSurvey.of(machine.ground(), CONFIG);
+    return MachineSurvey.of(machine.source(), CONFIG);
   }
 
   private List<String> links() {

@@ -63,7 +63,7 @@ class OtherManagersTest {
             ? Optional.empty()
             : new YamlReader().lenient().read("test", yaml).definitions();
     assertThat(definitions.isEmpty()).isEqualTo(yaml.isEmpty());
-    return OtherManagers.of(machine.ground(), definitions);
+    return OtherManagers.of(machine.source(), definitions);
   }
 
   @Test

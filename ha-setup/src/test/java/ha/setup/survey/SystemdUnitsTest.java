@@ -13,8 +13,8 @@ class SystemdUnitsTest {
     FakeMachine machine =
         FakeMachine.in(root).says(show + "nginx", "loaded\n").says(show + "ngnix", "not-found\n");
 
-    assertThat(SystemdUnits.known(machine.ground(), "nginx")).isTrue();
-    assertThat(SystemdUnits.known(machine.ground(), "ngnix")).isFalse();
-    assertThat(SystemdUnits.known(machine.ground(), "not-asked")).isTrue();
+    assertThat(SystemdUnits.known(machine.source(), "nginx")).isTrue();
+    assertThat(SystemdUnits.known(machine.source(), "ngnix")).isFalse();
+    assertThat(SystemdUnits.known(machine.source(), "not-asked")).isTrue();
   }
 }

@@ -1,0 +1,36 @@
+package ha.api.metrics;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Metrics in the text format that Prometheus reads (version 0.0.4). Not thread-safe. */
+final class MetricFamilies {
+  private static final double MILLIS_PER_SECOND = 1000;
+
+  private final List<MetricFamily> all = new ArrayList<>();
+
+  MetricFamily gauge(String name, String help) {
+    return add(new MetricFamily(name, MetricFamily.Type.GAUGE, help));
+  }
+
+  MetricFamily counter(String name, String help) {
+    return add(new MetricFamily(name, MetricFamily.Type.COUNTER, help));
+  }
+
+  private MetricFamily add(MetricFamily family) {
+    all.add(family);
+    return family;
+  }
+
+  /** As Prometheus counts time. */
+  static double seconds(Instant moment) {
+    return moment.toEpochMilli() / MILLIS_PER_SECOND;
+  }
+
+  String text() {
+    StringBuilder text = new StringBuilder();
+    all.forEach(family -> family.writeTo(text));
+    return text.toString();
+  }
+}

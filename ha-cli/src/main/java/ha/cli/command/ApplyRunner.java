@@ -1,0 +1,170 @@
+package ha.cli.command;
+
+import ha.api.ApiError.Kind;
+import ha.api.ApplyAnswer;
+import ha.api.ApplyRequest;
+import ha.api.ClusterStatus;
+import ha.api.Endpoints;
+import ha.api.PlanSummary;
+import ha.api.ResourceStatus;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.input.DefinitionsFile;
+import ha.cli.input.FindingsView;
+import ha.cli.status.StatusLookup;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.cli.text.Phrases;
+import ha.model.ResourceId;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.yaml.Finding;
+import ha.model.yaml.YamlReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** New definitions: checked and planned first, then confirmed, committed and followed. */
+final class ApplyRunner {
+  private final Context context;
+  private final OrderOptions options;
+  private final OrderRunner runner;
+
+  ApplyRunner(Context context, OrderOptions options) {
+    this.context = context;
+    this.options = options;
+    this.runner = new OrderRunner(context, options);
+  }
+
+  /** What the definitions say and would cause; changes nothing. */
+  ApplyAnswer dryRun(DefinitionsFile file) {
+    return send(file, true, Optional.empty(), options.reason());
+  }
+
+  private ApplyAnswer send(DefinitionsFile file, boolean dry, Optional<Long> base, String reason) {
+    ApplyRequest request = new ApplyRequest(file.label(), file.text(), dry, base, reason);
+    return runner.session().ask(Endpoints.APPLY, request);
+  }
+
+  /** Shows what they would cause and does nothing. */
+  int showOnly(DefinitionsFile file) {
+    return endHere(file, dryRun(file));
+  }
+
+  /** Puts them in force. */
+  int apply(DefinitionsFile file, String reason) {
+    ApplyAnswer dry = dryRun(file);
+    if (!dry.valid() || dry.diff().isEmpty()) {
+      return endHere(file, dry);
+    }
+    if (!context.json()) {
+      context.print(show(context.page(), file, dry));
+    }
+    if (needsConsent(dry)) {
+      boolean interrupts = !dry.plan().downtime().isEmpty();
+      runner.confirm(interrupts ? List.of("This interrupts services.") : List.of(), "Apply?");
+    }
+    SortedSet<ResourceId> excused = StatusLookup.down(runner.session().status());
+    if (!excused.isEmpty()) {
+      excused.removeAll(redefinedBy(file));
+    }
+    ApplyAnswer done = send(file, false, Optional.of(dry.base()), reason);
+    if (done.revision().isEmpty()) {
+      return endHere(file, done);
+    }
+    String text = "revision " + done.revision().orElseThrow() + " is in force";
+    String accepted =
+        options.waits() ? "revision " + done.revision().orElseThrow() + " is accepted" : text;
+    return done.cursor()
+        .map(cursor ->
+            runner.follow(cursor, accepted, status -> verdict(excused, dry.plan(), status, text)))
+        .orElseThrow(() ->
+            new CommandFailure(
+                Kind.INTERNAL, "the daemon gave no cursor with " + text, "hactl status"));
+  }
+
+  /** Those that get another agent, other parameters or options; no plan tells if they stay down. */
+  private List<ResourceId> redefinedBy(DefinitionsFile file) {
+    return new YamlReader()
+        .lenient().read(file.label(), file.text()).definitions().stream()
+            .flatMap(next -> {
+              Set<List<Object>> before =
+                  runner.session().definitions().primitives().stream()
+                      .map(ApplyRunner::essence)
+                      .collect(Collectors.toSet());
+              return next.primitives().stream().filter(one -> !before.contains(essence(one)));
+            })
+            .map(Primitive::id)
+            .toList();
+  }
+
+  private static List<Object> essence(Primitive one) {
+    return List.of(one.id(), one.agent(), one.parameters(), one.options());
+  }
+
+  /** What a node lacks is among the findings, too: a script is told of it and goes on. */
+  private boolean needsConsent(ApplyAnswer dry) {
+    List<String> told = dry.findings().stream().map(Finding::message).toList();
+    List<String> risks = dry.plan().risks();
+    return !dry.plan().downtime().isEmpty()
+        || (runner.canAsk() ? !risks.isEmpty() : !told.containsAll(risks));
+  }
+
+  /**
+   * What these definitions changed has to run.
+   *
+   * @param excused was down before and is defined as before; unless something was to be done to it,
+   *     that is none of their doing
+   */
+  private static Verdict verdict(
+      SortedSet<ResourceId> excused, PlanSummary plan, ClusterStatus status, String text) {
+    SortedSet<ResourceId> down = StatusLookup.down(status);
+    SortedSet<ResourceId> touched =
+        plan.steps().stream()
+            .flatMap(step -> shown(new ResourceId(step.subject()), status).stream())
+            .collect(Collectors.toCollection(TreeSet::new));
+    down.removeIf(resource -> excused.contains(resource) && !touched.contains(resource));
+    if (!down.isEmpty()) {
+      String names = Phrases.list(down);
+      return new Verdict(
+          false,
+          text + ", but " + names + (down.size() == 1 ? " does" : " do") + " not run",
+          status.problems().stream()
+              .filter(p ->
+                  p.resource()
+                      .flatMap(r -> shown(r, status))
+                      .filter(r -> down.contains(r))
+                      .isPresent())
+              .toList());
+    }
+    boolean well = status.errors().isEmpty();
+    return new Verdict(well, well ? text : text + ", but there are problems");
+  }
+
+  private static Optional<ResourceId> shown(ResourceId resource, ClusterStatus status) {
+    return StatusLookup.resource(status, resource).map(ResourceStatus::id);
+  }
+
+  private int endHere(DefinitionsFile file, ApplyAnswer answer) {
+    context.show(answer, page -> show(page, file, answer));
+    return answer.valid() ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private static Page show(Page page, DefinitionsFile file, ApplyAnswer answer) {
+    FindingsView.onto(page, answer.findings(), file.text());
+    if (!answer.valid()) {
+      String counted = FindingsView.counted(answer.findings());
+      return page.add(Line.BAD.plus(counted + "; nothing was changed"));
+    }
+    if (answer.diff().isEmpty()) {
+      String same = "nothing to change: revision " + answer.base() + " says the same";
+      return page.add(Line.GOOD.plus(same));
+    }
+    DiffView.onto(page, answer.diff());
+    PlanView.onto(page, answer.plan().without(answer.findings()));
+    return page.gap();
+  }
+}

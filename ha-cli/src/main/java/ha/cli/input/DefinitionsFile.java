@@ -1,0 +1,43 @@
+package ha.cli.input;
+
+import ha.api.ApiError.Kind;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.model.definition.SourcePosition;
+import ha.model.system.TextFile;
+import ha.model.system.TextFile.NotText;
+import ha.pacemaker.cib.FileFormat;
+
+/**
+ * A file of definitions as the user named it.
+ *
+ * @param label for positions: the path, or {@code <stdin>} for {@code -}
+ */
+public record DefinitionsFile(String label, String text) {
+  private static final int LARGEST_MIB = 16;
+
+  /**
+   * Reads it.
+   *
+   * @throws CommandFailure if it cannot be read, is no text, is larger than 16 MiB, or is
+   *     recognized as something else
+   */
+  public static DefinitionsFile read(String name, Context context) {
+    return read(name, context, FileFormat.DEFINITIONS);
+  }
+
+  /** As {@link #read(String, Context)}, of whatever is checked. */
+  public static DefinitionsFile readAny(String name, Context context) {
+    return read(name, context, FileFormat.DEFINITIONS, FileFormat.NODE_CONFIG);
+  }
+
+  private static DefinitionsFile read(String name, Context context, FileFormat... formats) {
+    InputFile file = InputFile.read(name, "a file of definitions", LARGEST_MIB, context, formats);
+    try {
+      return new DefinitionsFile(file.label(), TextFile.read(file.content()));
+    } catch (NotText e) {
+      String place = new SourcePosition(file.label(), e.line, e.column).toString();
+      throw new CommandFailure(Kind.USAGE, e.found, place, NotText.EXPECTED, NotText.FIX);
+    }
+  }
+}

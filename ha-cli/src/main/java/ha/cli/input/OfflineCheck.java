@@ -1,0 +1,55 @@
+package ha.cli.input;
+
+import ha.model.definition.Definitions;
+import ha.model.yaml.AgentCatalog;
+import ha.model.yaml.Finding;
+import ha.model.yaml.MachineName;
+import ha.model.yaml.NodeConfigReader;
+import ha.model.yaml.ReadResult;
+import ha.model.yaml.YamlReader;
+import ha.pacemaker.cib.FileFormat;
+import ha.policy.options.QuartzCron;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+
+/**
+ * Checks definitions without a daemon, against the agents of this machine. Where theirs are on
+ * other machines only, as far as that goes. The file that is local to a node is checked as well.
+ *
+ * @param findings what is wrong; empty: nothing
+ * @param definitions where they can be used
+ */
+public record OfflineCheck(List<Finding> findings, Optional<Definitions> definitions) {
+  private static final Path OWN = Path.of("/etc/had/had.yaml");
+
+  /** Checks {@code file}. */
+  public static OfflineCheck of(DefinitionsFile file) {
+    if (FileFormat.of(file.text()).equals(Optional.of(FileFormat.NODE_CONFIG))) {
+      return new OfflineCheck(
+          NodeConfigReader.findings(file.label(), file.text(), machine(file)), Optional.empty());
+    }
+    Optional<AgentCatalog> agents = ServiceLoader.load(AgentCatalog.class).findFirst();
+    YamlReader plain = new YamlReader(new QuartzCron());
+    YamlReader reader = agents.map(plain::knowing).orElse(plain);
+    ReadResult read = reader.read(file.label(), file.text());
+    List<Finding> all = new ArrayList<>(read.findings());
+    read.definitions().ifPresent(d -> all.addAll(FenceFindings.of(d, directory(file))));
+    return new OfflineCheck(all, read.definitions());
+  }
+
+  /** A node's file that lies elsewhere may well be meant for another machine. */
+  private static Optional<MachineName> machine(DefinitionsFile file) {
+    boolean own = Path.of(file.label()).toAbsolutePath().normalize().equals(OWN);
+    return own ? MachineName.read() : Optional.empty();
+  }
+
+  /** Where names of files in the definitions start from. */
+  private static Path directory(DefinitionsFile file) {
+    return file.label().startsWith("<")
+        ? Path.of("").toAbsolutePath()
+        : Path.of(file.label()).toAbsolutePath().resolveSibling(".").normalize();
+  }
+}

@@ -1,0 +1,76 @@
+package ha.cli.setup;
+
+import ha.api.ClusterStatus;
+import ha.api.Endpoints;
+import ha.api.Reply;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.model.definition.Definitions;
+import ha.model.snapshot.Standing;
+import ha.setup.SetupFailure;
+import ha.setup.SetupQuestions;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/** Shows that the cluster is whole, and that its nodes can fence each other. */
+record SetupCheck(Context context, SetupQuestions questions) {
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
+
+  /** Has each side look whether it could switch the other off, and offers to do it. */
+  int of(String here, String joined) throws SetupFailure {
+    int proven =
+        Math.max(
+            NestedCommand.run(context, List.of("fence", "test", joined)),
+            NestedCommand.run(context, List.of("fence", "test", here)));
+    int whole = NestedCommand.run(context, List.of("status"));
+    if (proven != ExitCode.OK || whole != ExitCode.OK) {
+      return ExitCode.FAILED;
+    }
+    limit(new Session(context).definitions(), joined).forEach(questions.dialogue()::say);
+    boolean really =
+        questions.yes(
+            "fence-test",
+            "Switch " + joined + " off and on again now, to see that it can be done?",
+            false);
+    return really
+        ? NestedCommand.run(context, List.of("fence", "test", joined, "--really", "--yes"))
+        : ExitCode.OK;
+  }
+
+  /** What nodes must know that only their BMCs can switch off. */
+  static List<String> limit(Definitions definitions, String node) {
+    if (!definitions.fenceDevices().values().stream().allMatch(d -> d.agent().equals("ipmi"))) {
+      return List.of();
+    }
+    return List.of(
+        "If a server and its BMC lose power together, nothing is taken over until somebody"
+            + " confirms that it is off, as with: hactl fence confirm "
+            + node,
+        "A switched outlet or a shared disk as a second level avoids that: docs/FENCING.md");
+  }
+
+  /** Gives the password of the new node's BMC to the nodes that were there before. */
+  void tellOthers(String joined, String password) {
+    NestedCommand.run(context, List.of("fence", "password", joined + "-bmc"), password);
+  }
+
+  /** Waits until all nodes are members and all that is to run does. */
+  void awaitWhole() throws SetupFailure {
+    Session session = new Session(context);
+    long end = System.nanoTime() + PATIENCE.toNanos();
+    while (System.nanoTime() < end) {
+      if (session.attempt(Endpoints.STATUS)
+              instanceof Reply.Done<ClusterStatus>(ClusterStatus status)
+          && status.settled()
+          && status.nodes().stream().allMatch(node -> node.standing() == Standing.MEMBER)) {
+        questions.dialogue().well("The cluster " + status.cluster() + " is whole");
+        return;
+      }
+      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+    }
+    throw new SetupFailure("the cluster is not whole after 2 minutes", "hactl status");
+  }
+}

@@ -1,0 +1,112 @@
+package ha.cli.situation;
+
+import ha.api.ApiError;
+import ha.api.ApiError.Kind;
+import ha.cli.CommandFailure;
+import ha.policy.whatif.Injection;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/** Reads many situations of Pacemaker, puts what is imagined into them, and has them decided. */
+final class CibBatch {
+  /** So many results for each core may wait for those before them. */
+  private static final int AHEAD = 4;
+
+  private final List<Injection> injections;
+  private final SituationFiles files;
+
+  /** With the same things imagined in each. */
+  CibBatch(List<Injection> injections, SituationFiles files) {
+    this.injections = List.copyOf(injections);
+    this.files = files;
+  }
+
+  /**
+   * Decides for each file, on all cores, and hands the results on in the order of the files.
+   *
+   * @param output renders on many threads at a time, and prints on the caller's
+   * @return whether all could be read
+   */
+  boolean ofCibs(List<Path> files, PlanPrinter output) {
+    int cores = Runtime.getRuntime().availableProcessors();
+    if (files.size() == 1) {
+      return take(rendered(files.getFirst(), output), output);
+    }
+    try (ExecutorService pool = Executors.newFixedThreadPool(Math.min(cores, files.size()))) {
+      Deque<Future<Rendered>> waiting = new ArrayDeque<>();
+      Iterator<Path> rest = files.iterator();
+      boolean good = true;
+      while (rest.hasNext() || !waiting.isEmpty()) {
+        while (rest.hasNext() && waiting.size() < cores * AHEAD) {
+          Path file = rest.next();
+          waiting.add(pool.submit(() -> rendered(file, output)));
+        }
+        good &= take(result(waiting.remove()), output);
+      }
+      return good;
+    }
+  }
+
+  private static final class Rendered {
+    private final boolean good;
+    private final byte[] text;
+
+    Rendered(boolean good, byte[] text) {
+      this.good = good;
+      this.text = text;
+    }
+  }
+
+  private Rendered rendered(Path file, PlanPrinter output) {
+    SimulatedCase situation = ofCib(file);
+    try {
+      return new Rendered(situation instanceof SimulatedPlan, output.render(situation));
+    } catch (RuntimeException e) {
+      // As below: one that cannot be shown must not take the others with it.
+      String bug = file + ": this is a bug in hactl: " + e;
+      return new Rendered(
+          false, output.render(new SimulatedCase.Unreadable(situation.name(), bug)));
+    }
+  }
+
+  private static boolean take(Rendered rendered, PlanPrinter output) {
+    output.print(rendered.text);
+    return rendered.good;
+  }
+
+  private static Rendered result(Future<Rendered> future) {
+    try {
+      return future.get();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("a situation could not be shown", e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CommandFailure(Kind.INTERNAL, "interrupted", "");
+    }
+  }
+
+  private SimulatedCase ofCib(Path file) {
+    String name = SituationFiles.name(file);
+    try {
+      return SimulatedPlan.of(files.ofCib(file), injections);
+    } catch (CommandFailure e) {
+      return new SimulatedCase.Unreadable(name, said(e.error()));
+    } catch (RuntimeException | StackOverflowError e) {
+      // One situation that the engine stumbles over must not take the others with it.
+      return new SimulatedCase.Unreadable(
+          name, file + ": this is a bug in the policy engine: " + e);
+    }
+  }
+
+  private static String said(ApiError error) {
+    String where = error.where().isEmpty() ? "" : error.where() + ": ";
+    return where + error.message() + "; " + error.remedy();
+  }
+}

@@ -1,0 +1,36 @@
+package ha.cli.situation;
+
+import java.util.BitSet;
+
+/** Puts ascending rows of numbers together. Not thread-safe. */
+final class SortedUnion {
+  static final int[] NONE = {};
+
+  private final BitSet members = new BitSet();
+
+  /** What the rows with these indices hold, ascending and each once; not to be changed. */
+  int[] of(int[] indices, int[][] rows) {
+    int size = 0;
+    int[] longest = NONE;
+    for (int index : indices) {
+      size += rows[index].length;
+      longest = rows[index].length > longest.length ? rows[index] : longest;
+    }
+    if (size == longest.length) {
+      return longest;
+    }
+    for (int index : indices) {
+      for (int member : rows[index]) {
+        members.set(member);
+      }
+    }
+    int[] all = new int[members.cardinality()];
+    int next = 0;
+    for (int i = 0; i < all.length; i++) {
+      next = members.nextSetBit(next);
+      all[i] = next++;
+    }
+    members.clear();
+    return all;
+  }
+}

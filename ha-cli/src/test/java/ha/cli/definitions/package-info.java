@@ -1,4 +1,0 @@
-@NullMarked
-package ha.cli.definitions;
-
-import org.jspecify.annotations.NullMarked;

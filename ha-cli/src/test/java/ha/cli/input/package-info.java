@@ -1,0 +1,4 @@
+@NullMarked
+package ha.cli.input;
+
+import org.jspecify.annotations.NullMarked;

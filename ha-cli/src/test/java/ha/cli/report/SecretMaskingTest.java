@@ -1,0 +1,86 @@
+package ha.cli.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SecretMaskingTest {
+  private final SecretMasking masking = new SecretMasking();
+
+  @Test
+  void whatIsCalledLikeASecretIsHiddenInYamlJsonAndCommands() {
+    assertThat(masking.masked("with: {user: ann, password: hunter2, port: 1}"))
+        .isEqualTo("with: {user: ann, password: <masked>, port: 1}");
+    assertThat(masking.masked("  db-passwd: \"a b, c\"\n"))
+        .isEqualTo("  db-passwd: \"<masked>\"\n");
+    assertThat(masking.masked("{\"snmp_community\" : \"pub\", \"x\" : \"y\"}"))
+        .isEqualTo("{\"snmp_community\" : \"<masked>\", \"x\" : \"y\"}");
+    assertThat(masking.masked("run --api-key=4711 --verbose"))
+        .isEqualTo("run --api-key=<masked> --verbose");
+  }
+
+  @Test
+  void namesOfFilesAndOtherWordsStay() {
+    String text = "password-file: secrets/alice, compass: north, secret_path: /etc/x, pass-file: y";
+    assertThat(masking.masked(text)).isEqualTo(text);
+  }
+
+  @Test
+  void aSecretIsHiddenWhereverElseItStands() {
+    masking.learn("resources:\n  db: {with: {passwd: 'correct horse', user: me}}\n");
+    assertThat(masking.masked("monitor of db failed: login with correct horse refused"))
+        .isEqualTo("monitor of db failed: login with <masked> refused");
+  }
+
+  @Test
+  void urlsAreHiddenWhereTheyAreOfAlerts() {
+    String yaml =
+        """
+        alerts: {chat: {webhook: 'https://chat.example.org/4711'}}
+        resources: {web: {with: {url: 'http://localhost/health'}}}
+        """;
+    masking.learn(yaml);
+    assertThat(masking.masked(yaml)).doesNotContain("4711").contains("/health");
+  }
+
+  /** As agents call them, and as people write them. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ora: {agent: 'ocf:heartbeat:oracle', with: {monpassword: CANARY}}",
+        "check_passwd: Xy7,CANARY}TWO",
+        "password: correct CANARY staple",
+        "api_token: |\n  first\n  CANARY\nport: 1",
+        "password: correct\n  CANARY staple",
+        "dbpass: CANARY",
+        "replication_passwd: CANARY",
+        "start: \"/opt/x --password CANARY\"",
+        "start: [/opt/x, --password, CANARY]",
+        "env: {credentials: {user: CANARY}}",
+        "environment: \"PGPASSWORD=CANARY\"",
+        "log line: login with dbpass=CANARY, refused"
+      })
+  void nothingOfASecretIsLeft(String text) {
+    masking.learn(text);
+    assertThat(masking.masked(text)).doesNotContain("CANARY", "TWO", "staple");
+  }
+
+  @Test
+  void secretsAreHiddenInJsonToo() {
+    masking.learn("password: 'a\"b c'");
+    assertThat(masking.masked("{\"reason\" : \"login with a\\\"b c refused\"}"))
+        .isEqualTo("{\"reason\" : \"login with <masked> refused\"}");
+  }
+
+  /** As the attribute does in which a node tells how it ended: JSON in JSON. */
+  @Test
+  void longTextsAreNoTrouble() {
+    String told = "\\\\\\\"".repeat(50_000);
+    String text =
+        "{\"former-end\" : \"" + told + "\", \"password\" : \"" + told + "\", \"x\" : \"y\"}";
+    masking.learn(text);
+    assertThat(masking.masked(text)).endsWith("\"password\" : \"<masked>\", \"x\" : \"y\"}");
+  }
+}

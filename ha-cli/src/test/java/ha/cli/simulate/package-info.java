@@ -1,5 +1,0 @@
-/** Tests of plans as graphs. */
-@NullMarked
-package ha.cli.simulate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,309 @@
+package ha.setup;
+
+import ha.membership.links.KnownKeys;
+import ha.membership.links.NodeKey;
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.yaml.ReadResult;
+import ha.model.yaml.YamlReader;
+import ha.setup.JoinMessage.AskBmc;
+import ha.setup.JoinMessage.AskTime;
+import ha.setup.JoinMessage.BmcTold;
+import ha.setup.JoinMessage.Done;
+import ha.setup.JoinMessage.Keep;
+import ha.setup.JoinMessage.Known;
+import ha.setup.JoinMessage.LinksHeard;
+import ha.setup.JoinMessage.ListenOnLinks;
+import ha.setup.JoinMessage.Listening;
+import ha.setup.JoinMessage.LookForManagers;
+import ha.setup.JoinMessage.Refused;
+import ha.setup.JoinMessage.SendOnLinks;
+import ha.setup.JoinMessage.StartDaemon;
+import ha.setup.JoinMessage.TimeTold;
+import ha.setup.JoinMessage.TryBmc;
+import ha.setup.survey.Concern;
+import ha.setup.survey.LinkTrial;
+import ha.setup.survey.MachineFacts;
+import ha.setup.survey.MachinePair;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Lets a server in that has come with the code, and makes a node of it. */
+public final class Admission {
+  /** A person is at work on the other side. */
+  private static final Duration PERSON = Duration.ofMinutes(30);
+
+  private static final Duration WORK = Duration.ofMinutes(3);
+  private static final Duration ON_LINKS = Duration.ofSeconds(5);
+
+  private final SetupQuestions questions;
+  private final FutureNode machine;
+  private final MachineFacts here;
+  private final ClusterYaml cluster;
+  private final InstantSource clock;
+  private final MachineFacts there;
+  private final JoinConnection connection;
+  private final BothTerminals terminals;
+
+  /** For one applicant of {@code machine}, which is as {@code here} says. */
+  public Admission(
+      SetupQuestions questions,
+      FutureNode machine,
+      MachineFacts here,
+      ClusterYaml cluster,
+      InstantSource clock,
+      Applicant applicant) {
+    this.questions = questions;
+    this.machine = machine;
+    this.here = here;
+    this.cluster = cluster;
+    this.clock = clock;
+    this.there = applicant.facts();
+    this.connection = applicant.connection();
+    this.terminals = new BothTerminals(questions, connection);
+  }
+
+  /**
+   * Asks whether it may come in. It is greeted before, so that both sides can be answered at once.
+   */
+  public boolean welcome(String from) throws SetupFailure {
+    Optional<Concern> against = against();
+    if (against.isPresent()) {
+      questions.dialogue().concern(against.get());
+      connection.say(new Refused(against.get().cause(), against.get().remedy()));
+      return false;
+    }
+    Definitions definitions = definitions();
+    String account = device(definitions, here.name()).account();
+    connection.say(new Known(definitions.cluster().name(), here, account));
+    if (cluster.misses(there.name())) {
+      questions.dialogue().say(replacement());
+    }
+    boolean welcome =
+        questions.prepared()
+            ? questions.ask("admit", "", answer -> "").equals(there.name())
+            : questions.yes("admit", "Is " + there.name() + ", from " + from + ", to join?", false);
+    if (!welcome) {
+      connection.say(new Refused(here.name() + " did not let this server in", ""));
+    }
+    return welcome;
+  }
+
+  private String replacement() {
+    String place = "This server takes the place of the former " + there.name();
+    return cluster.keys().isEmpty()
+        ? place
+        : place + ": letting it in accepts its new key instead of the former one's";
+  }
+
+  /** What nobody needs to answer a question for. */
+  private Optional<Concern> against() throws SetupFailure {
+    return there.name().equals(here.name()) && there.addresses().equals(here.addresses())
+        ? Optional.of(
+            new Concern(
+                Concern.Gravity.REFUSES,
+                "this is the server that made the code",
+                "type the line on the other one"))
+        : BothTerminals.refusal(cluster.against(there.name()));
+  }
+
+  /** Makes a node of it; the daemons run on both when this returns. */
+  public void admit() throws SetupFailure {
+    terminals.check(
+        "Names, versions and networks fit",
+        () -> {
+          List<Concern> all = new ArrayList<>(MachinePair.compare(here, there));
+          all.addAll(cluster.against(there.name()));
+          return all;
+        });
+    terminals.check("The clocks agree", this::clocks);
+    List<String> links = links();
+    terminals.check(
+        "Each link carries full packets both ways",
+        () -> cluster.inForce() ? List.of(linksUntried()) : tryLinks(links));
+    BmcAccess theirs = bmcs();
+    String text = added(links, theirs);
+    Definitions definitions = read(text);
+    terminals.check(
+        "Nothing else manages what the cluster will",
+        () -> {
+          List<Concern> all = new ArrayList<>(machine.managers(definitions));
+          all.addAll(done(new LookForManagers(text)));
+          return all;
+        });
+    start(text);
+  }
+
+  private Definitions definitions() throws SetupFailure {
+    return read(cluster.read());
+  }
+
+  static Definitions read(String text) throws SetupFailure {
+    ReadResult read = new YamlReader().lenient().read("the definitions", text);
+    return read.definitions()
+        .orElseThrow(() ->
+            new SetupFailure(
+                read.error().map(Object::toString).orElse("the definitions cannot be read"),
+                "hactl check /etc/had/" + FirstServer.DEFINITIONS));
+  }
+
+  private List<Concern> clocks() throws SetupFailure {
+    Instant asked = clock.instant();
+    Instant theirs = connection.ask(new AskTime(), TimeTold.class, WORK).time();
+    return MachinePair.clocks(there.name(), asked, theirs, clock.instant());
+  }
+
+  /** The applicant's addresses, in the order of this node's links. */
+  private List<String> links() throws SetupFailure {
+    Definitions definitions = definitions();
+    var known = definitions.nodes().get(new NodeName(there.name()));
+    if (known != null && known.links().size() == ownLinks(definitions).size()) {
+      return known.links();
+    }
+    List<MachinePair.CommonNetwork> common = MachinePair.links(here, there);
+    List<String> links = new ArrayList<>();
+    for (String own : ownLinks(definitions)) {
+      links.add(
+          common.stream()
+              .filter(network -> network.here().equals(own))
+              .map(MachinePair.CommonNetwork::there)
+              .findFirst()
+              .orElseThrow(() ->
+                  new SetupFailure(
+                      there.name() + " has no address in the network of " + own,
+                      "give it one, or take "
+                          + own
+                          + " out of the links in /etc/had/"
+                          + FirstServer.DEFINITIONS
+                          + "; then: hactl init")));
+    }
+    return links;
+  }
+
+  private List<String> ownLinks(Definitions definitions) throws SetupFailure {
+    var own = definitions.nodes().get(new NodeName(here.name()));
+    if (own == null) {
+      throw new SetupFailure(
+          "the definitions do not name " + here.name() + ", which is this server",
+          "correct /etc/had/" + FirstServer.DEFINITIONS);
+    }
+    return own.links();
+  }
+
+  private Concern linksUntried() {
+    return new Concern(
+        Concern.Gravity.UNSEEN,
+        "whether each link carries full packets is not tried: had uses their port on "
+            + here.name(),
+        "once " + there.name() + " has joined, look at its links: hactl status");
+  }
+
+  private List<Concern> tryLinks(List<String> theirs) throws SetupFailure {
+    Definitions definitions = definitions();
+    List<String> own = ownLinks(definitions);
+    int port = definitions.cluster().port();
+    String token = UUID.randomUUID().toString();
+    try (FutureNode.Links links = machine.listen(here.name(), own, port, token)) {
+      connection.ask(new ListenOnLinks(theirs, own, port, token), Listening.class, WORK);
+      connection.say(new SendOnLinks());
+      LinkTrial.Heard heard = links.run(theirs, ON_LINKS);
+      return LinkTrial.judge(heard, connection.hear(LinksHeard.class, WORK).heard());
+    }
+  }
+
+  /** Each side is to be able to switch the other off. */
+  private BmcAccess bmcs() throws SetupFailure {
+    String secret = FirstServer.secretOf(there.name());
+    BmcAccess theirs = connection.ask(new AskBmc(""), BmcTold.class, PERSON).bmc();
+    while (true) {
+      List<Concern> concerns = tryTheirs(theirs, secret);
+      if (BothTerminals.refusal(concerns).isEmpty()) {
+        terminals.check(here.name() + " can switch " + there.name() + " off", () -> concerns);
+        break;
+      }
+      Concern refusal = BothTerminals.refusal(concerns).get();
+      String complaint = refusal.cause();
+      questions.dialogue().concern(refusal);
+      questions.dialogue().say(there.name() + " asks for it again");
+      theirs = connection.ask(new AskBmc(complaint), BmcTold.class, PERSON).bmc();
+    }
+    ownBmc(theirs);
+    return theirs;
+  }
+
+  private List<Concern> tryTheirs(BmcAccess theirs, String secret) throws SetupFailure {
+    Optional<Concern> taken =
+        NodeYaml.taken(definitions(), there.name(), theirs.address(), cluster.inForce());
+    if (taken.isPresent()) {
+      return List.of(taken.get());
+    }
+    machine.keep(new SetupFile(secret, theirs.password() + "\n"));
+    return machine.tryBmc(theirs.address(), theirs.account(), secret, there, List.of(here));
+  }
+
+  private void ownBmc(BmcAccess theirs) throws SetupFailure {
+    String secret = FirstServer.secretOf(here.name());
+    BmcAccess own = device(definitions(), here.name());
+    BmcQuestions again = BmcQuestions.of(questions, machine, here, own.account());
+    while (true) {
+      done(new Keep(List.of(new SetupFile(secret, machine.read(secret).orElse("")))));
+      List<Concern> concerns =
+          own.address().equalsIgnoreCase(theirs.address())
+              ? List.of(NodeYaml.shared(own.address(), there.name(), here.name(), false))
+              : done(new TryBmc(own.address(), own.account(), secret, here, List.of(there)));
+      if (BothTerminals.refusal(concerns).isEmpty() || questions.prepared() || cluster.inForce()) {
+        terminals.check(there.name() + " can switch " + here.name() + " off", () -> concerns);
+        return;
+      }
+      questions.dialogue().concern(BothTerminals.refusal(concerns).get());
+      own = again.ask();
+      machine.keep(new SetupFile(secret, own.password() + "\n"));
+      cluster.write(
+          NodeYaml.withDevice(cluster.read(), here.name(), own), "another BMC of " + here.name());
+    }
+  }
+
+  private static BmcAccess device(Definitions definitions, String node) {
+    return NodeYaml.device(definitions, node);
+  }
+
+  private String added(List<String> links, BmcAccess bmc) throws SetupFailure {
+    return NodeYaml.withNode(cluster.read(), definitions(), there.name(), links, bmc);
+  }
+
+  private void start(String text) throws SetupFailure {
+    List<SetupFile> files = new ArrayList<>();
+    files.add(new SetupFile("key", machine.read("key").orElseThrow()));
+    for (String secret : NodeYaml.secrets(read(text))) {
+      machine.read(secret).ifPresent(content -> files.add(new SetupFile(secret, content)));
+    }
+    files.add(FirstServer.nodeFile(there.name()));
+    files.add(new SetupFile(FirstServer.DEFINITIONS, text));
+    done(new Keep(files));
+    // Before the name is defined, so that nobody else can be the first to come with it.
+    KnownKeys known = KnownKeys.NONE;
+    for (var node : cluster.keys().entrySet()) {
+      known = known.with(node.getKey(), new NodeKey(node.getValue()));
+    }
+    if (!known.nodes().isEmpty()) {
+      cluster.accept(
+          there.name(),
+          connection.ask(new JoinMessage.AskKey(known), JoinMessage.KeyTold.class, WORK).key());
+    }
+    cluster.write(text, there.name() + " joins");
+    connection.say(new StartDaemon());
+    machine.startDaemon();
+    connection.hear(Done.class, WORK);
+    terminals.well("had runs on " + here.name() + " and " + there.name());
+    connection.say(new JoinMessage.Farewell());
+  }
+
+  private List<Concern> done(JoinMessage order) throws SetupFailure {
+    return connection.ask(order, Done.class, WORK).concerns();
+  }
+}

@@ -1,0 +1,77 @@
+package ha.setup;
+
+import ha.model.system.SecretFile;
+import ha.model.yaml.YamlReader;
+import ha.setup.survey.MachineFacts;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Asks how this machine's own BMC is reached. */
+final class BmcQuestions {
+  private final SetupQuestions questions;
+  private BmcAccess last;
+
+  private BmcQuestions(SetupQuestions questions, BmcAccess last) {
+    this.questions = questions;
+    this.last = last;
+  }
+
+  /**
+   * Asks by {@code questions}; proposes what the machine's files say, or else what was found.
+   *
+   * @param account to propose if they say nothing
+   */
+  static BmcQuestions of(
+      SetupQuestions questions, FutureNode machine, MachineFacts here, String account)
+      throws SetupFailure {
+    Optional<BmcAccess> former =
+        machine
+            .read(FirstServer.DEFINITIONS)
+            .flatMap(text -> new YamlReader().lenient().read("", text).definitions())
+            .map(definitions -> NodeYaml.device(definitions, here.name()))
+            .filter(bmc -> !bmc.address().isEmpty());
+    if (former.isEmpty()) {
+      String found = here.bmc().flatMap(MachineFacts.OwnBmc::address).orElse("");
+      return new BmcQuestions(questions, new BmcAccess(found, account, ""));
+    }
+    String password = machine.read(FirstServer.secretOf(here.name())).orElse("").strip();
+    BmcAccess known = former.get();
+    return new BmcQuestions(questions, new BmcAccess(known.address(), known.account(), password));
+  }
+
+  /** The answers; the former ones are proposed when it is called again. */
+  BmcAccess ask() throws SetupFailure {
+    String address = questions.ask("bmc-address", last.address(), BmcQuestions::needed);
+    String account = questions.ask("bmc-account", last.account(), answer -> "");
+    last = new BmcAccess(address, account, password(account));
+    return last;
+  }
+
+  private static String needed(String answer) {
+    return answer.isEmpty() ? "an answer is needed" : "";
+  }
+
+  private String password(String account) throws SetupFailure {
+    String former = last.password();
+    if (questions.prepared()) {
+      if (!former.isEmpty() && questions.written("bmc-password-file").isEmpty()) {
+        return former;
+      }
+      Path file = Path.of(questions.ask("bmc-password-file", "", BmcQuestions::needed));
+      try {
+        return new String(SecretFile.read(file), StandardCharsets.UTF_8);
+      } catch (SecretFile.Unusable e) {
+        throw new SetupFailure(String.valueOf(e.getMessage()), "mend it and repeat the command");
+      }
+    }
+    String hint = former.isEmpty() ? "" : " [as before]";
+    while (true) {
+      String typed =
+          questions.dialogue().askHidden("Password of " + account + hint + " (is not shown): ");
+      if (!typed.isEmpty() || !former.isEmpty()) {
+        return typed.isEmpty() ? former : typed;
+      }
+    }
+  }
+}

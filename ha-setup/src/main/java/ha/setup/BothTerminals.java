@@ -1,0 +1,54 @@
+package ha.setup;
+
+import ha.setup.JoinMessage.Show;
+import ha.setup.survey.Concern;
+import ha.setup.survey.Concern.Gravity;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells both sides what was found, and has it looked at again until it is mended. */
+record BothTerminals(SetupQuestions questions, JoinConnection connection) {
+  /** Something that is looked at. */
+  interface Look {
+    List<Concern> now() throws SetupFailure;
+  }
+
+  void well(String text) throws SetupFailure {
+    questions.dialogue().well(text);
+    connection.say(new Show(text, Optional.empty()));
+  }
+
+  private void concern(Concern concern) throws SetupFailure {
+    questions.dialogue().concern(concern);
+    connection.say(new Show("", Optional.of(concern)));
+  }
+
+  /**
+   * Looks, and says what came of it.
+   *
+   * @param well what to say if there is nothing to say
+   * @throws SetupFailure if something must be mended first, and nobody does
+   */
+  void check(String well, Look look) throws SetupFailure {
+    while (true) {
+      List<Concern> concerns = look.now();
+      for (Concern concern : concerns) {
+        concern(concern);
+      }
+      if (concerns.isEmpty()) {
+        well(well);
+      }
+      Optional<Concern> refusal = refusal(concerns);
+      if (refusal.isEmpty()) {
+        return;
+      }
+      if (questions.prepared() || !questions.yes("again", "Mended? Look again?", true)) {
+        throw new SetupFailure(refusal.get().cause(), refusal.get().remedy());
+      }
+    }
+  }
+
+  static Optional<Concern> refusal(List<Concern> concerns) {
+    return concerns.stream().filter(c -> c.gravity() == Gravity.REFUSES).findFirst();
+  }
+}

@@ -1,0 +1,220 @@
+package ha.setup;
+
+import static java.util.stream.Collectors.joining;
+
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.yaml.ReadResult;
+import ha.model.yaml.YamlEdit;
+import ha.model.yaml.YamlReader;
+import ha.setup.survey.Concern;
+import ha.setup.survey.MachineFacts;
+import ha.setup.survey.MachineFacts.OwnAddress;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Makes the first server of a cluster ready for the second: its key, its files, the definitions.
+ */
+public final class FirstServer {
+  /** Holds the definitions to begin with, beside {@code had.yaml}. */
+  public static final String DEFINITIONS = "cluster.yaml";
+
+  private final SetupQuestions questions;
+  private final FutureNode machine;
+  private final MachineFacts here;
+
+  /** Becomes {@code machine}, which is as {@code here} says. */
+  public FirstServer(SetupQuestions questions, FutureNode machine, MachineFacts here) {
+    this.questions = questions;
+    this.machine = machine;
+    this.here = here;
+  }
+
+  /**
+   * Asks and writes; what was answered before is proposed again. The definitions come last: with
+   * them all is there.
+   */
+  public void prepare() throws SetupFailure {
+    Optional<String> before = machine.read(DEFINITIONS);
+    String text = before.isPresent() ? again(before.get()) : first();
+    machine.makeKey();
+    if (before.isEmpty() || machine.read("had.yaml").isEmpty()) {
+      machine.keep(nodeFile(here.name()));
+    }
+    machine.keep(new SetupFile(DEFINITIONS, text));
+  }
+
+  private String first() throws SetupFailure {
+    String cluster = questions.ask("cluster", "", FirstServer::nameObjection);
+    List<String> links = words(questions.ask("links", proposedLinks(), this::linksObjection));
+    BmcAccess bmc = bmc();
+    return definitions(cluster, links, bmc, service(new FirstService("", List.of())).text());
+  }
+
+  /** Only the answers are changed in the text, for somebody may have written more into it. */
+  private String again(String text) throws SetupFailure {
+    Definitions known = Admission.read(text);
+    var own = known.nodes().get(new NodeName(here.name()));
+    if (own == null || NodeYaml.device(known, here.name()).address().isEmpty()) {
+      return text; // It was written by hand.
+    }
+    if (!questions.prepared()) {
+      questions.dialogue().say("This was answered before; Enter keeps it:");
+    }
+    String name = known.cluster().name();
+    String cluster = questions.ask("cluster", name, FirstServer::nameObjection);
+    String former = String.join(", ", own.links());
+    String links = questions.ask("links", former, a -> a.equals(former) ? "" : linksObjection(a));
+    String changed = NodeYaml.withDevice(text, here.name(), bmc());
+    if (!cluster.equals(name)) {
+      changed = YamlEdit.replace(changed, List.of("cluster", "name"), YamlEdit.value(cluster));
+    }
+    if (!links.equals(former)) {
+      changed = NodeYaml.withLinks(changed, here.name(), words(links));
+    }
+    FirstService service = FirstService.in(known);
+    String section = service.text();
+    if (section.isEmpty() && known.resources().isEmpty()) {
+      return changed + service(service).text();
+    }
+    return !section.isEmpty() && changed.contains(section)
+        ? changed.replace(section, service(service).text())
+        : changed;
+  }
+
+  private BmcAccess bmc() throws SetupFailure {
+    BmcAccess bmc = BmcQuestions.of(questions, machine, here, "").ask();
+    machine.keep(new SetupFile(secretOf(here.name()), bmc.password() + "\n"));
+    return bmc;
+  }
+
+  private FirstService service(FirstService former) throws SetupFailure {
+    String address =
+        questions.askOptional("service-address", former.address(), this::addressObjection);
+    String units = String.join(", ", former.units());
+    return new FirstService(
+        address, words(questions.askOptional("service-units", units, this::unitsObjection)));
+  }
+
+  private String addressObjection(String answer) {
+    String wrong = FirstService.addressObjection(answer);
+    if (!wrong.isEmpty() || answer.isEmpty()) {
+      return wrong;
+    }
+    String figures = answer.split("/", 2)[0];
+    InetAddress address = InetAddress.ofLiteral(figures);
+    return here.addresses().stream().anyMatch(own -> own.neighbours(address))
+        ? ""
+        : typed(
+            "no interface of this server is in the network of "
+                + figures
+                + "; it has "
+                + here.addresses().stream()
+                    .filter(own -> !InetAddress.ofLiteral(own.address()).isLinkLocalAddress())
+                    .map(own -> own.address() + "/" + own.prefix())
+                    .collect(joining(", ")));
+  }
+
+  private String unitsObjection(String answer) {
+    String wrong = FirstService.unitsObjection(answer);
+    return wrong.isEmpty()
+        ? words(answer).stream()
+            .filter(unit -> !machine.hasUnit(unit))
+            .findFirst()
+            .map(unit -> typed("systemd knows no unit '" + unit + "' on this server"))
+            .orElse("")
+        : wrong;
+  }
+
+  /** A script may make the address's network, or install the unit, afterwards. */
+  private String typed(String objection) {
+    if (questions.prepared()) {
+      questions.dialogue().concern(new Concern(Concern.Gravity.WARNS, objection, ""));
+      return "";
+    }
+    return objection;
+  }
+
+  static SetupFile nodeFile(String node) {
+    return new SetupFile("had.yaml", "node: " + node + "\n");
+  }
+
+  /** Where the password of a node's BMC lies. */
+  static String secretOf(String node) {
+    return "secrets/" + node + "-bmc";
+  }
+
+  /** What a node's definition says. */
+  static String node(String name, List<String> links) {
+    return "{links: [" + String.join(", ", links) + "], fence: [" + name + "-bmc]}";
+  }
+
+  /** What its fence device's says. */
+  static String device(String name, BmcAccess bmc) {
+    return "{agent: ipmi, address: "
+        + YamlEdit.value(bmc.address())
+        + ", user: "
+        + YamlEdit.value(bmc.account())
+        + ", password-file: "
+        + secretOf(name)
+        + "}";
+  }
+
+  private String definitions(String cluster, List<String> links, BmcAccess bmc, String resources) {
+    return """
+    # Begun by hactl init. Once the cluster runs, its nodes keep the definitions: look at them with
+    # hactl config show, change them with hactl apply.
+    cluster: {name: %s}
+
+    nodes:
+      %s: %s
+
+    fence-devices:
+      %s-bmc: %s
+    %s\
+    """
+        .formatted(
+            YamlEdit.value(cluster),
+            here.name(),
+            node(here.name(), links),
+            here.name(),
+            device(here.name(), bmc),
+            resources);
+  }
+
+  private String proposedLinks() {
+    return here.addresses().stream()
+        .filter(address -> address.unfit().isEmpty())
+        .map(OwnAddress::address)
+        .collect(joining(", "));
+  }
+
+  private static String nameObjection(String name) {
+    ReadResult read =
+        new YamlReader()
+            .lenient()
+            .read(
+                "",
+                "{cluster: {name: " + YamlEdit.value(name) + "}, nodes: {a: {links: [10.0.0.1]}}}");
+    return read.error().map(e -> e.message() + "; expected " + e.expected()).orElse("");
+  }
+
+  private String linksObjection(String answer) {
+    List<String> own = here.addresses().stream().map(OwnAddress::address).toList();
+    Optional<String> foreign = words(answer).stream().filter(a -> !own.contains(a)).findFirst();
+    return words(answer).isEmpty()
+        ? "an address is needed; this server has " + String.join(", ", own)
+        : foreign
+            .map(a -> a + " is no address of this server; it has " + String.join(", ", own))
+            .orElse("");
+  }
+
+  static List<String> words(String answer) {
+    return new ArrayList<>(
+        Arrays.stream(answer.split("[,\\s]+")).filter(word -> !word.isEmpty()).toList());
+  }
+}

@@ -1,0 +1,150 @@
+package ha.setup;
+
+import ha.setup.JoinMessage.Knock;
+import ha.setup.JoinMessage.Known;
+import ha.setup.survey.MachineFacts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/**
+ * The applicant's side of a door.
+ *
+ * @param host what it said about itself
+ */
+record JoinClient(Known host, JoinConnection connection) {
+  private static final Duration CONNECT = Duration.ofSeconds(4);
+  private static final Duration ANSWER = Duration.ofSeconds(20);
+
+  /**
+   * Goes to the door that the code names, makes sure that it is that one, and says the secret.
+   *
+   * @throws IllegalArgumentException if the code is none; the message is for people
+   */
+  static JoinClient knock(String code, MachineFacts facts) throws SetupFailure {
+    JoinCode known = JoinCode.parse(code);
+    JoinConnection connection = connect(known);
+    try {
+      Knock knock = new Knock(known.secret(), facts);
+      return new JoinClient(connection.ask(knock, Known.class, ANSWER), connection);
+    } catch (SetupFailure e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  private static JoinConnection connect(JoinCode code) throws SetupFailure {
+    List<String> failures = new ArrayList<>();
+    for (InetAddress address : code.addresses()) {
+      Socket plain = new Socket();
+      try {
+        plain.connect(new InetSocketAddress(address, code.port()), (int) CONNECT.toMillis());
+        plain.setSoTimeout((int) ANSWER.toMillis());
+        SSLSocket socket =
+            (SSLSocket)
+                context(code.fingerprint())
+                    .getSocketFactory()
+                    .createSocket(plain, address.getHostAddress(), code.port(), true);
+        socket.setEnabledProtocols(new String[] {"TLSv1.3"});
+        socket.startHandshake();
+        return new JoinConnection(socket);
+      } catch (IOException | GeneralSecurityException e) {
+        close(plain);
+        if (e.getCause() instanceof CertificateException) {
+          throw new SetupFailure(
+              "what answers at " + address.getHostAddress() + " did not make this code",
+              "take the line that hactl init shows there this time");
+        }
+        failures.add(address.getHostAddress());
+      }
+    }
+    throw new SetupFailure(
+        "nobody opens at " + failures.stream().collect(Collectors.joining(" or ")),
+        "see that hactl init still waits there, and that its firewall lets TCP port "
+            + code.port()
+            + " through");
+  }
+
+  private static void close(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      // It was of no use.
+    }
+  }
+
+  private static SSLContext context(String fingerprint) throws GeneralSecurityException {
+    SSLContext context = SSLContext.getInstance("TLSv1.3");
+    context.init(null, new TrustManager[] {new OnlyThatOne(fingerprint)}, null);
+    return context;
+  }
+
+  /** Trusts one certificate, whatever is written in it. */
+  private static final class OnlyThatOne extends X509ExtendedTrustManager {
+    private final String fingerprint;
+
+    OnlyThatOne(String fingerprint) {
+      this.fingerprint = fingerprint;
+    }
+
+    private void check(X509Certificate[] chain) throws CertificateException {
+      if (!JoinCode.fingerprint(chain[0]).equals(fingerprint)) {
+        throw new CertificateException("another certificate than the code names");
+      }
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type)
+        throws CertificateException {
+      check(chain);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
+        throws CertificateException {
+      check(chain);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+        throws CertificateException {
+      check(chain);
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return new X509Certificate[0];
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type)
+        throws CertificateException {
+      throw new CertificateException("no client is known by a certificate");
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
+        throws CertificateException {
+      checkClientTrusted(chain, type);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+        throws CertificateException {
+      checkClientTrusted(chain, type);
+    }
+  }
+}

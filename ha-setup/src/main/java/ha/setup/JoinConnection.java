@@ -1,0 +1,102 @@
+package ha.setup;
+
+import ha.model.json.Json;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+/** Both ends of a conversation through the door: one JSON value a line. For one thread. */
+public final class JoinConnection implements AutoCloseable {
+  private static final int LONGEST = 16 * 1024 * 1024;
+  private static final String AGAIN = "type the same line there again; what is done stays done";
+
+  private final Socket socket;
+  private final InputStream in;
+  private final OutputStream out;
+
+  JoinConnection(Socket socket) throws IOException {
+    this.socket = socket;
+    this.in = new BufferedInputStream(socket.getInputStream());
+    this.out = socket.getOutputStream();
+  }
+
+  /** Says something. */
+  public void say(JoinMessage message) throws SetupFailure {
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    line.writeBytes(Json.text(new Envelope(message)).getBytes(StandardCharsets.UTF_8));
+    line.write('\n');
+    try {
+      out.write(line.toByteArray());
+      out.flush();
+    } catch (IOException e) {
+      throw lost(e);
+    }
+  }
+
+  /** Waits for what the other says. */
+  public JoinMessage hear(Duration limit) throws SetupFailure {
+    try {
+      socket.setSoTimeout(Math.toIntExact(limit.toMillis()));
+      ByteArrayOutputStream line = new ByteArrayOutputStream();
+      for (int next = in.read(); next != '\n'; next = in.read()) {
+        if (next < 0 || line.size() > LONGEST) {
+          throw lost(new IOException("closed"));
+        }
+        line.write(next);
+      }
+      return Json.read(line.toByteArray(), Envelope.class).message();
+    } catch (SocketTimeoutException e) {
+      throw new SetupFailure(
+          "the other server has not answered for " + limit.toSeconds() + " s", AGAIN);
+    } catch (IOException | IllegalArgumentException e) {
+      throw lost(e);
+    }
+  }
+
+  /**
+   * Waits for an answer of a certain kind.
+   *
+   * @throws SetupFailure also if the other refuses, with its reason
+   */
+  public <A extends JoinMessage> A hear(Class<A> type, Duration limit) throws SetupFailure {
+    JoinMessage heard = hear(limit);
+    if (heard instanceof JoinMessage.Refused(String why, String remedy)) {
+      throw new SetupFailure(why, remedy);
+    }
+    if (!type.isInstance(heard)) {
+      throw new SetupFailure(
+          "the other server speaks another version", "install the same version on both");
+    }
+    return type.cast(heard);
+  }
+
+  /** Says something and waits for the answer. */
+  public <A extends JoinMessage> A ask(JoinMessage question, Class<A> type, Duration limit)
+      throws SetupFailure {
+    say(question);
+    return hear(type, limit);
+  }
+
+  private static SetupFailure lost(Exception cause) {
+    return new SetupFailure(
+        "the connection to the other server was lost (" + cause.getMessage() + ")", AGAIN);
+  }
+
+  @Override
+  public void close() {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      // It is of no use any more either way.
+    }
+  }
+
+  /** Tells the messages apart in JSON. */
+  private record Envelope(JoinMessage message) {}
+}

@@ -1,0 +1,140 @@
+package ha.setup;
+
+import ha.membership.links.KnownKeys;
+import ha.model.yaml.YamlReader;
+import ha.setup.JoinMessage.AskBmc;
+import ha.setup.JoinMessage.AskTime;
+import ha.setup.JoinMessage.BmcTold;
+import ha.setup.JoinMessage.Done;
+import ha.setup.JoinMessage.Farewell;
+import ha.setup.JoinMessage.Keep;
+import ha.setup.JoinMessage.LinksHeard;
+import ha.setup.JoinMessage.ListenOnLinks;
+import ha.setup.JoinMessage.Listening;
+import ha.setup.JoinMessage.LookForManagers;
+import ha.setup.JoinMessage.Refused;
+import ha.setup.JoinMessage.SendOnLinks;
+import ha.setup.JoinMessage.Show;
+import ha.setup.JoinMessage.StartDaemon;
+import ha.setup.JoinMessage.TimeTold;
+import ha.setup.JoinMessage.TryBmc;
+import ha.setup.survey.Concern;
+import ha.setup.survey.MachineFacts;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+
+/** Comes to a cluster with the code, and does there what it is asked to. */
+public final class JoiningServer {
+  /** A person is at work on the other side. */
+  private static final Duration PERSON = Duration.ofMinutes(30);
+
+  private static final Duration ON_LINKS = Duration.ofSeconds(5);
+
+  private final SetupQuestions questions;
+  private final Dialogue dialogue;
+  private final FutureNode machine;
+  private final MachineFacts here;
+  private final InstantSource clock;
+
+  /** Of {@code machine}, which is as {@code here} says. */
+  public JoiningServer(
+      SetupQuestions questions, FutureNode machine, MachineFacts here, InstantSource clock) {
+    this.questions = questions;
+    this.dialogue = questions.dialogue();
+    this.machine = machine;
+    this.here = here;
+    this.clock = clock;
+  }
+
+  /** Becomes a node; its daemon runs when this returns. */
+  public void join(String code) throws SetupFailure {
+    JoinClient client = knock(code);
+    try (JoinConnection connection = client.connection()) {
+      String host = client.host().facts().name();
+      dialogue.well(host + " has made this code, for the cluster " + client.host().cluster());
+      BmcQuestions bmc = BmcQuestions.of(questions, machine, here, client.host().account());
+      BmcAccess told = bmc.ask();
+      dialogue.say(host + " asks whether this server is to join: answer there");
+      JoinMessage wanted = connection.hear(PERSON);
+      while (!(wanted instanceof Farewell)) {
+        if (wanted instanceof AskBmc(String complaint) && !complaint.isEmpty()) {
+          told = askAgain(bmc, complaint, host, connection);
+        }
+        answer(wanted, told, connection);
+        wanted = connection.hear(PERSON);
+      }
+    }
+  }
+
+  private JoinClient knock(String code) throws SetupFailure {
+    try {
+      return JoinClient.knock(code, here);
+    } catch (IllegalArgumentException e) {
+      throw new SetupFailure(
+          String.valueOf(e.getMessage()), "copy the whole line that hactl init has shown");
+    }
+  }
+
+  private BmcAccess askAgain(
+      BmcQuestions bmc, String complaint, String host, JoinConnection connection)
+      throws SetupFailure {
+    if (questions.prepared()) {
+      connection.say(new Refused(complaint, "correct the answers on " + here.name()));
+      throw new SetupFailure(complaint, "correct the answers, and repeat the command");
+    }
+    dialogue.concern(new Concern(Concern.Gravity.REFUSES, host + " says: " + complaint, ""));
+    return bmc.ask();
+  }
+
+  private void answer(JoinMessage wanted, BmcAccess bmc, JoinConnection connection)
+      throws SetupFailure {
+    switch (wanted) {
+      case AskBmc _ -> connection.say(new BmcTold(bmc));
+      case AskTime _ -> connection.say(new TimeTold(clock.instant()));
+      case ListenOnLinks listen -> tryLinks(listen, connection);
+      case Keep(List<SetupFile> files) -> {
+        for (SetupFile file : files) {
+          machine.keep(file);
+        }
+        connection.say(new Done(List.of()));
+      }
+      case TryBmc(
+              String address,
+              String account,
+              String passwordFile,
+              MachineFacts owner,
+              List<MachineFacts> others) ->
+          connection.say(new Done(machine.tryBmc(address, account, passwordFile, owner, others)));
+      case LookForManagers(String text) ->
+          connection.say(
+              new Done(
+                  new YamlReader()
+                      .lenient()
+                      .read("the definitions", text)
+                      .definitions()
+                      .map(machine::managers)
+                      .orElse(List.of())));
+      case JoinMessage.AskKey(KnownKeys known) ->
+          connection.say(new JoinMessage.KeyTold(machine.introduce(known).text()));
+      case StartDaemon _ -> {
+        machine.startDaemon();
+        connection.say(new Done(List.of()));
+      }
+      case Show(String well, var concern) ->
+          concern.ifPresentOrElse(dialogue::concern, () -> dialogue.well(well));
+      case Refused(String why, String remedy) -> throw new SetupFailure(why, remedy);
+      default ->
+          throw new SetupFailure(
+              "the other server speaks another version", "install the same version on both");
+    }
+  }
+
+  private void tryLinks(ListenOnLinks listen, JoinConnection connection) throws SetupFailure {
+    try (FutureNode.Links links =
+        machine.listen(here.name(), listen.own(), listen.port(), listen.token())) {
+      connection.ask(new Listening(), SendOnLinks.class, ON_LINKS);
+      connection.say(new LinksHeard(links.run(listen.peers(), ON_LINKS)));
+    }
+  }
+}

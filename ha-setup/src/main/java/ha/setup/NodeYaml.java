@@ -1,0 +1,94 @@
+package ha.setup;
+
+import ha.model.DeviceId;
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.definition.FenceDeviceDefinition;
+import ha.model.yaml.YamlEdit;
+import ha.setup.survey.Concern;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What stands in the definitions of a node and its BMC, and how it gets there. */
+final class NodeYaml {
+  private static final String IPMI_PORT = "623";
+
+  private NodeYaml() {}
+
+  /** How the node's BMC is reached, without the password; empty where nothing is said. */
+  static BmcAccess device(Definitions definitions, String node) {
+    FenceDeviceDefinition device = definitions.fenceDevices().get(new DeviceId(node + "-bmc"));
+    Map<String, String> known = device == null ? Map.of() : device.parameters();
+    return new BmcAccess(known.getOrDefault("address", ""), known.getOrDefault("user", ""), "");
+  }
+
+  /** That another node is switched off by the controller at that address; empty if none is. */
+  static Optional<Concern> taken(
+      Definitions definitions, String node, String address, boolean running) {
+    return definitions.fenceDevices().values().stream()
+        .filter(device -> !device.id().value().equals(node + "-bmc"))
+        .filter(device -> device.agent().equals("ipmi"))
+        .filter(device -> !device.parameters().containsKey("host-map"))
+        .filter(device -> device.parameters().getOrDefault("port", IPMI_PORT).equals(IPMI_PORT))
+        .filter(device -> address.equalsIgnoreCase(device.parameters().get("address")))
+        .findFirst()
+        .map(device ->
+            shared(address, device.id().value().replaceFirst("-bmc$", ""), node, running));
+  }
+
+  /** Whoever fences one of two through the controller of the other switches off the wrong one. */
+  static Concern shared(String address, String owner, String node, boolean running) {
+    return new Concern(
+        Concern.Gravity.REFUSES,
+        address + " is given as the BMC of " + owner + " already; " + node + " has its own",
+        "if it is that of "
+            + node
+            + ", correct what is said of "
+            + owner
+            + (running ? " in the definitions: hactl apply" : ": Ctrl-C, then hactl init"));
+  }
+
+  /** The files with what its nodes need to use the fence devices, and to send alerts. */
+  static List<String> secrets(Definitions definitions) {
+    Stream<String> ofDevices =
+        definitions.fenceDevices().values().stream()
+            .flatMap(device -> device.parameters().entrySet().stream())
+            .filter(parameter -> parameter.getKey().endsWith("-file"))
+            .map(Map.Entry::getValue);
+    Stream<String> ofAlerts =
+        definitions.alerts().values().stream()
+            .flatMap(alert -> alert.channel().files().stream())
+            .filter(file -> !file.startsWith("/"));
+    return Stream.concat(ofDevices, ofAlerts).distinct().toList();
+  }
+
+  /** The text with that node and its BMC, whether or not it was there before. */
+  static String withNode(
+      String text, Definitions definitions, String node, List<String> links, BmcAccess bmc) {
+    String with =
+        definitions.nodes().containsKey(new NodeName(node))
+            ? withLinks(text, node, links)
+            : YamlEdit.add(text, "nodes", node, FirstServer.node(node, links));
+    return definitions.fenceDevices().containsKey(new DeviceId(node + "-bmc"))
+        ? withDevice(with, node, bmc)
+        : YamlEdit.add(with, "fence-devices", node + "-bmc", FirstServer.device(node, bmc));
+  }
+
+  /** The text with other links of a node that it names already. */
+  static String withLinks(String text, String node, List<String> links) {
+    return YamlEdit.replace(
+        text, List.of("nodes", node, "links"), "[" + String.join(", ", links) + "]");
+  }
+
+  /** The text with another address or account of a BMC that it names already. */
+  static String withDevice(String text, String node, BmcAccess bmc) {
+    String device = node + "-bmc";
+    String addressed =
+        YamlEdit.replace(
+            text, List.of("fence-devices", device, "address"), YamlEdit.value(bmc.address()));
+    return YamlEdit.replace(
+        addressed, List.of("fence-devices", device, "user"), YamlEdit.value(bmc.account()));
+  }
+}

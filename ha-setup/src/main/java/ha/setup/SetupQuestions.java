@@ -1,0 +1,154 @@
+package ha.setup;
+
+import ha.model.key.Key;
+import ha.model.key.Keys;
+import ha.model.yaml.DuplicateKeys;
+import ha.model.yaml.Finding;
+import ha.model.yaml.PlainFile;
+import ha.setup.survey.Concern;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Gets the answers that {@code answers.keys} declares: from a file, or from whoever sits there. A
+ * person is asked again until the answer will do; a file that will not do ends the set-up.
+ */
+public final class SetupQuestions {
+  /** What may be answered by {@code hactl init} and {@code hactl join}. */
+  public static final Map<String, Keys> TABLES = Keys.read(SetupQuestions.class, "answers.keys");
+
+  private static final String NONE = "-";
+
+  private final Keys keys;
+  private final Dialogue dialogue;
+  private final String file;
+  private final Optional<PlainFile> answers;
+
+  private SetupQuestions(Keys keys, Dialogue dialogue, String file, Optional<PlainFile> answers) {
+    this.keys = keys;
+    this.dialogue = dialogue;
+    this.file = file;
+    this.answers = answers;
+  }
+
+  /** Asks whoever sits there. */
+  public static SetupQuestions of(String table, Dialogue dialogue) {
+    return new SetupQuestions(table(table), dialogue, "", Optional.empty());
+  }
+
+  /**
+   * Takes the answers from a file.
+   *
+   * @throws SetupFailure with all that is wrong in it
+   */
+  public static SetupQuestions answered(String table, Dialogue dialogue, String file, String text)
+      throws SetupFailure {
+    PlainFile answers = new PlainFile(file, text, table(table), DuplicateKeys.AN_ERROR);
+    List<Finding> findings = answers.findings();
+    if (!findings.isEmpty()) {
+      throw new SetupFailure(findings.getFirst().toString(), "mend it and repeat the command");
+    }
+    return new SetupQuestions(table(table), dialogue, file, Optional.of(answers));
+  }
+
+  private static Keys table(String name) {
+    return Objects.requireNonNull(TABLES.get(name), name);
+  }
+
+  public Dialogue dialogue() {
+    return dialogue;
+  }
+
+  /** Whether the answers come from a file. */
+  public boolean prepared() {
+    return answers.isPresent();
+  }
+
+  /**
+   * One answer.
+   *
+   * @param proposal taken where nothing is answered; empty: what the table says
+   * @param objection why an answer will not do; empty where it will
+   */
+  public String ask(String name, String proposal, UnaryOperator<String> objection)
+      throws SetupFailure {
+    String usual = proposal.isEmpty() ? keys.get(name).usual().orElse("") : proposal;
+    return ask(name, usual, usual.isEmpty() ? "" : " [" + usual + "]", objection);
+  }
+
+  /** An answer that may be nothing. */
+  String askOptional(String name, String former, UnaryOperator<String> objection)
+      throws SetupFailure {
+    String hint = former.isEmpty() ? " (Enter: none)" : " (-: none) [" + former + "]";
+    String answer = ask(name, former, hint, a -> a.equals(NONE) ? "" : objection.apply(a));
+    return answer.equals(NONE) ? "" : answer;
+  }
+
+  private String ask(String name, String usual, String hint, UnaryOperator<String> objection)
+      throws SetupFailure {
+    Key key = keys.get(name);
+    if (answers.isPresent()) {
+      String answer = answers.get().value(name).orElse(usual);
+      String wrong = wrong(key, answer, objection);
+      if (!wrong.isEmpty()) {
+        throw new SetupFailure(file + ": " + name + ": " + wrong, "write " + name + ": … into it");
+      }
+      return answer;
+    }
+    requireSomebody(name);
+    String question =
+        Character.toUpperCase(key.meaning().charAt(0)) + key.meaning().substring(1) + hint + ": ";
+    while (true) {
+      String typed = dialogue.ask(question).strip();
+      String answer = typed.isEmpty() ? usual : typed;
+      String wrong = wrong(key, answer, objection);
+      if (wrong.isEmpty()) {
+        return answer;
+      }
+      dialogue.concern(new Concern(Concern.Gravity.REFUSES, wrong, ""));
+    }
+  }
+
+  private static String wrong(Key key, String answer, UnaryOperator<String> objection) {
+    if (answer.isEmpty() && key.required()) {
+      return "an answer is needed" + (key.example().isEmpty() ? "" : ", such as " + key.example());
+    }
+    if (!answer.isEmpty() && key.kind().readKindly(answer).isEmpty()) {
+      return "'" + answer + "' will not do; expected " + key.kind().expected();
+    }
+    return objection.apply(answer);
+  }
+
+  /** Yes or no to something that only shows at that moment. */
+  public boolean yes(String name, String question, boolean usual) throws SetupFailure {
+    if (answers.isPresent()) {
+      return answers.get().value(name).map(Boolean::parseBoolean).orElse(usual);
+    }
+    requireSomebody(name);
+    while (true) {
+      String typed = dialogue.ask(question + (usual ? " [Y/n] " : " [y/N] ")).strip();
+      if (typed.isEmpty()) {
+        return usual;
+      }
+      if (typed.matches("(?i)y|yes|n|no")) {
+        return typed.matches("(?i)y|yes");
+      }
+    }
+  }
+
+  /** What a file says, where it has to say it. */
+  public Optional<String> written(String name) {
+    return answers.flatMap(all -> all.value(name));
+  }
+
+  private void requireSomebody(String name) throws SetupFailure {
+    if (!dialogue.canAsk()) {
+      throw new SetupFailure(
+          "'" + name + "' is not answered, and there is no terminal to ask on",
+          "write the answers into a file, and give it with --answers");
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package ha.setup.survey;
+
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The number of a machine (its UUID), which its firmware and its BMC both tell, though not in the
+ * same order of bytes: as written (RFC 9562), with the first three fields turned round (SMBIOS
+ * 7.2.1), or beginning with the end (IPMI 20.8), where makers leave the last field as it is or not.
+ */
+record MachineUuid(String hex) {
+  static final int BYTES = 16;
+  private static final int[] FIELDS = {4, 2, 2, 2, 6};
+
+  /** What makers write who have none to give. */
+  private static final Set<String> NONE =
+      Set.of(
+          "0".repeat(32),
+          "f".repeat(32),
+          "03000200040005000006000700080009",
+          "12345678123456789012123456789012");
+
+  /** Reads it with or without hyphens; empty if it is none, or one that many machines have. */
+  static Optional<MachineUuid> of(String written) {
+    String hex = written.strip().replace("-", "").toLowerCase(Locale.ROOT);
+    return hex.matches("[0-9a-f]{32}") && !NONE.contains(hex)
+        ? Optional.of(new MachineUuid(hex))
+        : Optional.empty();
+  }
+
+  /** Whether both are of one machine, whatever the order of their bytes. */
+  boolean sameAs(MachineUuid other) {
+    byte[] mine = HexFormat.of().parseHex(hex);
+    List<byte[]> ways =
+        List.of(
+            mine,
+            turned(mine, 3),
+            turned(mine, 5),
+            backwards(mine, 0, BYTES),
+            backwards(turned(mine, 5), 0, BYTES),
+            joined(backwards(mine, 0, 10), mine));
+    return ways.stream().anyMatch(way -> HexFormat.of().formatHex(way).equals(other.hex));
+  }
+
+  /** With each of the first fields turned round. */
+  private static byte[] turned(byte[] number, int fields) {
+    byte[] turned = number.clone();
+    int at = 0;
+    for (int i = 0; i < fields; i++) {
+      byte[] field = backwards(number, at, FIELDS[i]);
+      System.arraycopy(field, 0, turned, at, field.length);
+      at += FIELDS[i];
+    }
+    return turned;
+  }
+
+  private static byte[] backwards(byte[] number, int from, int length) {
+    byte[] field = new byte[length];
+    for (int i = 0; i < length; i++) {
+      field[i] = number[from + length - 1 - i];
+    }
+    return field;
+  }
+
+  /** The last field as it is, then the others from their end. */
+  private static byte[] joined(byte[] others, byte[] number) {
+    byte[] joined = new byte[BYTES];
+    System.arraycopy(number, 10, joined, 0, 6);
+    System.arraycopy(others, 0, joined, 6, 10);
+    return joined;
+  }
+}

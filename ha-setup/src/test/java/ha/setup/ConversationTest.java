@@ -1,0 +1,344 @@
+package ha.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.definition.NodeDefinition;
+import ha.model.yaml.YamlReader;
+import ha.setup.Doubles.FakeMachine;
+import ha.setup.Doubles.FakePerson;
+import ha.setup.survey.Concern;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Test;
+
+/** Two servers become a cluster, over loopback; machines and people are made up. */
+class ConversationTest {
+  private final FakeMachine alice = new FakeMachine("alice", 1);
+  private final FakeMachine bob = new FakeMachine("bob", 2);
+  private final FakePerson atAlice =
+      new FakePerson()
+          .answers("Name of the cluster", "web")
+          .answers("this server's BMC", "10.0.9.1")
+          .answers("Password", "right")
+          .answers("that moves", "10.0.0.100", "10.0.0.100/24")
+          .answers("units", "nginx.service, postgresql@15-main")
+          .answers("to join?", "y");
+  private final FakePerson atBob =
+      new FakePerson().answers("this server's BMC", "10.0.9.2").answers("Password", "right");
+
+  private List<Concern> against = List.of();
+  private boolean bobIsAway;
+  private final SortedMap<NodeName, String> keys = new ConcurrentSkipListMap<>();
+  private final ClusterYaml text =
+      new ClusterYaml() {
+        @Override
+        public String read() {
+          return definitionsText();
+        }
+
+        @Override
+        public void write(String definitions, String why) throws SetupFailure {
+          alice.keep(new SetupFile(FirstServer.DEFINITIONS, definitions));
+        }
+
+        @Override
+        public List<Concern> against(String node) {
+          return against;
+        }
+
+        @Override
+        public SortedMap<NodeName, String> keys() {
+          return keys;
+        }
+
+        @Override
+        public void accept(String node, String key) {
+          keys.put(new NodeName(node), key);
+        }
+
+        @Override
+        public boolean inForce() {
+          return bobIsAway;
+        }
+
+        @Override
+        public boolean misses(String node) {
+          return bobIsAway && node.equals("bob");
+        }
+      };
+
+  private SetupQuestions questions() {
+    return SetupQuestions.of("hactl init", atAlice);
+  }
+
+  private void prepare() throws SetupFailure {
+    new FirstServer(questions(), alice, alice.facts()).prepare();
+  }
+
+  private static Door door() throws Exception {
+    return Door.open(List.of(InetAddress.getLoopbackAddress()), 0, Duration.ofMinutes(5));
+  }
+
+  private CompletableFuture<Void> comes(String code) {
+    return comes(code, bob, atBob);
+  }
+
+  private static CompletableFuture<Void> comes(
+      String code, FakeMachine machine, FakePerson person) {
+    return CompletableFuture.runAsync(() -> {
+      try {
+        new JoiningServer(
+                SetupQuestions.of("hactl join", person),
+                machine,
+                machine.facts(),
+                InstantSource.system())
+            .join(code);
+      } catch (SetupFailure e) {
+        throw new CompletionException(e);
+      }
+    });
+  }
+
+  private boolean admits(Applicant guest) throws SetupFailure {
+    try (guest) {
+      Admission admission =
+          new Admission(questions(), alice, alice.facts(), text, InstantSource.system(), guest);
+      if (!admission.welcome(guest.from())) {
+        return false;
+      }
+      admission.admit();
+      return true;
+    }
+  }
+
+  @Test
+  void whereNodesAreKnownByTheirKeysBothSidesLearnThem() throws Exception {
+    prepare();
+    keys.put(new NodeName("alice"), alice.key().text());
+    try (Door door = door()) {
+      CompletableFuture<Void> joined = comes(door.code().toString());
+      assertThat(admits(door.next().orElseThrow())).isTrue();
+      joined.join();
+    }
+    assertThat(keys).containsEntry(new NodeName("bob"), bob.key().text());
+    assertThat(bob.known.of(new NodeName("alice"))).containsExactly(alice.key());
+  }
+
+  private void bobJoins() throws Exception {
+    try (Door door = door()) {
+      CompletableFuture<Void> joining = comes(door.code());
+      assertThat(admits(door.next().orElseThrow())).isTrue();
+      joining.join();
+    }
+  }
+
+  @Test
+  void aReplacementIsCalledSoBeforeTheQuestionAndWhatIsNotTriedIsSaid() throws Exception {
+    prepare();
+    bobJoins();
+    assertThat(atAlice.heard).noneMatch(s -> s.contains("former") || s.contains("not tried"));
+    atAlice.heard.clear();
+    bobIsAway = true;
+    keys.put(new NodeName("alice"), alice.key().text());
+
+    bobJoins();
+
+    assertThat(atAlice.heard.getFirst()).contains("place of the former bob", "its new key");
+    assertThat(atAlice.heard.get(1)).contains("to join?");
+    String untried =
+        "UNSEEN: whether each link carries full packets is not tried: had uses their port on alice";
+    assertThat(atAlice.heard).contains(untried).noneMatch(s -> s.startsWith("well: Each link"));
+    assertThat(atBob.heard).contains(untried);
+  }
+
+  @Test
+  void twoServersBecomeOneCluster() throws Exception {
+    prepare();
+    try (Door door = door()) {
+      CompletableFuture<Void> joining = comes(door.code());
+      assertThat(admits(door.next().orElseThrow())).isTrue();
+      joining.join();
+    }
+    assertThat(alice.started && bob.started).isTrue();
+    assertThat(bob.files)
+        .containsEntry("key", "key of alice")
+        .containsEntry("had.yaml", "node: bob\n");
+    assertThat(bob.files.get("secrets/alice-bmc")).isEqualTo("right\n");
+    assertThat(alice.files.get("secrets/bob-bmc")).isEqualTo("right\n");
+    assertThat(alice.tried).containsExactly("bob at ha@10.0.9.2");
+    assertThat(bob.tried).containsExactly("alice at ha@10.0.9.1");
+    assertThat(bob.files.get(FirstServer.DEFINITIONS))
+        .isEqualTo(alice.files.get(FirstServer.DEFINITIONS));
+    Definitions made = definitions();
+    assertThat(made.nodes().getOrDefault(new NodeName("bob"), made.nodes().firstEntry().getValue()))
+        .extracting(NodeDefinition::links, InstanceOfAssertFactories.LIST)
+        .containsExactly("10.0.0.2", "192.168.9.2");
+    assertThat(made.primitives())
+        .extracting(p -> p.id().value())
+        .containsExactly("address", "nginx", "postgresql-15-main");
+  }
+
+  private Definitions definitions() {
+    return new YamlReader().read("made", definitionsText()).definitions().orElseThrow();
+  }
+
+  private String definitionsText() {
+    return alice.files.getOrDefault(FirstServer.DEFINITIONS, "");
+  }
+
+  @Test
+  void aWrongPasswordIsAskedForAgainWhereItWasTyped() throws Exception {
+    atBob.answers("Password", "wrong", "right");
+    atAlice.answers("Password", "wrong", "right");
+    prepare();
+    try (Door door = door()) {
+      CompletableFuture<Void> joining = comes(door.code());
+      assertThat(admits(door.next().orElseThrow())).isTrue();
+      joining.join();
+    }
+    assertThat(atBob.heard).contains("REFUSES: alice says: the password is wrong");
+    assertThat(alice.files.get("secrets/bob-bmc")).isEqualTo("right\n");
+    assertThat(alice.files.get("secrets/alice-bmc")).isEqualTo("right\n");
+    assertThat(bob.files.get("secrets/alice-bmc")).isEqualTo("right\n");
+  }
+
+  @Test
+  void twoServersDoNotShareAController() throws Exception {
+    atBob.answers("this server's BMC", "10.0.9.1", "10.0.9.2");
+    prepare();
+    try (Door door = door()) {
+      CompletableFuture<Void> joining = comes(door.code());
+      assertThat(admits(door.next().orElseThrow())).isTrue();
+      joining.join();
+    }
+    String refusal = "10.0.9.1 is given as the BMC of alice already; bob has its own";
+    assertThat(atAlice.heard).contains("REFUSES: " + refusal);
+    assertThat(atBob.heard).contains("REFUSES: alice says: " + refusal);
+    assertThat(alice.tried).containsExactly("bob at ha@10.0.9.2");
+  }
+
+  @Test
+  void theServerThatMadeTheCodeIsToldSoBeforeAnyQuestion() throws Exception {
+    prepare();
+    atAlice.asked.clear();
+    FakePerson mistaken = new FakePerson();
+    try (Door door = door()) {
+      CompletableFuture<Void> joining = comes(door.code(), alice, mistaken);
+      assertThat(admits(door.next().orElseThrow())).isFalse();
+      assertThatThrownBy(joining::join)
+          .hasMessageContaining("this is the server that made the code");
+    }
+    assertThat(mistaken.asked).isEmpty();
+    assertThat(atAlice.asked).isEmpty();
+  }
+
+  @Test
+  void aMemberIsToldSoBeforeAnyQuestion() throws Exception {
+    prepare();
+    against = List.of(new Concern(Concern.Gravity.REFUSES, "bob is a member already", ""));
+    try (Door door = door()) {
+      CompletableFuture<Void> joining = comes(door.code());
+      assertThat(admits(door.next().orElseThrow())).isFalse();
+      assertThatThrownBy(joining::join).hasMessageContaining("bob is a member already");
+    }
+    assertThat(atBob.asked).isEmpty();
+  }
+
+  @Test
+  void nothingCrossesBeforeSomebodySaysYes() throws Exception {
+    atAlice.answers("to join?", "n");
+    prepare();
+    try (Door door = door()) {
+      CompletableFuture<Void> joining = comes(door.code());
+      assertThat(admits(door.next().orElseThrow())).isFalse();
+      assertThatThrownBy(joining::join).hasMessageContaining("alice did not let this server in");
+    }
+    assertThat(bob.files).isEmpty();
+    assertThat(alice.files).doesNotContainKey("secrets/bob-bmc");
+  }
+
+  @Test
+  void whatWasBrokenOffGoesOnWithTheSameCode() throws Exception {
+    prepare();
+    try (Door door = door()) {
+      bob.loses = true;
+      CompletableFuture<Void> broken = comes(door.code());
+      Applicant first = door.next().orElseThrow();
+      assertThatThrownBy(() -> admits(first)).hasMessageContaining("lost");
+      assertThatThrownBy(broken::join).hasMessageContaining("the power went");
+
+      CompletableFuture<Void> joining = comes(door.code());
+      assertThat(admits(door.next().orElseThrow())).isTrue();
+      joining.join();
+    }
+    assertThat(definitions().nodes()).hasSize(2);
+  }
+
+  @Test
+  void whatThisServerDoesNotHaveIsAskedForAgain() throws Exception {
+    atAlice
+        .answers("that moves", "10.0.1.100/24", "10.0.0.100/24")
+        .answers("units", "ngnix", "nginx");
+    prepare();
+    assertThat(atAlice.heard)
+        .contains(
+            "REFUSES: no interface of this server is in the network of 10.0.1.100;"
+                + " it has 10.0.0.1/24, 192.168.9.1/24",
+            "REFUSES: systemd knows no unit 'ngnix' on this server");
+    assertThat(definitionsText()).contains("address: 10.0.0.100, prefix: 24", "systemd:nginx}");
+  }
+
+  @Test
+  void formerAnswersAreProposedAgain() throws Exception {
+    prepare();
+    String before = definitionsText();
+    FakePerson presses = new FakePerson();
+    new FirstServer(SetupQuestions.of("hactl init", presses), alice, alice.facts()).prepare();
+    assertThat(presses.asked)
+        .containsExactly(
+            "Name of the cluster [web]: ",
+            "This server's addresses for the cluster, one in each network"
+                + " [10.0.0.1, 192.168.9.1]: ",
+            "Address of this server's BMC [10.0.9.1]: ",
+            "Account on that BMC; privilege operator is enough [ha]: ",
+            "Password of ha [as before] (is not shown): ",
+            "Address that moves to where the service runs (-: none) [10.0.0.100]: ",
+            "Systemd units to keep running, separated by commas (-: none)"
+                + " [nginx, postgresql@15-main]: ");
+    assertThat(definitionsText()).isEqualTo(before);
+    assertThat(alice.files.get("secrets/alice-bmc")).isEqualTo("right\n");
+  }
+
+  @Test
+  void aFormerAnswerIsCorrectedAndTheRestOfTheFileStays() throws Exception {
+    prepare();
+    alice.files.put(FirstServer.DEFINITIONS, "# mine\n" + definitionsText());
+    atAlice
+        .answers("Name of the cluster", "shop")
+        .answers("addresses for the cluster", "10.0.0.1")
+        .answers("this server's BMC", "10.0.9.7")
+        .answers("that moves", "-")
+        .answers("units", "apache2");
+    prepare();
+    assertThat(definitionsText())
+        .startsWith("# mine\n")
+        .contains("name: shop", "links: [10.0.0.1]", "address: 10.0.9.7")
+        .endsWith("\nresources:\n  apache2: {agent: systemd:apache2}\n");
+    atAlice.answers("units", "-");
+    prepare();
+    assertThat(definitions().resources()).isEmpty();
+    atAlice.answers("units", "nginx");
+    prepare();
+    assertThat(definitions().primitives()).hasSize(1);
+  }
+}

@@ -1,0 +1,99 @@
+package ha.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ha.setup.survey.MachineFacts;
+import ha.setup.survey.Machines;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Who comes in, over loopback. */
+class DoorTest {
+  private static final MachineFacts BOB = Machines.of("bob");
+
+  private static Door open(Duration life) throws Exception {
+    return Door.open(List.of(InetAddress.getLoopbackAddress()), 0, life);
+  }
+
+  private static String with(String code, String fingerprint, String secret) {
+    JoinCode known = JoinCode.parse(code);
+    return new JoinCode(
+            known.addresses(),
+            known.port(),
+            fingerprint.isEmpty() ? known.fingerprint() : fingerprint,
+            secret.isEmpty() ? known.secret() : secret)
+        .text();
+  }
+
+  @Test
+  void theSecretIsNotToldToAnotherCertificate() throws Exception {
+    try (Door door = open(Duration.ofMinutes(5))) {
+      String forged = with(door.code(), "00".repeat(16), "");
+      assertThatThrownBy(() -> JoinClient.knock(forged, BOB))
+          .hasMessageContaining("did not make this code");
+      assertThat(door.guessed()).isFalse();
+    }
+  }
+
+  @Test
+  void aFewWrongSecretsCloseTheDoor() throws Exception {
+    try (Door door = open(Duration.ofMinutes(5))) {
+      String guess = with(door.code(), "", "11".repeat(16));
+      for (int i = 0; i < 5; i++) {
+        assertThatThrownBy(() -> JoinClient.knock(guess, BOB)).hasMessageContaining("lost");
+      }
+      assertThat(door.next()).isEmpty();
+      assertThat(door.guessed()).isTrue();
+      assertThatThrownBy(() -> JoinClient.knock(door.code(), BOB))
+          .hasMessageContaining("nobody opens");
+    }
+  }
+
+  @Test
+  void oneIsLetInAtATime() throws Exception {
+    try (Door door = open(Duration.ofMinutes(5))) {
+      CompletableFuture<JoinClient> first = CompletableFuture.supplyAsync(() -> knock(door.code()));
+      Applicant guest = door.next().orElseThrow();
+      assertThatThrownBy(() -> JoinClient.knock(door.code(), BOB))
+          .hasMessageContaining("another server is being let in");
+      guest.connection().say(new JoinMessage.Known("web", BOB, "ha"));
+      assertThat(first.join().host().cluster()).isEqualTo("web");
+      first.join().connection().close();
+      guest.close();
+    }
+  }
+
+  private static JoinClient knock(String code) {
+    try {
+      return JoinClient.knock(code, BOB);
+    } catch (ha.setup.SetupFailure e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  @Test
+  void itClosesByItself() throws Exception {
+    try (Door door = open(Duration.ofMillis(10))) {
+      assertThat(door.next()).isEmpty();
+      assertThatThrownBy(() -> JoinClient.knock(door.code(), BOB))
+          .hasMessageContaining("nobody opens");
+    }
+  }
+
+  @Test
+  void aCodeWithAMistakeIsToldAsThat() throws Exception {
+    try (Door door = open(Duration.ofMinutes(5))) {
+      String code = door.code();
+      assertThat(code).matches("[0-9a-z]+");
+      assertThat(JoinCode.parse(code.toUpperCase(java.util.Locale.ROOT)).text()).isEqualTo(code);
+      char last = code.charAt(code.length() - 1);
+      String wrong = code.substring(0, code.length() - 1) + (last == '1' ? '2' : '1');
+      assertThatThrownBy(() -> JoinCode.parse(wrong)).hasMessageContaining("not whole");
+      assertThatThrownBy(() -> JoinCode.parse("")).hasMessageContaining("letters and digits");
+    }
+  }
+}

@@ -1,0 +1,183 @@
+package ha.setup;
+
+import ha.membership.links.KnownKeys;
+import ha.membership.links.NodeKey;
+import ha.model.definition.Definitions;
+import ha.setup.survey.Concern;
+import ha.setup.survey.LinkTrial;
+import ha.setup.survey.MachineFacts;
+import ha.setup.survey.MachineSurvey;
+import ha.setup.survey.Machines;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Machines and people that tests make up. */
+final class Doubles {
+  private Doubles() {}
+
+  /** A machine in memory, in two networks. */
+  static final class FakeMachine implements FutureNode {
+    final String name;
+    final int number;
+    final Map<String, String> files = Collections.synchronizedMap(new TreeMap<>());
+    final List<String> tried = Collections.synchronizedList(new ArrayList<>());
+    volatile String rightPassword = "right";
+    volatile boolean started;
+    volatile boolean loses;
+    volatile KnownKeys known = KnownKeys.NONE;
+
+    FakeMachine(String name, int number) {
+      this.name = name;
+      this.number = number;
+    }
+
+    MachineFacts facts() {
+      return Machines.of(
+          name,
+          Machines.at("eth0", "10.0.0." + number, 24, 1500),
+          Machines.at("eth1", "192.168.9." + number, 24, 1500));
+    }
+
+    NodeKey key() {
+      return new NodeKey(String.valueOf(number).repeat(42) + "A");
+    }
+
+    @Override
+    public NodeKey introduce(KnownKeys others) {
+      known = others;
+      return key();
+    }
+
+    @Override
+    public MachineSurvey survey() {
+      return new MachineSurvey(facts(), List.of());
+    }
+
+    @Override
+    public Optional<String> read(String file) {
+      return Optional.ofNullable(files.get(file));
+    }
+
+    @Override
+    public void keep(SetupFile file) throws SetupFailure {
+      if (loses) {
+        loses = false;
+        throw new SetupFailure("the power went", "");
+      }
+      files.put(file.name(), file.content());
+    }
+
+    @Override
+    public void makeKey() {
+      files.putIfAbsent("key", "key of " + name);
+    }
+
+    @Override
+    public Links listen(String node, List<String> own, int port, String token) {
+      return new Links() {
+        @Override
+        public LinkTrial.Heard run(List<String> peers, Duration limit) {
+          List<LinkTrial.OverLink> links = new ArrayList<>();
+          for (int i = 0; i < own.size(); i++) {
+            links.add(new LinkTrial.OverLink(own.get(i), peers.get(i), 1500, 1500, true, ""));
+          }
+          return new LinkTrial.Heard(node, port, "", links);
+        }
+
+        @Override
+        public void close() {}
+      };
+    }
+
+    @Override
+    public List<Concern> tryBmc(
+        String address,
+        String account,
+        String passwordFile,
+        MachineFacts owner,
+        List<MachineFacts> others) {
+      tried.add(owner.name() + " at " + account + "@" + address);
+      return files.getOrDefault(passwordFile, "").equals(rightPassword + "\n")
+          ? List.of()
+          : List.of(new Concern(Concern.Gravity.REFUSES, "the password is wrong", "type it again"));
+    }
+
+    @Override
+    public List<Concern> managers(Definitions definitions) {
+      return List.of();
+    }
+
+    @Override
+    public boolean hasUnit(String unit) {
+      return !unit.equals("ngnix");
+    }
+
+    @Override
+    public void startDaemon() {
+      started = true;
+    }
+  }
+
+  /** Somebody who answers by a part of the question, and remembers what was said. */
+  static final class FakePerson implements Dialogue {
+    final List<String> heard = Collections.synchronizedList(new ArrayList<>());
+    final List<String> asked = Collections.synchronizedList(new ArrayList<>());
+    private final Map<String, Deque<String>> answers = new TreeMap<>();
+
+    FakePerson answers(String question, String... inOrder) {
+      answers.put(question, new ArrayDeque<>(List.of(inOrder)));
+      return this;
+    }
+
+    @Override
+    public void say(String text) {
+      heard.add(text);
+    }
+
+    @Override
+    public void well(String text) {
+      heard.add("well: " + text);
+    }
+
+    @Override
+    public void concern(Concern concern) {
+      heard.add(concern.gravity() + ": " + concern.cause());
+    }
+
+    @Override
+    public void command(String line) {
+      heard.add(line);
+    }
+
+    @Override
+    public boolean canAsk() {
+      return true;
+    }
+
+    @Override
+    public String ask(String question) {
+      asked.add(question);
+      for (Map.Entry<String, Deque<String>> known : answers.entrySet()) {
+        if (question.contains(known.getKey()) && !known.getValue().isEmpty()) {
+          heard.add(question);
+          return known.getValue().size() > 1
+              ? known.getValue().removeFirst()
+              : known.getValue().getFirst();
+        }
+      }
+      return "";
+    }
+
+    @Override
+    public String askHidden(String question) {
+      return ask(question);
+    }
+  }
+}
