@@ -1,10 +1,18 @@
 package ha.cli;
 
+import ha.cli.text.Times;
+import ha.model.DeviceId;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.function.Function;
 import picocli.CommandLine;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
 
 /** Puts commands on the command line: only the one that is meant, so that it starts fast. */
 final class CommandTree {
@@ -14,6 +22,26 @@ final class CommandTree {
   private CommandTree() {}
 
   static void register(CommandLine root, Context context, List<String> arguments) {
+    addCommands(root, context, arguments);
+    // Afterwards: picocli hands them to the commands that are there by then.
+    root.registerConverter(NodeName.class, converter(NodeName::new))
+        .registerConverter(ResourceId.class, converter(ResourceId::new))
+        .registerConverter(DeviceId.class, converter(DeviceId::new))
+        .registerConverter(Duration.class, converter(Times::parse));
+  }
+
+  /** Has picocli tell why a word was refused, in the words of who refused it. */
+  private static <T> ITypeConverter<T> converter(Function<String, T> read) {
+    return word -> {
+      try {
+        return read.apply(word);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(String.valueOf(e.getMessage()));
+      }
+    };
+  }
+
+  private static void addCommands(CommandLine root, Context context, List<String> arguments) {
     String word = commandWord(arguments);
     CommandCatalog builtIn = builtIn();
     for (String name : builtIn.names()) {

@@ -1,10 +1,6 @@
 package ha.cli;
 
 import ha.cli.text.Style;
-import ha.cli.text.Times;
-import ha.model.DeviceId;
-import ha.model.NodeName;
-import ha.model.ResourceId;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.InputStream;
@@ -12,21 +8,17 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.ColorScheme;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.TypeConversionException;
 
 /** The command {@code hactl}. */
 public final class Hactl {
@@ -88,11 +80,7 @@ public final class Hactl {
       prepareHelp(parsed, surroundings);
       return new CommandLine.RunLast().execute(parsed);
     });
-    line.registerConverter(NodeName.class, converter(NodeName::new))
-        .registerConverter(ResourceId.class, converter(ResourceId::new))
-        .registerConverter(DeviceId.class, converter(DeviceId::new))
-        .registerConverter(Duration.class, converter(Times::parse))
-        .setCaseInsensitiveEnumValuesAllowed(true)
+    line.setCaseInsensitiveEnumValuesAllowed(true)
         .setColorScheme(colours)
         .setOut(Failures.writer(out))
         .setErr(Failures.writer(err))
@@ -102,17 +90,6 @@ public final class Hactl {
     out.flush();
     err.flush();
     return code;
-  }
-
-  /** Has picocli tell why a word was refused, in the words of who refused it. */
-  private static <T> ITypeConverter<T> converter(Function<String, T> read) {
-    return word -> {
-      try {
-        return read.apply(word);
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(String.valueOf(e.getMessage()));
-      }
-    };
   }
 
   /** All commands, for who describes them; none can be run. */
