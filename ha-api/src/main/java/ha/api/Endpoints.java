@@ -8,116 +8,84 @@ import static ha.model.definition.AccessRole.ADMIN;
 import static ha.model.definition.AccessRole.OPERATOR;
 import static ha.model.definition.AccessRole.VIEWER;
 
+import ha.api.Endpoint.Reach;
+import ha.model.definition.AccessRole;
 import ha.model.ledger.Revision;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Every endpoint there is: the contract of both sides. */
 public final class Endpoints {
+  private static final List<Endpoint<?, ?>> DECLARED = new ArrayList<>();
+
   public static final Endpoint<Queries.All, Here> HERE =
-      new Endpoint<>(
-          GET,
-          "/v1/here",
-          Queries.All.class,
-          Here.class,
-          VIEWER,
-          ANY_DOOR,
-          "which node is asked; any daemon knows");
+      get("/v1/here", Here.class, VIEWER, "which node is asked; any daemon knows");
 
   public static final Endpoint<Queries.All, ClusterStatus> STATUS =
-      new Endpoint<>(
-          GET,
-          "/v1/status",
-          Queries.All.class,
-          ClusterStatus.class,
-          VIEWER,
-          ANY_DOOR,
-          "the cluster at this moment");
+      get("/v1/status", ClusterStatus.class, VIEWER, "the cluster at this moment");
 
   public static final Endpoint<Queries.OfProgress, ProgressPage> PROGRESS =
-      new Endpoint<>(
-          GET,
+      get(
           "/v1/progress",
           Queries.OfProgress.class,
           ProgressPage.class,
           VIEWER,
-          ANY_DOOR,
           "what happened since a cursor; waits for news");
 
   public static final Endpoint<Queries.OfResource, Explanation> EXPLAIN =
-      new Endpoint<>(
-          GET,
+      get(
           "/v1/explain",
           Queries.OfResource.class,
           Explanation.class,
           VIEWER,
-          ANY_DOOR,
           "why a resource is, or is not, where it is, or a node as it is");
 
   public static final Endpoint<Queries.All, SituationAnswer> SITUATION =
-      new Endpoint<>(
-          GET,
+      get(
           "/v1/situation",
-          Queries.All.class,
           SituationAnswer.class,
           OPERATOR,
-          ANY_DOOR,
           "what decisions are made from: definitions, orders in force, facts");
 
   public static final Endpoint<Queries.OfHistory, HistoryPage> HISTORY =
-      new Endpoint<>(
-          GET,
+      get(
           "/v1/history",
           Queries.OfHistory.class,
           HistoryPage.class,
           VIEWER,
-          ANY_DOOR,
           "what was done, when, by whom and why");
 
   public static final Endpoint<Queries.All, FenceHistory> FENCE_HISTORY =
-      new Endpoint<>(
-          GET,
-          "/v1/fence-history",
-          Queries.All.class,
-          FenceHistory.class,
-          VIEWER,
-          ANY_DOOR,
-          "every attempt to fence a node");
+      get("/v1/fence-history", FenceHistory.class, VIEWER, "every attempt to fence a node");
 
   public static final Endpoint<Queries.OfNode, FenceChecks> FENCE_CHECKS =
-      new Endpoint<>(
-          GET,
+      get(
           "/v1/fence-checks",
           Queries.OfNode.class,
           FenceChecks.class,
           VIEWER,
-          ANY_DOOR,
           "whether a node could be fenced, as every other member found last");
 
   public static final Endpoint<Queries.OfNode, LastEnd> WHY_REBOOTED =
-      new Endpoint<>(
-          GET,
+      get(
           "/v1/why-rebooted",
           Queries.OfNode.class,
           LastEnd.class,
           VIEWER,
-          ANY_DOOR,
           "why a node, or its daemon, ended last");
 
   public static final Endpoint<Queries.OfNode, NodeFacts> NODE_FACTS =
-      new Endpoint<>(
-          GET,
+      get(
           "/v1/node-facts",
           Queries.OfNode.class,
           NodeFacts.class,
           OPERATOR,
-          ANY_DOOR,
           "what only a node itself knows: its program, machine, newest log lines and black box");
 
   /** The node stands in the URL, {@code ?node=bob}. */
   public static final Endpoint<NodeNeeds, NodeLacks> NODE_LACKS =
-      new Endpoint<>(
-          POST,
+      post(
           "/v1/node-lacks",
           NodeNeeds.class,
           NodeLacks.class,
@@ -127,8 +95,7 @@ public final class Endpoints {
 
   /** The node stands in the URL, {@code ?node=bob}. */
   public static final Endpoint<Queries.OfNode, Here> RESTART_DAEMON =
-      new Endpoint<>(
-          POST,
+      post(
           "/v1/restart-daemon",
           Queries.OfNode.class,
           Here.class,
@@ -138,8 +105,7 @@ public final class Endpoints {
 
   /** The node stands in the URL, {@code ?node=bob}. */
   public static final Endpoint<SecretRequest, NodeSecrets> NODE_SECRETS =
-      new Endpoint<>(
-          POST,
+      post(
           "/v1/node-secrets",
           SecretRequest.class,
           NodeSecrets.class,
@@ -148,8 +114,7 @@ public final class Endpoints {
           "one node's step in the change of a secret; asked by the node that changes it for all");
 
   public static final Endpoint<KeyRenewal, KeyRenewed> RENEW_KEY =
-      new Endpoint<>(
-          POST,
+      post(
           "/v1/key/renew",
           KeyRenewal.class,
           KeyRenewed.class,
@@ -158,18 +123,14 @@ public final class Endpoints {
           "another key of the cluster for all nodes; answered once all have it");
 
   public static final Endpoint<Queries.All, NodeKeyList> NODE_KEYS =
-      new Endpoint<>(
-          GET,
+      get(
           "/v1/node-keys",
-          Queries.All.class,
           NodeKeyList.class,
           VIEWER,
-          ANY_DOOR,
           "the public halves of the nodes' own keys, as the asked node knows them");
 
   public static final Endpoint<KeyAcceptance, NodeKeyList> ACCEPT_KEY =
-      new Endpoint<>(
-          POST,
+      post(
           "/v1/key/accept",
           KeyAcceptance.class,
           NodeKeyList.class,
@@ -178,8 +139,7 @@ public final class Endpoints {
           "another key of a node that was set up anew; the asked node tells the others");
 
   public static final Endpoint<FencePasswordChange, FencePasswordChanged> FENCE_PASSWORD =
-      new Endpoint<>(
-          POST,
+      post(
           "/v1/fence-password",
           FencePasswordChange.class,
           FencePasswordChanged.class,
@@ -187,161 +147,17 @@ public final class Endpoints {
           SOCKET_ONLY,
           "another password of a fence device for all nodes, which try it first");
 
-  public static final Endpoint<Queries.All, MetricFacts> METRIC_FACTS =
-      new Endpoint<>(
-          GET,
-          "/v1/metric-facts",
-          Queries.All.class,
-          MetricFacts.class,
-          VIEWER,
-          ANY_DOOR,
-          "what metrics tell beside the status, as the asked node knows it");
-
-  public static final Endpoint<Queries.All, NodeAttributes> ATTRIBUTES =
-      new Endpoint<>(
-          GET,
-          "/v1/attributes",
-          Queries.All.class,
-          NodeAttributes.class,
-          VIEWER,
-          ANY_DOOR,
-          "what agents say of their nodes: replicas, connectivity, health");
-
-  public static final Endpoint<Queries.All, ReplicatedVolumes> VOLUMES =
-      new Endpoint<>(
-          GET,
-          "/v1/volumes",
-          Queries.All.class,
-          ReplicatedVolumes.class,
-          VIEWER,
-          ANY_DOOR,
-          "which members have all the data of each replicated volume");
-
-  public static final Endpoint<Queries.All, Dependencies> DEPENDENCIES =
-      new Endpoint<>(
-          GET,
-          "/v1/dependencies",
-          Queries.All.class,
-          Dependencies.class,
-          VIEWER,
-          ANY_DOOR,
-          "what stands on what, pair by pair");
-
-  public static final Endpoint<Queries.OfRevision, Revision> CONFIG =
-      new Endpoint<>(
-          GET,
-          "/v1/config",
-          Queries.OfRevision.class,
-          Revision.class,
-          OPERATOR,
-          ANY_DOOR,
-          "the definitions as they were applied");
-
-  public static final Endpoint<Queries.All, ConfigRevisions> CONFIG_REVISIONS =
-      new Endpoint<>(
-          GET,
-          "/v1/config/revisions",
-          Queries.All.class,
-          ConfigRevisions.class,
-          VIEWER,
-          ANY_DOOR,
-          "who applied which revision, when and why");
-
-  public static final Endpoint<ApplyRequest, ApplyAnswer> APPLY =
-      new Endpoint<>(
-          POST,
-          "/v1/config/apply",
-          ApplyRequest.class,
-          ApplyAnswer.class,
-          OPERATOR,
-          ANY_DOOR,
-          "new definitions: checked, compared, planned and, unless dry, committed");
-
-  public static final Endpoint<OrderRequest, PlanSummary> PREVIEW =
-      new Endpoint<>(
-          POST,
-          "/v1/orders/preview",
-          OrderRequest.class,
-          PlanSummary.class,
-          OPERATOR,
-          ANY_DOOR,
-          "what an order would cause; changes nothing");
-
-  public static final Endpoint<OrderRequest, OrderAccepted> ORDER =
-      new Endpoint<>(
-          POST,
-          "/v1/orders",
-          OrderRequest.class,
-          OrderAccepted.class,
-          OPERATOR,
-          ANY_DOOR,
-          "an operator's order; answered once it is recorded");
-
-  public static final Endpoint<FencePeerRequest, FencePeerAnswer> FENCE_PEER =
-      new Endpoint<>(
-          POST,
-          "/v1/fence-peer",
-          FencePeerRequest.class,
-          FencePeerAnswer.class,
-          ADMIN,
-          SOCKET_ONLY,
-          "asked by a replicating device or a lock manager that lost its peer: may it go on?");
-
-  public static final Endpoint<WhatIfRequest, WhatIfAnswer> WHAT_IF =
-      new Endpoint<>(
-          POST,
-          "/v1/what-if",
-          WhatIfRequest.class,
-          WhatIfAnswer.class,
-          VIEWER,
-          ANY_DOOR,
-          "what would happen if these nodes died now; changes nothing");
-
-  public static final Endpoint<Queries.OfAudit, AuditPage> AUDIT =
-      new Endpoint<>(
-          GET,
-          "/v1/audit",
-          Queries.OfAudit.class,
-          AuditPage.class,
-          ADMIN,
-          ANY_DOOR,
-          "who changed something through a node's doors, and who was refused there");
-
-  /** Not through the console, or a session would never end. */
-  public static final Endpoint<ConsoleRequest, ConsoleLink> CONSOLE =
-      new Endpoint<>(
-          POST,
-          "/v1/console",
-          ConsoleRequest.class,
-          ConsoleLink.class,
-          VIEWER,
-          SOCKET_ONLY,
-          "opens the asked node's console; a link into it, for the caller");
-
-  public static final Endpoint<Queries.All, ConsoleClosed> CLOSE_CONSOLE =
-      new Endpoint<>(
-          POST,
-          "/v1/console/close",
-          Queries.All.class,
-          ConsoleClosed.class,
-          OPERATOR,
-          SOCKET_ONLY,
-          "ends all links and sessions of the asked node's console, and closes it");
-
   public static final Endpoint<Queries.OfNode, NodeAlerts> NODE_ALERTS =
-      new Endpoint<>(
-          GET,
+      get(
           "/v1/node-alerts",
           Queries.OfNode.class,
           NodeAlerts.class,
           VIEWER,
-          ANY_DOOR,
           "who is told of what happens, what waits on a node, and how its last attempts ended");
 
   /** The node stands in the URL, {@code ?node=bob}. */
   public static final Endpoint<AlertTest, NodeAlerts> TEST_ALERTS =
-      new Endpoint<>(
-          POST,
+      post(
           "/v1/node-alerts/test",
           AlertTest.class,
           NodeAlerts.class,
@@ -351,8 +167,7 @@ public final class Endpoints {
 
   /** The node stands in the URL, {@code ?node=bob}. */
   public static final Endpoint<Mailboxes, Mailboxes> SHARE_ALERTS =
-      new Endpoint<>(
-          POST,
+      post(
           "/v1/node-alerts/share",
           Mailboxes.class,
           Mailboxes.class,
@@ -362,8 +177,7 @@ public final class Endpoints {
 
   /** The node stands in the URL, {@code ?node=bob}. */
   public static final Endpoint<AlertRelay, Here> RELAY_ALERTS =
-      new Endpoint<>(
-          POST,
+      post(
           "/v1/node-alerts/relay",
           AlertRelay.class,
           Here.class,
@@ -371,46 +185,142 @@ public final class Endpoints {
           SOCKET_ONLY,
           "has a node deliver a message; asked by the node that sends for all, where it fails");
 
-  /** All of them, in the order of the documentation. */
-  public static final List<Endpoint<?, ?>> ALL =
-      List.of(
-          HERE,
-          STATUS,
-          PROGRESS,
-          EXPLAIN,
-          SITUATION,
-          HISTORY,
-          FENCE_HISTORY,
-          FENCE_CHECKS,
-          WHY_REBOOTED,
-          NODE_FACTS,
-          NODE_LACKS,
-          RESTART_DAEMON,
-          NODE_SECRETS,
-          RENEW_KEY,
-          NODE_KEYS,
-          ACCEPT_KEY,
-          FENCE_PASSWORD,
-          NODE_ALERTS,
-          TEST_ALERTS,
-          SHARE_ALERTS,
-          RELAY_ALERTS,
-          METRIC_FACTS,
-          ATTRIBUTES,
-          VOLUMES,
-          DEPENDENCIES,
-          CONFIG,
-          CONFIG_REVISIONS,
-          APPLY,
-          PREVIEW,
-          ORDER,
-          FENCE_PEER,
-          WHAT_IF,
-          AUDIT,
-          CONSOLE,
-          CLOSE_CONSOLE);
+  public static final Endpoint<Queries.All, MetricFacts> METRIC_FACTS =
+      get(
+          "/v1/metric-facts",
+          MetricFacts.class,
+          VIEWER,
+          "what metrics tell beside the status, as the asked node knows it");
+
+  public static final Endpoint<Queries.All, NodeAttributes> ATTRIBUTES =
+      get(
+          "/v1/attributes",
+          NodeAttributes.class,
+          VIEWER,
+          "what agents say of their nodes: replicas, connectivity, health");
+
+  public static final Endpoint<Queries.All, ReplicatedVolumes> VOLUMES =
+      get(
+          "/v1/volumes",
+          ReplicatedVolumes.class,
+          VIEWER,
+          "which members have all the data of each replicated volume");
+
+  public static final Endpoint<Queries.All, Dependencies> DEPENDENCIES =
+      get("/v1/dependencies", Dependencies.class, VIEWER, "what stands on what, pair by pair");
+
+  public static final Endpoint<Queries.OfRevision, Revision> CONFIG =
+      get(
+          "/v1/config",
+          Queries.OfRevision.class,
+          Revision.class,
+          OPERATOR,
+          "the definitions as they were applied");
+
+  public static final Endpoint<Queries.All, ConfigRevisions> CONFIG_REVISIONS =
+      get(
+          "/v1/config/revisions",
+          ConfigRevisions.class,
+          VIEWER,
+          "who applied which revision, when and why");
+
+  public static final Endpoint<ApplyRequest, ApplyAnswer> APPLY =
+      post(
+          "/v1/config/apply",
+          ApplyRequest.class,
+          ApplyAnswer.class,
+          OPERATOR,
+          ANY_DOOR,
+          "new definitions: checked, compared, planned and, unless dry, committed");
+
+  public static final Endpoint<OrderRequest, PlanSummary> PREVIEW =
+      post(
+          "/v1/orders/preview",
+          OrderRequest.class,
+          PlanSummary.class,
+          OPERATOR,
+          ANY_DOOR,
+          "what an order would cause; changes nothing");
+
+  public static final Endpoint<OrderRequest, OrderAccepted> ORDER =
+      post(
+          "/v1/orders",
+          OrderRequest.class,
+          OrderAccepted.class,
+          OPERATOR,
+          ANY_DOOR,
+          "an operator's order; answered once it is recorded");
+
+  public static final Endpoint<FencePeerRequest, FencePeerAnswer> FENCE_PEER =
+      post(
+          "/v1/fence-peer",
+          FencePeerRequest.class,
+          FencePeerAnswer.class,
+          ADMIN,
+          SOCKET_ONLY,
+          "asked by a replicating device or a lock manager that lost its peer: may it go on?");
+
+  public static final Endpoint<WhatIfRequest, WhatIfAnswer> WHAT_IF =
+      post(
+          "/v1/what-if",
+          WhatIfRequest.class,
+          WhatIfAnswer.class,
+          VIEWER,
+          ANY_DOOR,
+          "what would happen if these nodes died now; changes nothing");
+
+  public static final Endpoint<Queries.OfAudit, AuditPage> AUDIT =
+      get(
+          "/v1/audit",
+          Queries.OfAudit.class,
+          AuditPage.class,
+          ADMIN,
+          "who changed something through a node's doors, and who was refused there");
+
+  /** Not through the console, or a session would never end. */
+  public static final Endpoint<ConsoleRequest, ConsoleLink> CONSOLE =
+      post(
+          "/v1/console",
+          ConsoleRequest.class,
+          ConsoleLink.class,
+          VIEWER,
+          SOCKET_ONLY,
+          "opens the asked node's console; a link into it, for the caller");
+
+  public static final Endpoint<Queries.All, ConsoleClosed> CLOSE_CONSOLE =
+      post(
+          "/v1/console/close",
+          Queries.All.class,
+          ConsoleClosed.class,
+          OPERATOR,
+          SOCKET_ONLY,
+          "ends all links and sessions of the asked node's console, and closes it");
+
+  /** All of them, in the order of the documentation. Stands last: it copies what is above. */
+  public static final List<Endpoint<?, ?>> ALL = List.copyOf(DECLARED);
 
   private Endpoints() {}
+
+  private static <A> Endpoint<Queries.All, A> get(
+      String path, Class<A> answer, AccessRole role, String purpose) {
+    return get(path, Queries.All.class, answer, role, purpose);
+  }
+
+  /** What only asks may come by any door. */
+  private static <Q extends Record, A> Endpoint<Q, A> get(
+      String path, Class<Q> query, Class<A> answer, AccessRole role, String purpose) {
+    return declare(new Endpoint<>(GET, path, query, answer, role, ANY_DOOR, purpose));
+  }
+
+  private static <Q extends Record, A> Endpoint<Q, A> post(
+      String path, Class<Q> body, Class<A> answer, AccessRole role, Reach reach, String purpose) {
+    return declare(new Endpoint<>(POST, path, body, answer, role, reach, purpose));
+  }
+
+  private static <Q extends Record, A> Endpoint<Q, A> declare(Endpoint<Q, A> endpoint) {
+    DECLARED.add(endpoint);
+    return endpoint;
+  }
 
   /** Whether a request line is one that whoever has any role may send, as often as they like. */
   public static boolean isForViewers(String method, String path) {

@@ -6,12 +6,10 @@ import ha.api.NodeStatus.CheckState;
 import ha.api.NodeStatus.LinkState;
 import ha.api.NodeStatus.LinkStatus;
 import ha.model.NodeName;
-import java.time.Duration;
 
 /** What a node knows of itself, its links and the fence devices. */
 final class DaemonMetrics {
   private static final double PERCENT = 100;
-  private static final double NANOS_PER_SECOND = 1e9;
 
   private DaemonMetrics() {}
 
@@ -23,7 +21,7 @@ final class DaemonMetrics {
     families.counter("had_decisions_total", "Plans made here.").add(counts.decisions());
     families
         .counter("had_decision_seconds_total", "How long it took to make them.")
-        .add(seconds(counts.deciding()));
+        .add(MetricFamilies.seconds(counts.deciding()));
     MetricFamily runTimes =
         families.gauge(
             "had_operation_seconds", "How long the newest run of an operation took on this node.");
@@ -31,7 +29,7 @@ final class DaemonMetrics {
         .runTimes()
         .forEach(run ->
             runTimes.add(
-                seconds(run.took()),
+                MetricFamilies.seconds(run.took()),
                 "resource",
                 run.resource().base(),
                 "operation",
@@ -92,9 +90,5 @@ final class DaemonMetrics {
     return new String[] {
       "peer", node.value(), "link", Integer.toString(link.number()), "address", link.address()
     };
-  }
-
-  private static double seconds(Duration time) {
-    return time.toNanos() / NANOS_PER_SECOND;
   }
 }

@@ -1,5 +1,6 @@
 package ha.api.metrics;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.List;
 /** Metrics in the text format that Prometheus reads (version 0.0.4). Not thread-safe. */
 final class MetricFamilies {
   private static final double MILLIS_PER_SECOND = 1000;
+  private static final double NANOS_PER_SECOND = 1e9;
 
   private final List<MetricFamily> all = new ArrayList<>();
 
@@ -26,6 +28,10 @@ final class MetricFamilies {
   /** As Prometheus counts time. */
   static double seconds(Instant moment) {
     return moment.toEpochMilli() / MILLIS_PER_SECOND;
+  }
+
+  static double seconds(Duration time) {
+    return time.toNanos() / NANOS_PER_SECOND;
   }
 
   String text() {

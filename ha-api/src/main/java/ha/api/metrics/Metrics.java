@@ -11,8 +11,6 @@ public final class Metrics {
   /** What {@link #text} is, for HTTP. */
   public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-  private static final double NANOS_PER_SECOND = 1e9;
-
   private Metrics() {}
 
   /**
@@ -45,7 +43,7 @@ public final class Metrics {
         families.gauge("ha_cluster_scrape_duration_seconds", "How long the answers took.");
     for (String part : List.of("pacemaker", "corosync", "drbd")) {
       success.add(known || !part.equals("pacemaker"), "collector", part);
-      duration.add(took.toNanos() / NANOS_PER_SECOND, "collector", part);
+      duration.add(MetricFamilies.seconds(took), "collector", part);
     }
   }
 }
