@@ -7,6 +7,7 @@ import ha.cli.text.Page;
 import ha.cli.text.Style;
 import ha.cli.text.Tone;
 import ha.model.json.Json;
+import ha.setup.SetupFailure;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -79,6 +80,10 @@ record Failures(Context context) {
     if (failure instanceof CommandFailure known) {
       show(known.error());
       return known.error().kind().exitCode();
+    }
+    if (failure instanceof SetupFailure setup) {
+      show(ApiError.of(Kind.REFUSED, String.valueOf(setup.getMessage()), setup.remedy()));
+      return ExitCode.REFUSED;
     }
     show(
         new ApiError(

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The story that the demo tells, and the check that it was told truly. */
@@ -110,7 +111,7 @@ final class Demo {
     long began = System.nanoTime();
     cluster.start();
     cluster.await("all nodes are members and web runs", FORMATION, DemoCluster::isHealthy);
-    awaitAnswer(client);
+    await(client::isAnswering, "web does not answer");
     say("  up after " + Duration.ofNanos(System.nanoTime() - began).toMillis() + " ms");
     hactl(cluster, cluster.anyAnswering(), "status");
   }
@@ -146,7 +147,7 @@ final class Demo {
 
   private DemoTimeline lose(DemoCluster cluster, ServiceClient client)
       throws IOException, InterruptedException, DemoFailed {
-    awaitAnswer(client);
+    await(client::isAnswering, "web does not answer");
     NodeName victim =
         DemoCluster.whereIs(status(cluster), DemoPlan.WEB)
             .orElseThrow(() -> new DemoFailed("web runs nowhere"));
@@ -160,7 +161,9 @@ final class Demo {
             "web runs on another node",
             RECOVERY,
             s -> DemoCluster.whereIs(s, DemoPlan.WEB).filter(n -> !n.equals(victim)).isPresent());
-    awaitAnswerAfter(client, struck);
+    await(
+        () -> client.firstAfterGap().filter(struck::isBefore).isPresent(),
+        "web does not answer again");
     timeline.add(client.lastBeforeGap(), "last answer", victim.value());
     timeline.add(client.firstAfterGap(), "first answer again", "");
     collect(cluster, after.answeredBy(), struck, timeline);
@@ -213,22 +216,12 @@ final class Demo {
     return cluster.await("a node answers", RECOVERY, s -> s.leader().isPresent());
   }
 
-  private static void awaitAnswer(ServiceClient client) throws InterruptedException, DemoFailed {
-    long end = System.nanoTime() + RECOVERY.toNanos();
-    while (!client.isAnswering()) {
-      if (System.nanoTime() - end > 0) {
-        throw new DemoFailed("web does not answer");
-      }
-      Thread.sleep(20);
-    }
-  }
-
-  private static void awaitAnswerAfter(ServiceClient client, Instant struck)
+  private static void await(BooleanSupplier done, String otherwise)
       throws InterruptedException, DemoFailed {
     long end = System.nanoTime() + RECOVERY.toNanos();
-    while (client.firstAfterGap().filter(t -> t.isAfter(struck)).isEmpty()) {
+    while (!done.getAsBoolean()) {
       if (System.nanoTime() - end > 0) {
-        throw new DemoFailed("web does not answer again");
+        throw new DemoFailed(otherwise);
       }
       Thread.sleep(5);
     }

@@ -5,7 +5,6 @@ import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.NodeStatus;
 import ha.api.Queries;
-import ha.api.Reply;
 import ha.api.ResourceStatus;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -65,11 +64,9 @@ final class DemoCluster implements AutoCloseable {
   }
 
   Optional<ClusterStatus> status(NodeName askedNode) {
-    Reply<ClusterStatus> reply =
-        new ApiClient(directory.socket(askedNode), CALL).call(Endpoints.STATUS, new Queries.All());
-    return reply instanceof Reply.Done<ClusterStatus> done
-        ? Optional.of(done.answer())
-        : Optional.empty();
+    return new ApiClient(directory.socket(askedNode), CALL)
+        .call(Endpoints.STATUS, new Queries.All())
+        .done();
   }
 
   /**

@@ -15,15 +15,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Directory of one demo: keys, secrets, and a directory for each node. Mode 0700. */
-final class DemoDirectory {
+record DemoDirectory(Path root) {
   private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-
-  private final Path root;
-
-  private DemoDirectory(Path root) {
-    this.root = root;
-  }
 
   /** A fresh one below the directory for temporary files. */
   static DemoDirectory create(List<NodeName> nodes, Path had)
@@ -60,10 +54,6 @@ final class DemoDirectory {
   private void secret(NodeName node) throws IOException {
     Path file = Files.createFile(password(node), OWNER_ONLY);
     Files.writeString(file, "demo-" + node);
-  }
-
-  Path root() {
-    return root;
   }
 
   /** What stands for the storage that all nodes share. */

@@ -182,15 +182,8 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
   }
 
   private boolean holds(String[] arguments) {
-    return isService(arguments) && List.of(arguments).contains(sharedPath());
-  }
-
-  private String sharedPath() {
-    return directory.shared().toString();
-  }
-
-  private static boolean isService(String[] arguments) {
-    return List.of(arguments).contains(WebService.class.getName());
+    return List.of(arguments)
+        .containsAll(List.of(WebService.class.getName(), directory.shared().toString()));
   }
 
   /** Ended means that it does nothing any more; who reaps it, and when, is not waited for. */

@@ -23,6 +23,7 @@ import ha.setup.JoinMessage.TimeTold;
 import ha.setup.JoinMessage.TryBmc;
 import ha.setup.survey.Concern;
 import ha.setup.survey.LinkTrial;
+import ha.setup.survey.LinkVerdict;
 import ha.setup.survey.MachineFacts;
 import ha.setup.survey.MachinePair;
 import java.time.Duration;
@@ -79,7 +80,7 @@ public final class Admission {
       return false;
     }
     Definitions definitions = definitions();
-    String account = device(definitions, here.name()).account();
+    String account = NodeYaml.device(definitions, here.name()).account();
     connection.say(new Known(definitions.cluster().name(), here, account));
     if (cluster.misses(there.name())) {
       questions.dialogue().say(replacement());
@@ -105,11 +106,9 @@ public final class Admission {
   private Optional<Concern> against() throws SetupFailure {
     return there.name().equals(here.name()) && there.addresses().equals(here.addresses())
         ? Optional.of(
-            new Concern(
-                Concern.Gravity.REFUSES,
-                "this is the server that made the code",
-                "type the line on the other one"))
-        : BothTerminals.refusal(cluster.against(there.name()));
+            Concern.refuses(
+                "this is the server that made the code", "type the line on the other one"))
+        : Concern.refusal(cluster.against(there.name()));
   }
 
   /** Makes a node of it; the daemons run on both when this returns. */
@@ -127,7 +126,7 @@ public final class Admission {
         "Each link carries full packets both ways",
         () -> cluster.inForce() ? List.of(linksUntried()) : tryLinks(links));
     BmcAccess theirs = bmcs();
-    String text = added(links, theirs);
+    String text = NodeYaml.withNode(cluster.read(), definitions(), there.name(), links, theirs);
     Definitions definitions = read(text);
     terminals.check(
         "Nothing else manages what the cluster will",
@@ -196,8 +195,7 @@ public final class Admission {
   }
 
   private Concern linksUntried() {
-    return new Concern(
-        Concern.Gravity.UNSEEN,
+    return Concern.unseen(
         "whether each link carries full packets is not tried: had uses their port on "
             + here.name(),
         "once " + there.name() + " has joined, look at its links: hactl status");
@@ -212,7 +210,7 @@ public final class Admission {
       connection.ask(new ListenOnLinks(theirs, own, port, token), Listening.class, WORK);
       connection.say(new SendOnLinks());
       LinkTrial.Heard heard = links.run(theirs, ON_LINKS);
-      return LinkTrial.judge(heard, connection.hear(LinksHeard.class, WORK).heard());
+      return LinkVerdict.of(heard, connection.hear(LinksHeard.class, WORK).heard());
     }
   }
 
@@ -222,11 +220,11 @@ public final class Admission {
     BmcAccess theirs = connection.ask(new AskBmc(""), BmcTold.class, PERSON).bmc();
     while (true) {
       List<Concern> concerns = tryTheirs(theirs, secret);
-      if (BothTerminals.refusal(concerns).isEmpty()) {
+      if (Concern.refusal(concerns).isEmpty()) {
         terminals.check(here.name() + " can switch " + there.name() + " off", () -> concerns);
         break;
       }
-      Concern refusal = BothTerminals.refusal(concerns).get();
+      Concern refusal = Concern.refusal(concerns).get();
       String complaint = refusal.cause();
       questions.dialogue().concern(refusal);
       questions.dialogue().say(there.name() + " asks for it again");
@@ -243,12 +241,13 @@ public final class Admission {
       return List.of(taken.get());
     }
     machine.keep(new SetupFile(secret, theirs.password() + "\n"));
-    return machine.tryBmc(theirs.address(), theirs.account(), secret, there, List.of(here));
+    return machine.tryBmc(
+        new TryBmc(theirs.address(), theirs.account(), secret, there, List.of(here)));
   }
 
   private void ownBmc(BmcAccess theirs) throws SetupFailure {
     String secret = FirstServer.secretOf(here.name());
-    BmcAccess own = device(definitions(), here.name());
+    BmcAccess own = NodeYaml.device(definitions(), here.name());
     BmcQuestions again = BmcQuestions.of(questions, machine, here, own.account());
     while (true) {
       done(new Keep(List.of(new SetupFile(secret, machine.read(secret).orElse("")))));
@@ -256,24 +255,16 @@ public final class Admission {
           own.address().equalsIgnoreCase(theirs.address())
               ? List.of(NodeYaml.shared(own.address(), there.name(), here.name(), false))
               : done(new TryBmc(own.address(), own.account(), secret, here, List.of(there)));
-      if (BothTerminals.refusal(concerns).isEmpty() || questions.prepared() || cluster.inForce()) {
+      if (Concern.refusal(concerns).isEmpty() || questions.prepared() || cluster.inForce()) {
         terminals.check(there.name() + " can switch " + here.name() + " off", () -> concerns);
         return;
       }
-      questions.dialogue().concern(BothTerminals.refusal(concerns).get());
+      questions.dialogue().concern(Concern.refusal(concerns).get());
       own = again.ask();
       machine.keep(new SetupFile(secret, own.password() + "\n"));
       cluster.write(
           NodeYaml.withDevice(cluster.read(), here.name(), own), "another BMC of " + here.name());
     }
-  }
-
-  private static BmcAccess device(Definitions definitions, String node) {
-    return NodeYaml.device(definitions, node);
-  }
-
-  private String added(List<String> links, BmcAccess bmc) throws SetupFailure {
-    return NodeYaml.withNode(cluster.read(), definitions(), there.name(), links, bmc);
   }
 
   private void start(String text) throws SetupFailure {

@@ -2,7 +2,6 @@ package ha.setup;
 
 import ha.setup.JoinMessage.Show;
 import ha.setup.survey.Concern;
-import ha.setup.survey.Concern.Gravity;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,7 +37,7 @@ record BothTerminals(SetupQuestions questions, JoinConnection connection) {
       if (concerns.isEmpty()) {
         well(well);
       }
-      Optional<Concern> refusal = refusal(concerns);
+      Optional<Concern> refusal = Concern.refusal(concerns);
       if (refusal.isEmpty()) {
         return;
       }
@@ -46,9 +45,5 @@ record BothTerminals(SetupQuestions questions, JoinConnection connection) {
         throw new SetupFailure(refusal.get().cause(), refusal.get().remedy());
       }
     }
-  }
-
-  static Optional<Concern> refusal(List<Concern> concerns) {
-    return concerns.stream().filter(c -> c.gravity() == Gravity.REFUSES).findFirst();
   }
 }

@@ -124,10 +124,10 @@ public final class Door implements AutoCloseable {
         connection.close();
       }
     } catch (SetupFailure | IOException | IllegalArgumentException e) {
-      shut(visitor);
+      JoinConnection.close(visitor);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      shut(visitor);
+      JoinConnection.close(visitor);
     }
   }
 
@@ -137,20 +137,8 @@ public final class Door implements AutoCloseable {
         code.secret().getBytes(StandardCharsets.US_ASCII));
   }
 
-  private static void shut(Socket visitor) {
-    try {
-      visitor.close();
-    } catch (IOException e) {
-      // It is gone already.
-    }
-  }
-
   @Override
   public void close() {
-    try {
-      socket.close();
-    } catch (IOException e) {
-      // Nobody comes in any more either way.
-    }
+    JoinConnection.close(socket);
   }
 }

@@ -19,20 +19,9 @@ import java.util.Optional;
 /**
  * Makes the first server of a cluster ready for the second: its key, its files, the definitions.
  */
-public final class FirstServer {
+public record FirstServer(SetupQuestions questions, FutureNode machine, MachineFacts here) {
   /** Holds the definitions to begin with, beside {@code had.yaml}. */
   public static final String DEFINITIONS = "cluster.yaml";
-
-  private final SetupQuestions questions;
-  private final FutureNode machine;
-  private final MachineFacts here;
-
-  /** Becomes {@code machine}, which is as {@code here} says. */
-  public FirstServer(SetupQuestions questions, FutureNode machine, MachineFacts here) {
-    this.questions = questions;
-    this.machine = machine;
-    this.here = here;
-  }
 
   /**
    * Asks and writes; what was answered before is proposed again. The definitions come last: with
@@ -133,7 +122,7 @@ public final class FirstServer {
   /** A script may make the address's network, or install the unit, afterwards. */
   private String typed(String objection) {
     if (questions.prepared()) {
-      questions.dialogue().concern(new Concern(Concern.Gravity.WARNS, objection, ""));
+      questions.dialogue().concern(Concern.warns(objection, ""));
       return "";
     }
     return objection;

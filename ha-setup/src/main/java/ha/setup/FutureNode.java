@@ -3,9 +3,9 @@ package ha.setup;
 import ha.membership.links.KnownKeys;
 import ha.membership.links.NodeKey;
 import ha.model.definition.Definitions;
+import ha.setup.JoinMessage.TryBmc;
 import ha.setup.survey.Concern;
 import ha.setup.survey.LinkTrial;
-import ha.setup.survey.MachineFacts;
 import ha.setup.survey.MachineSurvey;
 import java.time.Duration;
 import java.util.List;
@@ -31,13 +31,8 @@ public interface FutureNode {
   /** Listens on its links. */
   Links listen(String node, List<String> own, int port, String token);
 
-  /** Whether it could fence another machine; the password lies in that file beside the others. */
-  List<Concern> tryBmc(
-      String address,
-      String account,
-      String passwordFile,
-      MachineFacts owner,
-      List<MachineFacts> others);
+  /** Whether it could fence another machine; the password lies in a file beside the others. */
+  List<Concern> tryBmc(TryBmc trial);
 
   /** Who else manages here what the cluster is to manage. */
   List<Concern> managers(Definitions definitions);

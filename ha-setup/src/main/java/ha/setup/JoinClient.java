@@ -13,7 +13,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
@@ -62,7 +61,7 @@ record JoinClient(Known host, JoinConnection connection) {
         socket.startHandshake();
         return new JoinConnection(socket);
       } catch (IOException | GeneralSecurityException e) {
-        close(plain);
+        JoinConnection.close(plain);
         if (e.getCause() instanceof CertificateException) {
           throw new SetupFailure(
               "what answers at " + address.getHostAddress() + " did not make this code",
@@ -72,18 +71,10 @@ record JoinClient(Known host, JoinConnection connection) {
       }
     }
     throw new SetupFailure(
-        "nobody opens at " + failures.stream().collect(Collectors.joining(" or ")),
+        "nobody opens at " + String.join(" or ", failures),
         "see that hactl init still waits there, and that its firewall lets TCP port "
             + code.port()
             + " through");
-  }
-
-  private static void close(Socket socket) {
-    try {
-      socket.close();
-    } catch (IOException e) {
-      // It was of no use.
-    }
   }
 
   private static SSLContext context(String fingerprint) throws GeneralSecurityException {

@@ -3,6 +3,7 @@ package ha.setup;
 import ha.model.json.Json;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -70,8 +71,7 @@ public final class JoinConnection implements AutoCloseable {
       throw new SetupFailure(why, remedy);
     }
     if (!type.isInstance(heard)) {
-      throw new SetupFailure(
-          "the other server speaks another version", "install the same version on both");
+      throw otherVersion();
     }
     return type.cast(heard);
   }
@@ -83,6 +83,11 @@ public final class JoinConnection implements AutoCloseable {
     return hear(type, limit);
   }
 
+  static SetupFailure otherVersion() {
+    return new SetupFailure(
+        "the other server speaks another version", "install the same version on both");
+  }
+
   private static SetupFailure lost(Exception cause) {
     return new SetupFailure(
         "the connection to the other server was lost (" + cause.getMessage() + ")", AGAIN);
@@ -90,6 +95,10 @@ public final class JoinConnection implements AutoCloseable {
 
   @Override
   public void close() {
+    close(socket);
+  }
+
+  static void close(Closeable socket) {
     try {
       socket.close();
     } catch (IOException e) {

@@ -83,7 +83,7 @@ public final class JoiningServer {
       connection.say(new Refused(complaint, "correct the answers on " + here.name()));
       throw new SetupFailure(complaint, "correct the answers, and repeat the command");
     }
-    dialogue.concern(new Concern(Concern.Gravity.REFUSES, host + " says: " + complaint, ""));
+    dialogue.concern(Concern.refuses(host + " says: " + complaint, ""));
     return bmc.ask();
   }
 
@@ -99,13 +99,7 @@ public final class JoiningServer {
         }
         connection.say(new Done(List.of()));
       }
-      case TryBmc(
-              String address,
-              String account,
-              String passwordFile,
-              MachineFacts owner,
-              List<MachineFacts> others) ->
-          connection.say(new Done(machine.tryBmc(address, account, passwordFile, owner, others)));
+      case TryBmc trial -> connection.say(new Done(machine.tryBmc(trial)));
       case LookForManagers(String text) ->
           connection.say(
               new Done(
@@ -124,9 +118,7 @@ public final class JoiningServer {
       case Show(String well, var concern) ->
           concern.ifPresentOrElse(dialogue::concern, () -> dialogue.well(well));
       case Refused(String why, String remedy) -> throw new SetupFailure(why, remedy);
-      default ->
-          throw new SetupFailure(
-              "the other server speaks another version", "install the same version on both");
+      default -> throw JoinConnection.otherVersion();
     }
   }
 

@@ -40,8 +40,7 @@ final class NodeYaml {
 
   /** Whoever fences one of two through the controller of the other switches off the wrong one. */
   static Concern shared(String address, String owner, String node, boolean running) {
-    return new Concern(
-        Concern.Gravity.REFUSES,
+    return Concern.refuses(
         address + " is given as the BMC of " + owner + " already; " + node + " has its own",
         "if it is that of "
             + node

@@ -108,7 +108,7 @@ public final class SetupQuestions {
       if (wrong.isEmpty()) {
         return answer;
       }
-      dialogue.concern(new Concern(Concern.Gravity.REFUSES, wrong, ""));
+      dialogue.concern(Concern.refuses(wrong, ""));
     }
   }
 

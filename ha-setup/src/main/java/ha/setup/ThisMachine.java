@@ -12,28 +12,22 @@ import ha.model.definition.Definitions;
 import ha.model.system.PrivateFiles;
 import ha.model.yaml.NodeConfigReader;
 import ha.model.yaml.NodeConfigReader.InvalidNodeConfig;
+import ha.setup.JoinMessage.TryBmc;
 import ha.setup.survey.BmcTrial;
 import ha.setup.survey.Concern;
 import ha.setup.survey.LinkTrial;
-import ha.setup.survey.MachineFacts;
 import ha.setup.survey.MachineSurvey;
 import ha.setup.survey.OtherManagers;
 import ha.setup.survey.SystemdUnits;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The machine that this runs on.
@@ -89,29 +83,10 @@ public record ThisMachine(Path config) implements FutureNode {
       return;
     }
     try {
-      Path directory = path.resolveSibling("");
-      if (!Files.isDirectory(directory)) {
-        Files.createDirectories(
-            directory,
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-      }
       if (there.isPresent()) {
         Files.move(path, Path.of(path + ".old"), StandardCopyOption.REPLACE_EXISTING);
       }
-      Path next = Path.of(path + ".new");
-      Files.deleteIfExists(next);
-      try (FileChannel channel =
-          FileChannel.open(
-              next,
-              Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-        ByteBuffer bytes = ByteBuffer.wrap(file.content().getBytes(StandardCharsets.UTF_8));
-        while (bytes.hasRemaining()) {
-          channel.write(bytes);
-        }
-        channel.force(true);
-      }
-      Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
+      PrivateFiles.replace(path, file.content());
     } catch (IOException e) {
       throw new SetupFailure("cannot write " + path + ": " + e.getMessage(), "run it as root");
     }
@@ -157,14 +132,12 @@ public record ThisMachine(Path config) implements FutureNode {
   }
 
   @Override
-  public List<Concern> tryBmc(
-      String address,
-      String account,
-      String passwordFile,
-      MachineFacts owner,
-      List<MachineFacts> others) {
+  public List<Concern> tryBmc(TryBmc trial) {
     return BmcTrial.of(
-        IpmiSettings.of(address, IPMI_PORT, account, path(passwordFile)), owner, others, BMC_LIMIT);
+        IpmiSettings.of(trial.address(), IPMI_PORT, trial.account(), path(trial.passwordFile())),
+        trial.owner(),
+        trial.others(),
+        BMC_LIMIT);
   }
 
   @Override

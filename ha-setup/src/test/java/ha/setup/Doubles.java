@@ -3,6 +3,7 @@ package ha.setup;
 import ha.membership.links.KnownKeys;
 import ha.membership.links.NodeKey;
 import ha.model.definition.Definitions;
+import ha.setup.JoinMessage.TryBmc;
 import ha.setup.survey.Concern;
 import ha.setup.survey.LinkTrial;
 import ha.setup.survey.MachineFacts;
@@ -97,14 +98,9 @@ final class Doubles {
     }
 
     @Override
-    public List<Concern> tryBmc(
-        String address,
-        String account,
-        String passwordFile,
-        MachineFacts owner,
-        List<MachineFacts> others) {
-      tried.add(owner.name() + " at " + account + "@" + address);
-      return files.getOrDefault(passwordFile, "").equals(rightPassword + "\n")
+    public List<Concern> tryBmc(TryBmc trial) {
+      tried.add(trial.owner().name() + " at " + trial.account() + "@" + trial.address());
+      return files.getOrDefault(trial.passwordFile(), "").equals(rightPassword + "\n")
           ? List.of()
           : List.of(new Concern(Concern.Gravity.REFUSES, "the password is wrong", "type it again"));
     }

@@ -50,11 +50,7 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
-    return SetupOptions.carryOut(this::init);
-  }
-
-  private int init() throws SetupFailure {
+  public Integer call() throws SetupFailure {
     FutureNode machine = options.machine();
     SetupQuestions questions = options.questions("hactl init", dialogue);
     Optional<ClusterYaml> running = RunningCluster.here(context);
@@ -148,8 +144,7 @@ public final class InitCommand implements Callable<Integer> {
       admission.admit();
       return true;
     } catch (SetupFailure e) {
-      dialogue.concern(
-          new Concern(Concern.Gravity.REFUSES, String.valueOf(e.getMessage()), e.remedy()));
+      dialogue.concern(Concern.refuses(String.valueOf(e.getMessage()), e.remedy()));
       return false;
     }
   }

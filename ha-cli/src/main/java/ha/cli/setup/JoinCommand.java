@@ -32,11 +32,7 @@ public final class JoinCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
-    return SetupOptions.carryOut(this::join);
-  }
-
-  private int join() throws SetupFailure {
+  public Integer call() throws SetupFailure {
     TerminalDialogue dialogue = new TerminalDialogue(context);
     FutureNode machine = options.machine();
     boolean runs = RunningCluster.here(context).isPresent();

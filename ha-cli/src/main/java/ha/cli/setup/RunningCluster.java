@@ -17,7 +17,6 @@ import ha.model.ledger.Revision;
 import ha.setup.ClusterYaml;
 import ha.setup.SetupFailure;
 import ha.setup.survey.Concern;
-import ha.setup.survey.Concern.Gravity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,15 +119,13 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
             switch (known.standing()) {
               case MEMBER, JOINING, LEAVING ->
                   Stream.of(
-                      new Concern(
-                          Gravity.REFUSES,
+                      Concern.refuses(
                           node + " is a member already",
                           "type the line on the server that is to be added; if this is it, give it"
                               + " a name of its own: hostnamectl set-hostname NAME"));
               case LOST ->
                   Stream.of(
-                      new Concern(
-                          Gravity.REFUSES,
+                      Concern.refuses(
                           "the former " + node + " is lost and not known to be off",
                           "make sure that it is off; then: hactl fence confirm " + node));
               case LEFT, FENCED, UNSEEN -> Stream.<Concern>empty();

@@ -1,7 +1,5 @@
 package ha.cli.setup;
 
-import ha.api.ApiError.Kind;
-import ha.cli.CommandFailure;
 import ha.model.system.TextFile;
 import ha.setup.Dialogue;
 import ha.setup.FutureNode;
@@ -31,20 +29,6 @@ final class SetupOptions {
       description = "The daemon's own file (default: /etc/had/had.yaml).")
   private Path config = Path.of("/etc/had/had.yaml");
 
-  /** A part of the set-up, which may fail. */
-  interface Step {
-    int run() throws SetupFailure;
-  }
-
-  /** Runs a step, and tells of its failure as all commands do. */
-  static int carryOut(Step step) {
-    try {
-      return step.run();
-    } catch (SetupFailure e) {
-      throw new CommandFailure(Kind.REFUSED, String.valueOf(e.getMessage()), e.remedy());
-    }
-  }
-
   FutureNode machine() throws SetupFailure {
     return ThisMachine.of(config);
   }
@@ -64,10 +48,7 @@ final class SetupOptions {
   static MachineFacts look(FutureNode machine, Dialogue dialogue) throws SetupFailure {
     MachineSurvey survey = machine.survey();
     survey.concerns().forEach(dialogue::concern);
-    Optional<Concern> refusal =
-        survey.concerns().stream()
-            .filter(concern -> concern.gravity() == Concern.Gravity.REFUSES)
-            .findFirst();
+    Optional<Concern> refusal = Concern.refusal(survey.concerns());
     if (refusal.isPresent()) {
       throw new SetupFailure(refusal.get().cause(), refusal.get().remedy());
     }

@@ -42,13 +42,13 @@ final class AutostartedMachines {
       }
     }
     List<Concern> found = new ArrayList<>();
-    for (Path link : source.in(source.at("/etc/xen/auto"))) {
+    for (Path link : source.in("/etc/xen/auto")) {
       if (!known || managed.contains(plain(link)) || managed.contains(plain(target(link)))) {
         found.add(twice(known, "xendomains", plain(link), "rm /etc/xen/auto/" + last(link)));
       }
     }
     LIBVIRT.forEach((driver, address) -> {
-      for (Path link : source.in(source.at("/etc/libvirt/" + driver + "/autostart"))) {
+      for (Path link : source.in("/etc/libvirt/" + driver + "/autostart")) {
         String name = plain(link);
         if (link.toString().endsWith(".xml") && (!known || managed.contains(name))) {
           String remedy = "virsh -c " + address + " autostart --disable " + name;
@@ -56,7 +56,7 @@ final class AutostartedMachines {
         }
       }
     });
-    source.text(source.at("/etc/pve/ha/resources.cfg")).stream()
+    source.text("/etc/pve/ha/resources.cfg").stream()
         .flatMap(text -> PROXMOX.matcher(text).results())
         .map(guest -> guest.group(1) + ":" + guest.group(2))
         .forEach(guest ->

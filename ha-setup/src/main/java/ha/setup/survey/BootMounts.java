@@ -18,7 +18,7 @@ final class BootMounts {
     List<String> lines =
         managed.isEmpty()
             ? List.of()
-            : source.text(source.at("/etc/fstab")).map(t -> t.lines().toList()).orElse(List.of());
+            : source.text("/etc/fstab").map(t -> t.lines().toList()).orElse(List.of());
     for (int i = 0; i < lines.size(); i++) {
       String[] fields = lines.get(i).strip().split("\\s+");
       if (fields.length < 3 || fields[0].startsWith("#")) {

@@ -1,5 +1,8 @@
 package ha.setup.survey;
 
+import java.util.List;
+import java.util.Optional;
+
 /**
  * What stands between a machine and a cluster, or will once it is a node.
  *
@@ -17,15 +20,20 @@ public record Concern(Gravity gravity, String cause, String remedy) {
     UNSEEN
   }
 
-  static Concern refuses(String cause, String remedy) {
+  /** The first of them that keeps the set-up from going on. */
+  public static Optional<Concern> refusal(List<Concern> concerns) {
+    return concerns.stream().filter(concern -> concern.gravity() == Gravity.REFUSES).findFirst();
+  }
+
+  public static Concern refuses(String cause, String remedy) {
     return new Concern(Gravity.REFUSES, cause, remedy);
   }
 
-  static Concern warns(String cause, String remedy) {
+  public static Concern warns(String cause, String remedy) {
     return new Concern(Gravity.WARNS, cause, remedy);
   }
 
-  static Concern unseen(String cause, String remedy) {
+  public static Concern unseen(String cause, String remedy) {
     return new Concern(Gravity.UNSEEN, cause, remedy);
   }
 }

@@ -22,7 +22,7 @@ final class DrbdPromotion {
     List<Concern> found = new ArrayList<>();
     boolean nine =
         source
-            .text(source.at("/sys/module/drbd/version"))
+            .text("/sys/module/drbd/version")
             .filter(version -> !version.startsWith("8"))
             .isPresent();
     resources.stream()

@@ -49,6 +49,11 @@ record FactSource(Path root, Commands commands) {
     }
   }
 
+  /** The same of a file by its absolute path. */
+  Optional<String> text(String file) {
+    return text(at(file));
+  }
+
   /** What is in a directory, by name; nothing if it cannot be read. */
   List<Path> in(Path directory) {
     try (Stream<Path> entries = Files.list(directory)) {
@@ -56,6 +61,11 @@ record FactSource(Path root, Commands commands) {
     } catch (IOException e) {
       return List.of();
     }
+  }
+
+  /** The same of a directory by its absolute path. */
+  List<Path> in(String directory) {
+    return in(at(directory));
   }
 
   /** What a program says; empty if it is not there, fails or takes too long. */

@@ -8,6 +8,7 @@ import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -112,7 +113,7 @@ final class KernelBmc implements BmcDriver, AutoCloseable {
         int length = Short.toUnsignedInt(answer.get(SHORT, 34));
         byte[] all = data.asSlice(0, Math.min(length, LONGEST)).toArray(BYTE);
         return all.length > 0 && all[0] == 0
-            ? Optional.of(java.util.Arrays.copyOfRange(all, 1, all.length))
+            ? Optional.of(Arrays.copyOfRange(all, 1, all.length))
             : Optional.empty();
       }
       try {

@@ -5,6 +5,7 @@ import java.nio.channels.Selector;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Real datagrams over each link, on the daemon's port and as long as its longest. Both machines
@@ -15,7 +16,7 @@ import java.util.List;
  *   // tell the other side that this one listens, wait until it does
  *   LinkTrial.Heard here = trial.run(peers, Duration.ofSeconds(3));
  *   // swap what was heard
- *   List<Concern> concerns = LinkTrial.judge(here, there);
+ *   List<Concern> concerns = LinkVerdict.of(here, there);
  * }
  * }</pre>
  *
@@ -27,6 +28,8 @@ public final class LinkTrial implements AutoCloseable {
 
   /** After all is known here: the other side may still wait for the last word. */
   private static final int FAREWELLS = 4;
+
+  private static final Pattern SILENT = Pattern.compile("\\b(FAILED|INCOMPLETE)\\b");
 
   private final String node;
   private final int port;
@@ -67,7 +70,8 @@ public final class LinkTrial implements AutoCloseable {
       String own, String peer, int longest, int wanted, boolean neighbour, String trouble) {}
 
   /**
-   * Listens. Where the daemon has the port already, nothing can be heard; {@link #judge} says so.
+   * Listens. Where the daemon has the port already, nothing can be heard; {@link LinkVerdict} says
+   * so.
    *
    * @param node this machine's name
    * @param own its addresses, in the order of the links
@@ -114,12 +118,15 @@ public final class LinkTrial implements AutoCloseable {
         node,
         port,
         Firewall.open(source, port),
-        links.stream().map(link -> link.heard(Neighbours.answers(source, link.peer()))).toList());
+        links.stream().map(link -> link.heard(isNeighbour(link.peer()))).toList());
   }
 
-  /** What is wrong with the links, from what both heard. */
-  public static List<Concern> judge(Heard here, Heard there) {
-    return LinkVerdict.of(here, there);
+  /** False only where the kernel has asked in vain who has that address. */
+  private boolean isNeighbour(String address) {
+    return source
+        .says("ip", "neighbour", "show", "to", address)
+        .filter(shown -> SILENT.matcher(shown).find())
+        .isEmpty();
   }
 
   @Override

@@ -8,10 +8,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What is wrong with links, from what came over them. */
-final class LinkVerdict {
+public final class LinkVerdict {
   private LinkVerdict() {}
 
-  static List<Concern> of(Heard here, Heard there) {
+  /** From what both machines heard. */
+  public static List<Concern> of(Heard here, Heard there) {
     List<Concern> concerns = new ArrayList<>();
     firewall(there, here).ifPresent(concerns::add);
     firewall(here, there).ifPresent(concerns::add);

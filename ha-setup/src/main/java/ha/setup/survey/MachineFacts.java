@@ -92,10 +92,5 @@ public record MachineFacts(
     public FormerSetup {
       nodes = List.copyOf(nodes);
     }
-
-    /** Whether there is anything. */
-    public boolean exists() {
-      return node.isPresent() || cluster.isPresent() || key || ledger;
-    }
   }
 }

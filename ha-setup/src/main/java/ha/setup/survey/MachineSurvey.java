@@ -43,7 +43,7 @@ public record MachineSurvey(MachineFacts facts, List<Concern> concerns) {
 
   static MachineSurvey of(FactSource source, Path config) {
     List<Concern> concerns = new ArrayList<>();
-    String name = source.text(source.at("/proc/sys/kernel/hostname")).orElse("");
+    String name = source.text("/proc/sys/kernel/hostname").orElse("");
     name(name).ifPresent(concerns::add);
     FormerSetupSurvey former = FormerSetupSurvey.of(source, config, name);
     concerns.addAll(former.concerns());
@@ -64,7 +64,7 @@ public record MachineSurvey(MachineFacts facts, List<Concern> concerns) {
             build.version(),
             build.needs(),
             build.knows(),
-            source.text(source.at("/sys/class/dmi/id/product_uuid")),
+            source.text("/sys/class/dmi/id/product_uuid"),
             addresses.orElse(List.of()),
             watchdogs,
             bmc,
@@ -144,17 +144,12 @@ public record MachineSurvey(MachineFacts facts, List<Concern> concerns) {
   }
 
   private static Optional<OwnBmc> bmc() {
-    try (BmcHolder holder = new BmcHolder(KernelBmc.open())) {
-      return holder.driver().map(BmcDriver::look);
-    }
-  }
-
-  /** Closes what may not be there. */
-  private record BmcHolder(Optional<KernelBmc> driver) implements AutoCloseable {
-    @Override
-    public void close() {
-      driver.ifPresent(KernelBmc::close);
-    }
+    return KernelBmc.open()
+        .map(driver -> {
+          try (driver) {
+            return driver.look();
+          }
+        });
   }
 
   /** Firmware tells of a BMC in a table of type 38 (SMBIOS 7.39), driver or not. */

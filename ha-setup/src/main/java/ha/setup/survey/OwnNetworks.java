@@ -113,7 +113,7 @@ final class OwnNetworks {
 
   private static void collect(FactSource source, String name, int floors, Set<String> cables) {
     List<String> below =
-        source.in(source.at("/sys/class/net/" + name)).stream()
+        source.in("/sys/class/net/" + name).stream()
             .map(entry -> entry.getFileName().toString())
             .filter(entry -> entry.startsWith(BELOW))
             .map(entry -> entry.substring(BELOW.length()))

@@ -24,7 +24,7 @@ final class Watchdogs {
 
   /** Free ones first, of those in hardware first. */
   static List<WatchdogFound> of(FactSource source) {
-    List<Path> watchdogs = source.in(source.at("/sys/class/watchdog"));
+    List<Path> watchdogs = source.in("/sys/class/watchdog");
     Map<String, String> users = watchdogs.isEmpty() ? Map.of() : users(source);
     List<WatchdogFound> found = new ArrayList<>();
     for (Path watchdog : watchdogs) {
@@ -49,7 +49,7 @@ final class Watchdogs {
   /** Which program has which of them open; only root sees those of others. */
   private static Map<String, String> users(FactSource source) {
     Map<String, String> users = new HashMap<>();
-    for (Path process : source.in(source.at("/proc"))) {
+    for (Path process : source.in("/proc")) {
       if (process.getFileName().toString().matches("[0-9]+")) {
         for (Path file : source.in(process.resolve("fd"))) {
           target(file)

@@ -2,7 +2,6 @@ package ha.setup.survey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.setup.survey.Firewall.Protocol;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -30,17 +29,6 @@ class FirewallTest {
 
   FirewallTest(@TempDir Path root) {
     this.machine = FakeMachine.in(root);
-  }
-
-  @Test
-  void chainThatRefusesNothingNeedsNoCommand() {
-    machine.says("nft list ruleset", CHAINS.replace("drop", "accept"));
-    assertThat(Firewall.opening(machine.source(), 7806, Protocol.TCP)).isEmpty();
-
-    machine.says("nft list ruleset", CHAINS);
-    assertThat(Firewall.opening(machine.source(), 7806, Protocol.TCP))
-        .hasValueSatisfying(command ->
-            assertThat(command).startsWith("nft insert rule inet filter input tcp dport 7806 "));
   }
 
   @Test

@@ -76,7 +76,7 @@ class LinkTrialNetworkTest {
   private static List<Concern> tried() throws IOException {
     Process alice = side(ALICE, "alice", "10.0.0.1", "10.0.0.2");
     Process bob = side(BOB, "bob", "10.0.0.2", "10.0.0.1");
-    return LinkTrial.judge(heard(alice), heard(bob));
+    return LinkVerdict.of(heard(alice), heard(bob));
   }
 
   @Test

@@ -30,7 +30,7 @@ class LinkTrialTest {
     try (LinkTrial alice = LinkTrial.open(source, "alice", ALICE, port, "token");
         LinkTrial bob = LinkTrial.open(source, "bob", BOB, port, "token")) {
       CompletableFuture<Heard> atBob = CompletableFuture.supplyAsync(() -> bob.run(ALICE, limit));
-      return LinkTrial.judge(alice.run(BOB, limit), atBob.join());
+      return LinkVerdict.of(alice.run(BOB, limit), atBob.join());
     }
   }
 
@@ -62,7 +62,7 @@ class LinkTrialTest {
 
   @Test
   void oneDirectionIsAFirewallWhereItEnds() {
-    assertThat(LinkTrial.judge(heard("alice", 1428, true), heard("bob", 0, true)))
+    assertThat(LinkVerdict.of(heard("alice", 1428, true), heard("bob", 0, true)))
         .singleElement()
         .satisfies(c -> {
           assertThat(c.cause()).contains("to bob (10.0.0.1) nothing arrives on UDP port 7805");
@@ -72,14 +72,14 @@ class LinkTrialTest {
 
   @Test
   void shortOnesAloneAreTheMtu() {
-    assertThat(LinkTrial.judge(heard("alice", 328, true), heard("bob", 1428, true)))
+    assertThat(LinkVerdict.of(heard("alice", 328, true), heard("bob", 1428, true)))
         .singleElement()
         .satisfies(c -> assertThat(c.cause()).contains("to alice short packets").contains("MTU"));
   }
 
   @Test
   void machinesThatDoNotSeeEachOtherHaveNoCable() {
-    assertThat(LinkTrial.judge(heard("alice", 0, false), heard("bob", 0, false)))
+    assertThat(LinkVerdict.of(heard("alice", 0, false), heard("bob", 0, false)))
         .singleElement()
         .satisfies(c -> assertThat(c.remedy()).startsWith("check cable"));
   }
