@@ -148,7 +148,7 @@ public final class ApiClient {
     }
     String nobody =
         Files.exists(socket) ? "nobody listens on the daemon's socket" : "there is no daemon here";
-    String cause = nobody + WhyEnded.read(socket).map(why -> ": " + why).orElse("");
+    String cause = nobody + ExitReasonFile.read(socket).map(why -> ": " + why).orElse("");
     return new ApiError(
         Kind.UNREACHABLE,
         cause,

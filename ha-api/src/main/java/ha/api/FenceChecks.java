@@ -34,7 +34,7 @@ public record FenceChecks(NodeName node, List<Check> checks) {
       String detail) {}
 
   /** The members for which no level works as a whole: were they left, they could not fence. */
-  public List<NodeName> powerless() {
+  public List<NodeName> unableToFence() {
     TreeMap<NodeName, TreeMap<Integer, Boolean>> levels = new TreeMap<>();
     for (Check check : checks) {
       levels

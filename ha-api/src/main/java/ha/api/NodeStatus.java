@@ -42,36 +42,6 @@ public record NodeStatus(
     fenceDevices = List.copyOf(fenceDevices);
   }
 
-  /** A node where nothing but the version that runs is installed. */
-  public NodeStatus(
-      NodeName name,
-      Standing standing,
-      Optional<Instant> since,
-      Incarnation incarnation,
-      String detail,
-      boolean standby,
-      boolean maintenance,
-      List<LinkStatus> links,
-      List<FenceDeviceStatus> fenceDevices,
-      Optional<Pending> pending,
-      List<ResourceId> keeps,
-      Optional<String> version) {
-    this(
-        name,
-        standing,
-        since,
-        incarnation,
-        detail,
-        standby,
-        maintenance,
-        links,
-        fenceDevices,
-        pending,
-        keeps,
-        version,
-        Optional.empty());
-  }
-
   /**
    * One link, as the answering node sees it.
    *
@@ -93,29 +63,7 @@ public record NodeStatus(
       Optional<OneWay> oneWay,
       Optional<Integer> longestPacket,
       Optional<Integer> lostPercent,
-      Optional<OtherKey> otherKey) {
-    /** Where all keys are as they are known. */
-    public LinkStatus(
-        int number,
-        String address,
-        LinkState state,
-        Optional<Instant> since,
-        Optional<Integer> port,
-        Optional<OneWay> oneWay,
-        Optional<Integer> longestPacket,
-        Optional<Integer> lostPercent) {
-      this(
-          number,
-          address,
-          state,
-          since,
-          port,
-          oneWay,
-          longestPacket,
-          lostPercent,
-          Optional.empty());
-    }
-  }
+      Optional<OtherKey> otherKey) {}
 
   /**
    * Somebody has the cluster's key, and is not heard because its own is not the known one.

@@ -41,20 +41,6 @@ public record ResourceStatus(
     children = List.copyOf(children);
   }
 
-  /** One whose monitors never timed out. */
-  public ResourceStatus(
-      ResourceId id,
-      Kind kind,
-      String agent,
-      Role targetRole,
-      boolean managed,
-      String blocked,
-      List<Instance> instances,
-      List<Failure> failures,
-      List<ResourceStatus> children) {
-    this(id, kind, agent, targetRole, managed, blocked, instances, failures, List.of(), children);
-  }
-
   /** This resource and all that it holds, parents before children. */
   public List<ResourceStatus> all() {
     return Stream.concat(Stream.of(this), children.stream().flatMap(c -> c.all().stream()))

@@ -128,11 +128,11 @@ class ApiClientTest {
   @Test
   void saysWhyTheDaemonEnded() {
     Path socket = directory.resolve("ended.sock");
-    WhyEnded.tell(socket, "the watchdog cannot be used\nand more for the log");
+    ExitReasonFile.tell(socket, "the watchdog cannot be used\nand more for the log");
     assertThat(unreachable(socket).message())
         .isEqualTo("there is no daemon here: the watchdog cannot be used");
 
-    WhyEnded.forget(socket);
+    ExitReasonFile.forget(socket);
     assertThat(unreachable(socket).message()).isEqualTo("there is no daemon here");
   }
 

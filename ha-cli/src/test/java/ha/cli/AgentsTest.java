@@ -129,6 +129,7 @@ class AgentsTest extends CommandTest {
             "",
             List.of(Samples.instance("job:0", State.STARTED, Samples.ALICE)),
             List.of(),
+            List.of(),
             List.of());
     clusterIs(
         Samples.cluster(s.quorum(), s.leader(), s.nodes(), List.of(clone), List.of(), List.of()));

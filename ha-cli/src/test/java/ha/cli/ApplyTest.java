@@ -208,6 +208,7 @@ class ApplyTest extends CommandTest {
             "",
             List.of(),
             List.of(),
+            List.of(),
             List.of());
     StatusProblem problem =
         new StatusProblem(

@@ -103,7 +103,8 @@ class DrbdTest extends CommandTest {
         n.fenceDevices(),
         n.pending(),
         n.keeps(),
-        n.version());
+        n.version(),
+        Optional.empty());
   }
 
   private static ReplicaBehind behind() {

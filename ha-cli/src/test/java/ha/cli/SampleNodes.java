@@ -33,7 +33,8 @@ final class SampleNodes {
         device(name, CheckState.OK),
         Optional.empty(),
         List.of(),
-        Optional.of("1.0"));
+        Optional.of("1.0"),
+        Optional.empty());
   }
 
   static NodeStatus gone(NodeName name) {
@@ -49,7 +50,8 @@ final class SampleNodes {
         device(name, CheckState.OK),
         Optional.empty(),
         List.of(),
-        Optional.of("1.0"));
+        Optional.of("1.0"),
+        Optional.empty());
   }
 
   static List<LinkStatus> links(int host, LinkState first, LinkState second) {
@@ -63,6 +65,7 @@ final class SampleNodes {
         state,
         Optional.of(ago(Duration.ofDays(3))),
         Optional.of(7805),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty());

@@ -74,7 +74,8 @@ final class Samples {
             device(ALICE, CheckState.OK),
             Optional.of(new Pending("being fenced by alice-bmc", ago(Duration.ofSeconds(1)))),
             List.of(),
-            Optional.of("1.0"));
+            Optional.of("1.0"),
+            Optional.empty());
     ResourceStatus web =
         group(
             "web",
@@ -154,7 +155,8 @@ final class Samples {
             device(BOB, CheckState.UNCHECKED),
             Optional.empty(),
             List.of(),
-            Optional.of("1.0"));
+            Optional.of("1.0"),
+            Optional.empty());
     NodeStatus joining =
         new NodeStatus(
             ALICE,
@@ -168,7 +170,8 @@ final class Samples {
             device(ALICE, CheckState.OK),
             Optional.of(new Pending("waits for bob", ago(Duration.ofMinutes(3)))),
             List.of(),
-            Optional.of("1.0"));
+            Optional.of("1.0"),
+            Optional.empty());
     return cluster(
         quorum,
         Optional.empty(),
@@ -210,6 +213,7 @@ final class Samples {
                     Optional.of(NOW.plus(Duration.ofMinutes(10))),
                     7,
                     "connection refused")),
+            List.of(),
             List.of());
     StatusProblem problem =
         new StatusProblem(
@@ -242,6 +246,7 @@ final class Samples {
             Role.STOPPED,
             true,
             "",
+            List.of(),
             List.of(),
             List.of(),
             List.of());
@@ -294,7 +299,8 @@ final class Samples {
         device(CAROL, CheckState.FAILED),
         Optional.empty(),
         List.of(),
-        Optional.of("1.0"));
+        Optional.of("1.0"),
+        Optional.empty());
   }
 
   private static ResourceStatus vmOnItsWay() {
@@ -316,6 +322,7 @@ final class Samples {
                         ago(Duration.ofSeconds(3)),
                         Optional.empty(),
                         Optional.of(ALICE))))),
+        List.of(),
         List.of(),
         List.of());
   }
@@ -385,7 +392,8 @@ final class Samples {
                         n.fenceDevices(),
                         n.pending(),
                         n.keeps(),
-                        n.version())
+                        n.version(),
+                        Optional.empty())
                     : n)
             .toList(),
         status.resources(),
@@ -418,6 +426,7 @@ final class Samples {
                 instance("ping:1", State.STARTED, BOB),
                 instance("ping:2", State.STARTED, CAROL)),
             List.of(),
+            List.of(),
             List.of()),
         vm());
   }
@@ -435,6 +444,7 @@ final class Samples {
         true,
         "",
         List.of(instance("disk:0", onAlice, ALICE), instance("disk:1", State.UNPROMOTED, BOB)),
+        List.of(),
         List.of(),
         List.of());
   }
@@ -457,6 +467,7 @@ final class Samples {
         "",
         List.of(instances),
         List.of(),
+        List.of(),
         List.of());
   }
 
@@ -476,6 +487,7 @@ final class Samples {
         Role.STARTED,
         true,
         "",
+        List.of(),
         List.of(),
         List.of(),
         List.of(members));

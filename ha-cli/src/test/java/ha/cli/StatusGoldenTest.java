@@ -74,7 +74,8 @@ class StatusGoldenTest {
         n.fenceDevices(),
         n.pending(),
         keeps,
-        version);
+        version,
+        Optional.empty());
   }
 
   @Test
@@ -168,6 +169,7 @@ class StatusGoldenTest {
                     Optional.empty(),
                     1,
                     "interface eth0 has no carrier")),
+            List.of(),
             List.of());
     StatusProblem problem =
         new StatusProblem(

@@ -56,6 +56,7 @@ class UpgradeTest extends CommandTest {
             c.fenceDevices(),
             Optional.empty(),
             List.of(),
+            Optional.empty(),
             Optional.empty());
     ClusterStatus s = Samples.healthy();
     return Samples.cluster(

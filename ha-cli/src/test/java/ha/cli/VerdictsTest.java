@@ -31,6 +31,7 @@ class VerdictsTest extends CommandTest {
         "",
         List.of(Samples.instance("web", State.STARTED, Samples.ALICE)),
         List.of(),
+        List.of(),
         List.of());
   }
 

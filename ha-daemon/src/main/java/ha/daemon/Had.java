@@ -1,6 +1,6 @@
 package ha.daemon;
 
-import ha.api.WhyEnded;
+import ha.api.ExitReasonFile;
 import ha.daemon.runtime.CacheTraining;
 import ha.daemon.runtime.Daemon;
 import ha.daemon.runtime.Daemon.CannotStart;
@@ -112,7 +112,7 @@ public final class Had {
     try {
       return Daemon.run(config, witness);
     } catch (CannotStart e) {
-      WhyEnded.tell(config.socket(), String.valueOf(e.getMessage()));
+      ExitReasonFile.tell(config.socket(), String.valueOf(e.getMessage()));
       throw e;
     }
   }

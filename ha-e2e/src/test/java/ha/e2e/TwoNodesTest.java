@@ -74,7 +74,7 @@ class TwoNodesTest {
     TestCluster.await(
         "the devices are asked again", () -> !checks(cluster, asked, target).equals(before));
     FenceChecks after = checks(cluster, asked, target);
-    assertThat(after.powerless()).as(after.toString()).isEmpty();
+    assertThat(after.unableToFence()).as(after.toString()).isEmpty();
     assertThat(after.checks())
         .allMatch(check -> check.detail().contains("power on, login as operator with suite 17"));
     assertThat(cluster.fencings(target)).isEqualTo(fencings);

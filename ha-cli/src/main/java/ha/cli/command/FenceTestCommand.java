@@ -63,8 +63,8 @@ final class FenceTestCommand implements Callable<Integer> {
   public Integer call() {
     OrderRunner runner = new OrderRunner(context, options);
     FenceChecks checks = asked(runner);
-    List<NodeName> powerless = checks.powerless();
-    boolean good = !checks.checks().isEmpty() && powerless.isEmpty();
+    List<NodeName> unable = checks.unableToFence();
+    boolean good = !checks.checks().isEmpty() && unable.isEmpty();
     if (!really) {
       show(checks);
       return good ? ExitCode.OK : ExitCode.FAILED;
@@ -129,18 +129,18 @@ final class FenceTestCommand implements Callable<Integer> {
     context.show(
         checks,
         page -> {
-          List<NodeName> powerless = checks.powerless();
+          List<NodeName> unable = checks.unableToFence();
           if (checks.checks().isEmpty()) {
             page.add(
                 Line.BAD, node + " has no fence device, or no other member is there to use it");
-          } else if (powerless.isEmpty()) {
+          } else if (unable.isEmpty()) {
             boolean all = checks.checks().stream().allMatch(c -> c.state() == CheckState.OK);
             page.add(
                 (all ? Line.GOOD : Line.WARNING)
                     .plus(node + " can be fenced by every other member")
                     .plus(all ? "" : ", but not by every device"));
           } else {
-            String names = Phrases.list(powerless);
+            String names = Phrases.list(unable);
             page.add(Line.BAD, node + " cannot be fenced by " + names);
           }
           Table table = Table.of(4);

@@ -121,6 +121,7 @@ final class ResourceTree {
         blocked(definition.id()),
         List.of(),
         List.of(),
+        List.of(),
         definition.parts().stream().map(part -> status(part, mine)).toList());
   }
 

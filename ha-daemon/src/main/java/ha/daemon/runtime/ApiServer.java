@@ -1,7 +1,7 @@
 package ha.daemon.runtime;
 
 import ha.api.ApiSocket;
-import ha.api.WhyEnded;
+import ha.api.ExitReasonFile;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.door.ApiDoor;
@@ -99,7 +99,7 @@ public final class ApiServer implements AutoCloseable {
     }
     ApiServer started = new ApiServer(server, socket);
     started.admit(false);
-    WhyEnded.forget(socket);
+    ExitReasonFile.forget(socket);
     return started;
   }
 

@@ -1,6 +1,6 @@
 package ha.daemon.runtime;
 
-import ha.api.WhyEnded;
+import ha.api.ExitReasonFile;
 import ha.model.NodeName;
 import ha.model.yaml.MachineName;
 import ha.model.yaml.NodeConfig;
@@ -17,7 +17,7 @@ final class TakenName {
   static void tell(NodeConfig config) {
     String why = sentence(config.node());
     LOG.error("{}; this daemon ends", why);
-    WhyEnded.tell(config.socket(), why);
+    ExitReasonFile.tell(config.socket(), why);
   }
 
   /** What is wrong, and the likely cause: a file that was copied from that machine. */

@@ -236,8 +236,8 @@ final class AnswersTest extends HandlerScene {
                 NodeStatus.CheckState.OK,
                 Optional.of(AT),
                 "power on"));
-    assertThat(bob.powerless()).isEmpty();
-    assertThat(alice.powerless()).containsExactly(BOB);
+    assertThat(bob.unableToFence()).isEmpty();
+    assertThat(alice.unableToFence()).containsExactly(BOB);
   }
 
   @Test

@@ -38,6 +38,7 @@ class LinkDiagnosisTest extends HandlerScene {
         Optional.of(7805),
         List.of(way).stream().findFirst(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -159,7 +160,8 @@ class LinkDiagnosisTest extends HandlerScene {
                 Optional.of(7805),
                 Optional.empty(),
                 Optional.of(1280),
-                Optional.of(30))));
+                Optional.of(30),
+                Optional.empty())));
     assertThat(problems(seen(leading())))
         .anyMatch(p ->
             p.text()

@@ -243,7 +243,15 @@ final class TroubledClusters {
   private static LinkStatus link(
       LinkState state, Optional<OneWay> way, Optional<Integer> longest, Optional<Integer> lost) {
     return new LinkStatus(
-        0, "10.0.0.2", state, Optional.empty(), Optional.of(7805), way, longest, lost);
+        0,
+        "10.0.0.2",
+        state,
+        Optional.empty(),
+        Optional.of(7805),
+        way,
+        longest,
+        lost,
+        Optional.empty());
   }
 
   private static CoreEvent links(LinkStatus... toBob) {

@@ -94,6 +94,7 @@ final class ClusterFactsTest {
         List.of(),
         Optional.empty(),
         name.equals(BOB) ? kept : List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -131,6 +132,7 @@ final class ClusterFactsTest {
                 List.of(
                     copy(0, BOB, State.PROMOTED, Optional.empty()),
                     copy(1, ALICE, State.UNPROMOTED, changing)),
+                List.of(),
                 List.of(),
                 List.of())),
         orders,

@@ -79,6 +79,7 @@ final class Wires {
                     List.of(),
                     Optional.empty(),
                     List.of(),
+                    Optional.empty(),
                     Optional.empty()))
             .toList();
     return new ClusterStatus(

@@ -10,8 +10,8 @@ import java.util.Optional;
  * Why a daemon could not go on, in a file beside its socket: for whoever finds nobody there. Gone
  * once a daemon runs.
  */
-public final class WhyEnded {
-  private WhyEnded() {}
+public final class ExitReasonFile {
+  private ExitReasonFile() {}
 
   private static Path file(Path socket) {
     return socket.resolveSibling("why-ended");
