@@ -15,6 +15,7 @@ import ha.model.plan.Problem;
 import ha.model.plan.Reason;
 import ha.model.snapshot.Standing;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -30,6 +31,12 @@ final class DecisionCauses {
   private final FailureAnswers failures;
   private final PartnerAnswers partners;
   private final NodeObjections objections;
+
+  /** Questions that have no answer yet: to ask one of them again would go on for ever. */
+  private final Set<Inquiry> open = new HashSet<>();
+
+  /** For the causes of an instance, after so many resources were seen. */
+  private record Inquiry(ResourceId instance, int seen) {}
 
   DecisionCauses(PlanFacts known, NodeObjections objections) {
     this.known = known;
@@ -182,7 +189,12 @@ final class DecisionCauses {
     seen.add(d.base());
     if (seen.size() <= DEEPEST && !seen.contains(other)) {
       for (Decision of : known.decisions(other.value())) {
+        Inquiry inquiry = new Inquiry(of.resource(), seen.size());
+        if (!open.add(inquiry)) {
+          continue;
+        }
         List<Cause> deeper = new ArrayList<>(of(of, seen));
+        open.remove(inquiry);
         if (deeper.isEmpty()) {
           of.nodes().forEach(v -> deeper.addAll(objections.against(of, v.node())));
         }

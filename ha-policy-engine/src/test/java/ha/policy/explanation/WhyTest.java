@@ -118,4 +118,30 @@ class WhyTest {
 
     assertThat(why(scenario, Map.of()).about("wep", Optional.empty())).isEmpty();
   }
+
+  @Test
+  void clonesThatWaitForEachOtherAreExplainedOnce() {
+    Scenario scenario = new Scenario("test");
+    List.of(
+            "option fencing=false",
+            "node alice",
+            "primitive disk",
+            "clone disks disk interleave=true",
+            "primitive fs",
+            "primitive web",
+            "group site fs web",
+            "clone sites site interleave=true",
+            "order o disks sites",
+            "location l disks alice -INFINITY",
+            "runs disk alice",
+            "runs fs alice",
+            "runs web alice",
+            "at alice web stop 1")
+        .forEach(scenario::read);
+
+    Answer disk = why(scenario, Map.of()).about("disk", Optional.empty()).getFirst();
+
+    assertThat(disk.causes().getFirst().text())
+        .isEqualTo("it has to wait for sites (o), which is stopped: it has to wait for web (site)");
+  }
 }
