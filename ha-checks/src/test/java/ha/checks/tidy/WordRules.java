@@ -54,7 +54,7 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
               // Tell metrics by the names of ha_cluster_exporter.
               Pattern.compile("ha-api/.*/metrics/.*"),
               // Names that Pacemaker gives to parts of bundles, and to options of fence devices.
-              Pattern.compile("ha-policy-engine/.*/(BundleParts|Comparison)\\.java"),
+              Pattern.compile("ha-policy-engine/.*/(BundleParts|ParameterComparison)\\.java"),
               Pattern.compile(".*\\.xml|.*/puzzles/26-cib\\.txt"),
               // Has a parameter of an OCF agent that is called so.
               Pattern.compile("config-examples/postgresql-pair\\.yaml|.*/Databases\\.java"),

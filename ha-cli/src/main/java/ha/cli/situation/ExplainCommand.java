@@ -15,7 +15,7 @@ import ha.cli.text.Tone;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.plan.Answer;
-import ha.policy.explanation.Why;
+import ha.policy.explanation.Explainer;
 import ha.policy.whatif.Injection;
 import java.util.List;
 import java.util.Locale;
@@ -124,8 +124,8 @@ public final class ExplainCommand implements Callable<Integer> {
 
   private static Explanation of(String name, SimulatedPlan simulated, Optional<NodeName> node) {
     SituationFacts facts = simulated.facts();
-    Why why =
-        new Why(
+    Explainer why =
+        new Explainer(
             facts.definitions(),
             facts.snapshot(),
             facts.at(),

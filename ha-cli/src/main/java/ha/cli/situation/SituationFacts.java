@@ -8,7 +8,7 @@ import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.snapshot.Snapshot;
 import ha.policy.whatif.Injection;
-import ha.policy.whatif.Unknown;
+import ha.policy.whatif.UnknownName;
 import ha.policy.whatif.WhatIf;
 import java.time.Instant;
 import java.util.List;
@@ -79,13 +79,13 @@ public record SituationFacts(
   Snapshot imagined(Snapshot before, List<Injection> injections) {
     WhatIf.Outcome imagined = WhatIf.apply(definitions, before, at, injections);
     if (!imagined.unknown().isEmpty()) {
-      Unknown unknown = imagined.unknown().getFirst();
+      UnknownName unknown = imagined.unknown().getFirst();
       throw new CommandFailure(Kind.NOT_FOUND, sentence(unknown), name, "", "correct the name");
     }
     return imagined.snapshot();
   }
 
-  private static String sentence(Unknown unknown) {
+  private static String sentence(UnknownName unknown) {
 
     String hint =
         unknown.known().isEmpty()

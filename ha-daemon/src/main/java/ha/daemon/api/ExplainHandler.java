@@ -22,7 +22,7 @@ import ha.model.plan.Answer.Remedy;
 import ha.model.plan.Answer.Verdict;
 import ha.model.plan.Decision;
 import ha.model.plan.Plan;
-import ha.policy.explanation.Why;
+import ha.policy.explanation.Explainer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,8 +38,8 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
   Explanation answer(Queries.OfResource query, List<ProgressEvent> lately, Decider decider)
       throws Refusal {
     PlanInputs inputs = situation.planInputs(definitions);
-    Why why =
-        new Why(
+    Explainer why =
+        new Explainer(
             inputs.definitions(),
             inputs.snapshot(),
             situation.at(),

@@ -8,7 +8,7 @@ import ha.model.definition.ClusterSettings;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.OptionNames;
-import ha.policy.facts.Reached;
+import ha.policy.facts.RemoteNodes;
 import ha.policy.options.AttributeSets;
 import ha.policy.options.OptionValues;
 import ha.policy.options.RuleContext;
@@ -119,7 +119,7 @@ public final class CibReader {
 
   /** Names of remote nodes and guests, as far as connections and their histories tell. */
   private Set<NodeName> remoteNames(Definitions definitions) {
-    Set<NodeName> names = new HashSet<>(Reached.defined(definitions));
+    Set<NodeName> names = new HashSet<>(RemoteNodes.defined(definitions));
     definitions.nodes().values().stream()
         .filter(node -> node.kind() == NodeDefinition.Kind.REMOTE)
         .forEach(node -> names.add(node.name()));
@@ -133,7 +133,7 @@ public final class CibReader {
     }
     boolean connection =
         e.name().equals("lrm_resource")
-            && Reached.connects(CibResources.agent(e))
+            && RemoteNodes.connects(CibResources.agent(e))
             && !e.all("lrm_rsc_op").isEmpty();
     if (connection) {
       names.add(CibIds.node(e.id()));

@@ -17,9 +17,9 @@ import ha.model.snapshot.OperationRecord.Timing;
 import ha.model.snapshot.Snapshot;
 import ha.model.snapshot.Standing;
 import ha.model.snapshot.TicketState;
-import ha.policy.facts.Comparison;
 import ha.policy.facts.HistoryReader;
 import ha.policy.facts.NodeStandings;
+import ha.policy.facts.ParameterComparison;
 import ha.policy.options.OptionValues;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 final class CibStatus {
   /** Parameters of a fence device that the cluster reads and its agent does not know. */
   private static final List<String> OF_CLUSTER =
-      List.of("pcmk_" + Comparison.ANY, "provides", "stonith-timeout");
+      List.of("pcmk_" + ParameterComparison.ANY, "provides", "stonith-timeout");
 
   private final XmlElement cib;
   private final boolean fencing;

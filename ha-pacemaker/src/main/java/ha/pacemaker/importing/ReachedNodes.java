@@ -3,7 +3,7 @@ package ha.pacemaker.importing;
 import ha.model.NodeName;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
-import ha.policy.facts.Reached;
+import ha.policy.facts.RemoteNodes;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,7 +21,7 @@ final class ReachedNodes {
   private static void add(ResourceDefinition resource, Set<NodeName> names) {
     switch (resource) {
       case ResourceDefinition.Primitive primitive -> {
-        if (Reached.connects(primitive.agent())) {
+        if (RemoteNodes.connects(primitive.agent())) {
           names.add(new NodeName(primitive.id().value()));
         }
         primitive.options().stream()

@@ -71,9 +71,9 @@ public final class Action {
   public @Nullable Reason obstacle;
 
   /** None for a probe, and most actions are probes. */
-  public final List<Edge> incoming = new ArrayList<>(0);
+  public final List<Ordering> incoming = new ArrayList<>(0);
 
-  public final List<Edge> outgoing = new ArrayList<>(4);
+  public final List<Ordering> outgoing = new ArrayList<>(4);
 
   Action(
       int id,

@@ -149,8 +149,8 @@ public final class ActionGraph {
   }
 
   /** The milestone at which everybody was told that the operation is complete. */
-  public Action told(Resource clone, String operation) {
-    return milestone(clone, Milestones.told(operation));
+  public Action notified(Resource clone, String operation) {
+    return milestone(clone, Milestones.notified(operation));
   }
 
   /**
@@ -178,13 +178,13 @@ public final class ActionGraph {
   }
 
   /** Orders two actions. */
-  public void order(Action first, Action then, Edge.Effect... effects) {
-    order(first, then, "", SourcePosition.NONE, effects);
+  public void order(Action first, Action then, Ordering.Flag... flags) {
+    order(first, then, "", SourcePosition.NONE, flags);
   }
 
   /** Orders each of the first before each of the others. */
-  public void order(List<Action> firsts, List<Action> thens, Edge.Effect... effects) {
-    order(firsts, thens, "", SourcePosition.NONE, effects);
+  public void order(List<Action> firsts, List<Action> thens, Ordering.Flag... flags) {
+    order(firsts, thens, "", SourcePosition.NONE, flags);
   }
 
   /** The same because a definition says so. */
@@ -193,10 +193,10 @@ public final class ActionGraph {
       List<Action> thens,
       String definition,
       SourcePosition position,
-      Edge.Effect... effects) {
+      Ordering.Flag... flags) {
     for (int i = 0; i < firsts.size(); i++) {
       for (int j = 0; j < thens.size(); j++) {
-        order(firsts.get(i), thens.get(j), definition, position, effects);
+        order(firsts.get(i), thens.get(j), definition, position, flags);
       }
     }
   }
@@ -207,18 +207,18 @@ public final class ActionGraph {
       Action then,
       String definition,
       SourcePosition position,
-      Edge.Effect... effects) {
+      Ordering.Flag... flags) {
     if (first == then) {
       return;
     }
-    Edge edge = new Edge(first, then, effects, definition, position);
-    first.outgoing.add(edge);
-    then.incoming.add(edge);
+    Ordering order = new Ordering(first, then, flags, definition, position);
+    first.outgoing.add(order);
+    then.incoming.add(order);
   }
 
   /** Takes an order back. */
-  public void waive(Edge edge) {
-    edge.first.outgoing.remove(edge);
-    edge.then.incoming.remove(edge);
+  public void waive(Ordering order) {
+    order.first.outgoing.remove(order);
+    order.then.incoming.remove(order);
   }
 }

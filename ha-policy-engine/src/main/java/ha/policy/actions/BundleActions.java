@@ -1,6 +1,6 @@
 package ha.policy.actions;
 
-import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.BundleReplica;
 import ha.policy.facts.Resource;
 
@@ -20,16 +20,16 @@ public final class BundleActions {
 
   private static void address(ActionGraph graph, Resource address, Resource container) {
     graph.order(
-        graph.actions(address, "start"), graph.actions(container, "start"), Effect.NEEDS_FIRST);
+        graph.actions(address, "start"), graph.actions(container, "start"), Flag.NEEDS_FIRST);
     graph.order(graph.actions(container, "stop"), graph.actions(address, "stop"));
   }
 
   private static void child(ActionGraph graph, Resource bundle, Resource clone) {
     for (String operation : Milestones.operations(bundle.promotable)) {
       graph.order(
-          graph.milestone(bundle, operation), graph.milestone(clone, operation), Effect.FIRST_TOO);
-      Action done = clone.notify ? graph.told(clone, operation) : graph.end(clone, operation);
-      graph.order(done, graph.end(bundle, operation), Effect.THEN_TOO);
+          graph.milestone(bundle, operation), graph.milestone(clone, operation), Flag.FIRST_TOO);
+      Action done = clone.notify ? graph.notified(clone, operation) : graph.end(clone, operation);
+      graph.order(done, graph.end(bundle, operation), Flag.THEN_TOO);
     }
   }
 
@@ -51,7 +51,7 @@ public final class BundleActions {
   private static void afterContainer(ActionGraph graph, Resource container, Action probe) {
     Action start = Starts.of(graph, container);
     if (container.active.isEmpty() || start.runnable) {
-      graph.order(start, probe, Effect.NEEDS_FIRST);
+      graph.order(start, probe, Flag.NEEDS_FIRST);
     }
   }
 

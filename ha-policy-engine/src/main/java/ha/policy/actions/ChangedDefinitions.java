@@ -2,11 +2,11 @@ package ha.policy.actions;
 
 import ha.model.plan.Reason;
 import ha.model.snapshot.OperationRecord;
-import ha.policy.facts.Comparison;
-import ha.policy.facts.Comparison.Verdict;
 import ha.policy.facts.DecisionFacts;
 import ha.policy.facts.Node;
 import ha.policy.facts.OperationOptions;
+import ha.policy.facts.ParameterComparison;
+import ha.policy.facts.ParameterComparison.Verdict;
 import ha.policy.facts.RecurringOperations;
 import ha.policy.facts.Resource;
 import java.util.Set;
@@ -88,6 +88,6 @@ public final class ChangedDefinitions {
 
   private Verdict verdict(DecisionFacts.History history, OperationRecord op) {
     Resource r = history.resource();
-    return Comparison.of(graph.facts, r, history.node(), op, graph.hostOf(r));
+    return ParameterComparison.of(graph.facts, r, history.node(), op, graph.hostOf(r));
   }
 }

@@ -1,7 +1,7 @@
 package ha.policy.actions;
 
 import ha.model.plan.Reason;
-import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.DecisionFacts;
 import ha.policy.facts.FailCounts;
 import ha.policy.facts.Node;
@@ -140,7 +140,7 @@ public final class Cleanup {
     forget.require(why);
     for (Action stop : graph.actions(r, "stop")) {
       if (stop.node == node) {
-        graph.order(stop, forget, Effect.NEEDS_FIRST_DONE);
+        graph.order(stop, forget, Flag.NEEDS_FIRST_DONE);
       } else {
         graph.order(stop, forget);
       }

@@ -1,7 +1,7 @@
 package ha.policy.actions;
 
 import ha.model.plan.Reason;
-import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.Resource;
 import java.util.List;
 
@@ -45,7 +45,7 @@ public final class CollectiveActions {
       graph.order(graph.milestone(r, operation), graph.end(r, operation));
       if (r.isClone() && r.notify) {
         graph.order(
-            graph.end(r, operation), graph.told(r, operation), Effect.THEN_TOO, Effect.NEEDS_FIRST);
+            graph.end(r, operation), graph.notified(r, operation), Flag.THEN_TOO, Flag.NEEDS_FIRST);
       }
     }
     graph.order(graph.milestone(r, "stopped"), graph.milestone(r, "start"));
@@ -63,10 +63,10 @@ public final class CollectiveActions {
     Resource lastActive = null;
     for (Resource member : group.children) {
       Starts.of(graph, member);
-      up(graph, group, member, "start", Effect.NEEDS_FIRST);
+      up(graph, group, member, "start", Flag.NEEDS_FIRST);
       down(graph, group, member, "stop");
       if (group.inPromotable()) {
-        up(graph, group, member, "promote", Effect.NEEDS_FIRST);
+        up(graph, group, member, "promote", Flag.NEEDS_FIRST);
         down(graph, group, member, "demote");
       }
       if (previous != null && group.ordered) {
@@ -90,13 +90,13 @@ public final class CollectiveActions {
         graph.actions(member, "start"),
         id,
         group.position(),
-        Effect.THEN_TOO,
-        Effect.NEEDS_FIRST);
+        Flag.THEN_TOO,
+        Flag.NEEDS_FIRST);
     graph.order(
         graph.actions(previous, "promote"),
         graph.actions(member, "promote"),
-        Effect.THEN_TOO,
-        Effect.NEEDS_FIRST);
+        Flag.THEN_TOO,
+        Flag.NEEDS_FIRST);
     downChain(graph, group, previous, member);
   }
 
@@ -109,8 +109,8 @@ public final class CollectiveActions {
           graph.actions(previous, down),
           id,
           group.position(),
-          Effect.FIRST_TOO,
-          Effect.NEEDS_FIRST_DONE);
+          Flag.FIRST_TOO,
+          Flag.NEEDS_FIRST_DONE);
     }
   }
 
@@ -120,10 +120,10 @@ public final class CollectiveActions {
     running.requiredRunnable = 1;
     boolean any = false;
     for (Resource copy : whole.copies()) {
-      any |= up(graph, whole, copy, "start", Effect.NEEDS_SOME);
+      any |= up(graph, whole, copy, "start", Flag.NEEDS_SOME);
       down(graph, whole, copy, "stop");
       if (whole.promotable) {
-        up(graph, whole, copy, "promote", Effect.NEEDS_SOME);
+        up(graph, whole, copy, "promote", Flag.NEEDS_SOME);
         down(graph, whole, copy, "demote");
       }
     }
@@ -161,23 +161,23 @@ public final class CollectiveActions {
   }
 
   private static boolean up(
-      ActionGraph graph, Resource whole, Resource part, String operation, Effect completeness) {
+      ActionGraph graph, Resource whole, Resource part, String operation, Flag completeness) {
     List<Action> begins = graph.actions(part, operation);
     for (Action begin : begins) {
-      graph.order(graph.milestone(whole, operation), begin, Effect.FIRST_TOO, Effect.NEEDS_FIRST);
+      graph.order(graph.milestone(whole, operation), begin, Flag.FIRST_TOO, Flag.NEEDS_FIRST);
     }
     for (Action end : graph.ends(part, operation)) {
-      graph.order(end, graph.end(whole, operation), Effect.THEN_TOO, completeness);
+      graph.order(end, graph.end(whole, operation), Flag.THEN_TOO, completeness);
     }
     return !begins.isEmpty();
   }
 
   private static void down(ActionGraph graph, Resource whole, Resource part, String operation) {
     for (Action begin : graph.actions(part, operation)) {
-      graph.order(graph.milestone(whole, operation), begin, Effect.FIRST_TOO);
+      graph.order(graph.milestone(whole, operation), begin, Flag.FIRST_TOO);
     }
     for (Action end : graph.ends(part, operation)) {
-      graph.order(end, graph.end(whole, operation), Effect.THEN_TOO, Effect.NEEDS_FIRST_DONE);
+      graph.order(end, graph.end(whole, operation), Flag.THEN_TOO, Flag.NEEDS_FIRST_DONE);
     }
   }
 }

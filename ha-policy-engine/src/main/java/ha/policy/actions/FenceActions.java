@@ -5,7 +5,7 @@ import ha.model.plan.Meaning.Unavailable.Because;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.plan.Problem;
 import ha.model.plan.Reason;
-import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.Node;
 import ha.policy.facts.RemoteFailures;
 import ha.policy.facts.Resource;
@@ -129,7 +129,7 @@ public final class FenceActions {
               && r.requires == Resource.Requires.QUORUM
               && !r.known.contains(node);
       if (start.needsFencing || unsure) {
-        graph.order(fence, start, Effect.NEEDS_FIRST);
+        graph.order(fence, start, Flag.NEEDS_FIRST);
       }
     }
   }
@@ -194,7 +194,7 @@ public final class FenceActions {
     for (Resource r : graph.facts.all) {
       for (Action stop : graph.actions(r, "stop")) {
         if (stop.node == node && !r.maintenance && (r.managed || r.blocked)) {
-          graph.order(stop, release, Effect.NEEDS_FIRST);
+          graph.order(stop, release, Flag.NEEDS_FIRST);
         }
       }
     }

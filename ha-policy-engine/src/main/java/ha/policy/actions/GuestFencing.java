@@ -4,7 +4,7 @@ import ha.model.plan.Meaning.Unavailable;
 import ha.model.plan.Meaning.Unavailable.Because;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.plan.Reason;
-import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import java.time.Duration;
@@ -29,7 +29,7 @@ final class GuestFencing {
     fence.require(Reason.of("fencing", new Unavailable(guest.name, Because.LOST_GUEST)));
     List<Action> ends =
         container.filter(Resource::isActive).map(c -> graph.actions(c, "stop")).orElse(List.of());
-    graph.order(ends, List.of(fence), Effect.THEN_TOO);
+    graph.order(ends, List.of(fence), Flag.THEN_TOO);
     if (ends.isEmpty()) {
       guest.connection.ifPresent(c -> graph.order(graph.actions(c, "stop"), List.of(fence)));
     }
@@ -42,11 +42,11 @@ final class GuestFencing {
       for (Action end : graph.actions(container, "stop")) {
         for (Action other : others) {
           if (end.pseudo && other.node == end.node) {
-            graph.order(other, fence, Effect.THEN_TOO);
+            graph.order(other, fence, Flag.THEN_TOO);
             List.copyOf(end.outgoing).stream()
-                .filter(edge -> edge.then == fence)
+                .filter(order -> order.then == fence)
                 .forEach(graph::waive);
-            graph.probes(container).forEach(probe -> graph.order(probe, fence, Effect.GIVES_WAY));
+            graph.probes(container).forEach(probe -> graph.order(probe, fence, Flag.GIVES_WAY));
           }
         }
       }

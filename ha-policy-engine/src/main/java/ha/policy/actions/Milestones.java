@@ -28,7 +28,7 @@ public final class Milestones {
   }
 
   /** Where everybody was told that the operation is complete. */
-  public static String told(String operation) {
+  public static String notified(String operation) {
     return end(operation) + "-told";
   }
 }

@@ -3,7 +3,7 @@ package ha.policy.actions;
 import ha.model.Role;
 import ha.model.plan.Meaning;
 import ha.model.plan.Reason;
-import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import java.util.List;
@@ -225,11 +225,11 @@ public final class PrimitiveActions {
       if (leftover) {
         graph.order(List.of(stop), starts);
       } else {
-        graph.order(List.of(stop), starts, Effect.THEN_TOO, Effect.RESTART);
+        graph.order(List.of(stop), starts, Flag.THEN_TOO, Flag.RESTART);
       }
     }
-    graph.order(demotes, stops, Effect.PROMOTED_FIRST_TOO);
-    graph.order(starts, promotes, Effect.THEN_TOO, Effect.NEEDS_FIRST);
-    graph.order(demotes, promotes, Effect.THEN_TOO);
+    graph.order(demotes, stops, Flag.PROMOTED_FIRST_TOO);
+    graph.order(starts, promotes, Flag.THEN_TOO, Flag.NEEDS_FIRST);
+    graph.order(demotes, promotes, Flag.THEN_TOO);
   }
 }

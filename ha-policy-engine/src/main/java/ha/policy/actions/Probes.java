@@ -4,7 +4,7 @@ import ha.model.Role;
 import ha.model.plan.Meaning.NothingKnown;
 import ha.model.plan.Reason;
 import ha.model.snapshot.OcfExitCode;
-import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.BundleReplica;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * runs nowhere does not start while a node that is still joining cannot be asked.
  */
 public final class Probes {
-  private static final Effect[] NO_EFFECT = {};
-  private static final Effect[] NEEDS_FIRST = {Effect.NEEDS_FIRST};
+  private static final Flag[] NO_FLAG = {};
+  private static final Flag[] NEEDS_FIRST = {Flag.NEEDS_FIRST};
 
   private final ActionGraph graph;
 
@@ -106,14 +106,14 @@ public final class Probes {
     Runnability.check(graph, probe);
     graph.placeholder(r, "stop");
     Resource whole = r.unique ? r.cloneOf().orElse(r) : r.top();
-    Effect[] effects = probe.runnable || whole.isActive() ? NO_EFFECT : NEEDS_FIRST;
+    Flag[] flags = probe.runnable || whole.isActive() ? NO_FLAG : NEEDS_FIRST;
     if (whole.isPrimitive()) {
       Starts.of(graph, whole);
       for (Action start : graph.actions(whole, "start")) {
-        graph.order(probe, start, effects);
+        graph.order(probe, start, flags);
       }
     } else {
-      graph.order(probe, graph.milestone(whole, "start"), effects);
+      graph.order(probe, graph.milestone(whole, "start"), flags);
     }
   }
 

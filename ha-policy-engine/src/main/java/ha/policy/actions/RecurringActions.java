@@ -5,7 +5,7 @@ import ha.model.definition.OperationDefinition;
 import ha.model.definition.OptionNames;
 import ha.model.plan.Reason;
 import ha.model.snapshot.OcfExitCode;
-import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.DecisionFacts;
 import ha.policy.facts.Node;
 import ha.policy.facts.OperationOptions;
@@ -61,7 +61,7 @@ public final class RecurringActions {
     begin(recurring, r, node, "stopped " + r);
     for (Action stop : graph.actions(r, "stop")) {
       if (stop.node == node) {
-        graph.order(stop, recurring, Effect.THEN_TOO, Effect.NEEDS_FIRST);
+        graph.order(stop, recurring, Flag.THEN_TOO, Flag.NEEDS_FIRST);
       }
     }
     graph.order(graph.actions(r, "monitor"), List.of(recurring));
@@ -102,9 +102,9 @@ public final class RecurringActions {
     if (!r.managed) {
       return;
     }
-    graph.order(graph.actions(r, "start"), List.of(recurring), Effect.THEN_TOO, Effect.NEEDS_FIRST);
+    graph.order(graph.actions(r, "start"), List.of(recurring), Flag.THEN_TOO, Flag.NEEDS_FIRST);
     if (next == Role.PROMOTED) {
-      graph.actions(r, "promote").forEach(p -> graph.order(p, recurring, Effect.NEEDS_FIRST));
+      graph.actions(r, "promote").forEach(p -> graph.order(p, recurring, Flag.NEEDS_FIRST));
     } else {
       graph.actions(r, "demote").forEach(demote -> graph.order(demote, recurring));
     }

@@ -2,7 +2,7 @@ package ha.policy.actions;
 
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.plan.Reason;
-import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import java.time.Duration;
@@ -56,7 +56,7 @@ public final class Unfencing {
     }
     Action unfence = of(node);
     if (action.operation.equals("start")) {
-      graph.order(unfence, action, Effect.THEN_TOO);
+      graph.order(unfence, action, Flag.THEN_TOO);
     } else {
       graph.order(unfence, action);
     }

@@ -8,7 +8,7 @@ import ha.model.plan.Answer.Cause;
 import ha.model.plan.Answer.Remedy;
 import ha.model.plan.Decision;
 import ha.model.plan.Reason;
-import ha.policy.facts.ToldMemory;
+import ha.policy.facts.ReportedMemory;
 import ha.policy.options.AttributeSets;
 import ha.policy.options.RuleContext;
 import java.util.ArrayList;
@@ -64,9 +64,9 @@ final class CapacityCauses {
             .map(p -> known.values(((Primitive) p).utilization()))
             .findFirst()
             .orElseGet(TreeMap::new);
-    if (!needs.containsKey(ToldMemory.KIND)) {
-      ToldMemory.of(resource, attributes(), memories())
-          .ifPresent(amount -> needs.put(ToldMemory.KIND, Long.toString(amount)));
+    if (!needs.containsKey(ReportedMemory.KIND)) {
+      ReportedMemory.of(resource, attributes(), memories())
+          .ifPresent(amount -> needs.put(ReportedMemory.KIND, Long.toString(amount)));
     }
     return needs;
   }
@@ -78,8 +78,8 @@ final class CapacityCauses {
   private List<Long> memories() {
     return known.definitions.nodes().keySet().stream()
         .map(this::capacity)
-        .filter(c -> c.containsKey(ToldMemory.KIND))
-        .map(c -> number(c.getOrDefault(ToldMemory.KIND, "0")))
+        .filter(c -> c.containsKey(ReportedMemory.KIND))
+        .map(c -> number(c.getOrDefault(ReportedMemory.KIND, "0")))
         .toList();
   }
 

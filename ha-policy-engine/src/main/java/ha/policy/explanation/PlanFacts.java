@@ -248,14 +248,14 @@ final class PlanFacts {
 
   /** An attribute that agents or orders set on the node. */
   Optional<String> transientAttribute(NodeName name, String key) {
-    return state(name).map(state -> NodeStandings.said(state).get(key));
+    return state(name).map(state -> NodeStandings.transientAttributes(state).get(key));
   }
 
   /** Attributes of the node; what agents say of it counts more than what is defined. */
   SortedMap<String, String> attributes(NodeName name) {
     SortedMap<String, String> all = new TreeMap<>();
     node(name).ifPresent(d -> all.putAll(values(d.attributes())));
-    state(name).ifPresent(state -> all.putAll(NodeStandings.said(state)));
+    state(name).ifPresent(state -> all.putAll(NodeStandings.transientAttributes(state)));
     all.put("#uname", name.value());
     return all;
   }

@@ -82,7 +82,7 @@ public final class BundleParts {
     OperationDefinition monitor = ImpliedResources.connectionMonitor(id);
     return Optional.of(
         ImpliedResources.primitive(
-            id, Reached.AGENT, parameters, options, bundle.position(), monitor));
+            id, RemoteNodes.AGENT, parameters, options, bundle.position(), monitor));
   }
 
   /** The child as a clone with an instance for each container. */

@@ -21,8 +21,8 @@ final class ConnectionReader {
   static List<ResourceDefinition.Primitive> implied(DecisionFacts facts) {
     List<ResourceDefinition.Primitive> implied = new ArrayList<>();
     for (ResourceDefinition definition : facts.definitions.resources().values()) {
-      for (ResourceDefinition.Primitive holder : Reached.single(definition)) {
-        Reached.guestIn(holder, facts.rules)
+      for (ResourceDefinition.Primitive holder : RemoteNodes.single(definition)) {
+        RemoteNodes.guestIn(holder, facts.rules)
             .ifPresent(guest -> implied.add(connection(facts, guest, holder)));
       }
     }
@@ -45,7 +45,7 @@ final class ConnectionReader {
     ResourceId id = new ResourceId(guest.value());
     return ImpliedResources.primitive(
         id,
-        Reached.AGENT,
+        RemoteNodes.AGENT,
         parameters,
         options,
         holder.position(),
@@ -63,7 +63,7 @@ final class ConnectionReader {
 
   /** Links the primitive to the node that it reaches, and to the container in which it lives. */
   static void link(DecisionFacts facts, Resource r) {
-    if (Reached.connects(r.agent())) {
+    if (RemoteNodes.connects(r.agent())) {
       @Nullable Node node = facts.node(new NodeName(r.id.value()));
       if (node != null && node.remote()) {
         node.connection = Optional.of(r);

@@ -37,8 +37,8 @@ public final class DefinedResources {
     this.attributes = facts.nodes.stream().map(n -> n.attributes).toList();
     this.memories =
         facts.nodes.stream()
-            .filter(n -> n.capacity.containsKey(ToldMemory.KIND))
-            .map(n -> n.capacity.getOrDefault(ToldMemory.KIND, 0L))
+            .filter(n -> n.capacity.containsKey(ReportedMemory.KIND))
+            .map(n -> n.capacity.getOrDefault(ReportedMemory.KIND, 0L))
             .toList();
   }
 
@@ -213,7 +213,7 @@ public final class DefinedResources {
     r.notify = OptionValues.flag(o, OptionNames.Resource.NOTIFY, false);
     boolean toRemoteNode =
         r.isPrimitive()
-            && Reached.connects(r.agent())
+            && RemoteNodes.connects(r.agent())
             && !o.containsKey(OptionNames.Resource.CONTAINER);
     r.liveMigration = OptionValues.agrees(o, OptionNames.Resource.LIVE_MIGRATION, toRemoteNode);
     boolean inClone = r.isClone() || r.cloneOf().isPresent();
@@ -272,7 +272,8 @@ public final class DefinedResources {
           ? Resource.Requires.QUORUM
           : asked;
     }
-    boolean quorumIsEnough = r.isFenceDevice() || (r.isPrimitive() && Reached.connects(r.agent()));
+    boolean quorumIsEnough =
+        r.isFenceDevice() || (r.isPrimitive() && RemoteNodes.connects(r.agent()));
     return quorumIsEnough || !facts.options.fencing()
         ? Resource.Requires.QUORUM
         : facts.unfences ? Resource.Requires.UNFENCING : Resource.Requires.FENCING;
@@ -316,9 +317,9 @@ public final class DefinedResources {
     Map<String, String> values =
         AttributeSets.values(primitive.utilization(), facts.rules.forAgent(primitive.agent()));
     values.forEach((k, v) -> r.utilization.put(k, OptionValues.amount(v)));
-    if (!values.containsKey(ToldMemory.KIND)) {
-      ToldMemory.of(primitive.id(), attributes, memories)
-          .ifPresent(amount -> r.utilization.put(ToldMemory.KIND, amount));
+    if (!values.containsKey(ReportedMemory.KIND)) {
+      ReportedMemory.of(primitive.id(), attributes, memories)
+          .ifPresent(amount -> r.utilization.put(ReportedMemory.KIND, amount));
     }
   }
 }

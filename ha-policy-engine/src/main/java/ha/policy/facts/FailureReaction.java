@@ -105,7 +105,7 @@ final class FailureReaction {
       return;
     }
     String why = what(r, node, reader) + "; " + r + " goes on there";
-    Staying.hold(r, node, why);
+    FailedMigrations.hold(r, node, why);
     facts.warn(
         r,
         node,

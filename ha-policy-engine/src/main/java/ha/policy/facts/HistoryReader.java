@@ -70,10 +70,10 @@ public final class HistoryReader {
       if (mayHold) {
         reader.node(node);
       } else if (node.remote()) {
-        NodeStandings.forgetWhatItSaid(facts, node);
+        NodeStandings.forgetFormerLife(facts, node);
       }
     }
-    Staying.spread(facts);
+    FailedMigrations.spread(facts);
     leaveAlone(facts);
   }
 

@@ -32,7 +32,7 @@ public final class NodeStandings {
   private NodeStandings() {}
 
   public static void read(DecisionFacts facts) {
-    Reached reached = Reached.of(facts);
+    RemoteNodes reached = RemoteNodes.of(facts);
     TreeSet<NodeName> names = new TreeSet<>(NameSorting::compare);
     names.addAll(facts.definitions.nodes().keySet());
     names.addAll(facts.snapshot.nodes().keySet());
@@ -51,7 +51,7 @@ public final class NodeStandings {
               definition);
       facts.nodes.add(node);
       facts.nodesByName.put(name, node);
-      state.ifPresent(known -> node.attributes.putAll(said(known)));
+      state.ifPresent(known -> node.attributes.putAll(transientAttributes(known)));
       defined(facts, node);
       standing(facts, node);
       node.health = health(facts.options, node);
@@ -62,7 +62,7 @@ public final class NodeStandings {
    * What the node said of itself in an earlier life does not count: attributes that went with that,
    * and failures. That it shall rest does.
    */
-  public static void forgetWhatItSaid(DecisionFacts facts, Node node) {
+  public static void forgetFormerLife(DecisionFacts facts, Node node) {
     node.attributes.clear();
     node.forgetFailures();
     node.shutdown = false;
@@ -81,7 +81,7 @@ public final class NodeStandings {
    * What is said of the node for now, as rules see it: how often an operation failed there is an
    * attribute of the name that it has in a CIB.
    */
-  public static SortedMap<String, String> said(NodeState state) {
+  public static SortedMap<String, String> transientAttributes(NodeState state) {
     SortedMap<String, String> said = new TreeMap<>(state.attributes());
     for (FailureCount failure : state.failures()) {
       if (!failure.operation().isEmpty()) { // an old CIB counts them for the resource only

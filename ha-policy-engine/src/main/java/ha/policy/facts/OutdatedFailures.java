@@ -80,7 +80,7 @@ public final class OutdatedFailures {
         && !r.orphan
         && r.managed
         && CHECKED.contains(op.operation())
-        && Comparison.differs(facts, r, node, op, host)) {
+        && ParameterComparison.differs(facts, r, node, op, host)) {
       found.add(new Obsolete(r, node, true, why(r)));
     }
   }
@@ -107,6 +107,9 @@ public final class OutdatedFailures {
             .filter(op -> op.resource().equals(failed.resource()))
             .filter(op -> op.operation().equals("start") || op.operation().equals("migrate_from"))
             .anyMatch(op -> op.callId() > failed.callId());
-    return !came && !r.orphan && r.managed && Comparison.differs(facts, r, node, failed, host);
+    return !came
+        && !r.orphan
+        && r.managed
+        && ParameterComparison.differs(facts, r, node, failed, host);
   }
 }

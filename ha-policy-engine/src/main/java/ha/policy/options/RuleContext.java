@@ -19,11 +19,11 @@ public record RuleContext(
     Instant now,
     Optional<Map<String, String>> nodeAttributes,
     Optional<AgentRef> agent,
-    Optional<Occasion> operation,
+    Optional<RuledOperation> operation,
     OwnValues resource,
     Map<Window, Boolean> windows) {
   /** An operation, and how often it recurs. */
-  record Occasion(String name, Duration interval) {}
+  record RuledOperation(String name, Duration interval) {}
 
   /**
    * A resource's own values.
@@ -57,8 +57,8 @@ public record RuleContext(
 
   /** The same, looking at an operation. */
   public RuleContext forOperation(String name, Duration every) {
-    Occasion occasion = new Occasion(name, every);
-    return new RuleContext(now, nodeAttributes, agent, Optional.of(occasion), resource, windows);
+    RuledOperation ruled = new RuledOperation(name, every);
+    return new RuleContext(now, nodeAttributes, agent, Optional.of(ruled), resource, windows);
   }
 
   /** The same, with a resource's own values and what of its name a pattern matched. */

@@ -3,8 +3,8 @@ package ha.policy.ordering;
 import ha.model.plan.Reason;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
-import ha.policy.actions.Edge;
-import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Ordering;
+import ha.policy.actions.Ordering.Flag;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -81,11 +81,11 @@ public final class Circles {
     }
     while (!open.isEmpty()) {
       Action action = open.remove();
-      List<Edge> edges = fromStart ? action.outgoing : action.incoming;
-      for (int i = 0; i < edges.size(); i++) {
-        Edge edge = edges.get(i);
-        Action other = fromStart ? edge.then : edge.first;
-        if (within(edge) && --waits[other.id] == 0) {
+      List<Ordering> orders = fromStart ? action.outgoing : action.incoming;
+      for (int i = 0; i < orders.size(); i++) {
+        Ordering order = orders.get(i);
+        Action other = fromStart ? order.then : order.first;
+        if (within(order) && --waits[other.id] == 0) {
           open.add(other);
         }
       }
@@ -93,10 +93,10 @@ public final class Circles {
     }
   }
 
-  private int count(List<Edge> edges) {
+  private int count(List<Ordering> orders) {
     int count = 0;
-    for (int i = 0; i < edges.size(); i++) {
-      if (within(edges.get(i))) {
+    for (int i = 0; i < orders.size(); i++) {
+      if (within(orders.get(i))) {
         count++;
       }
     }
@@ -104,32 +104,32 @@ public final class Circles {
   }
 
   /** What is in the core is planned, so such an order binds unless it is none. */
-  private boolean within(Edge edge) {
-    return core[edge.first.id] && core[edge.then.id] && !edge.has(Effect.UNORDERED);
+  private boolean within(Ordering order) {
+    return core[order.first.id] && core[order.then.id] && !order.has(Flag.UNORDERED);
   }
 
   private List<Action> inCore() {
     return graph.actions().stream().filter(action -> core[action.id]).toList();
   }
 
-  private Optional<Edge> weakest() {
+  private Optional<Ordering> weakest() {
     return inCore().stream()
         .flatMap(action -> action.outgoing.stream())
-        .filter(edge -> within(edge) && edge.has(Effect.GIVES_WAY) && inCircle(edge))
+        .filter(order -> within(order) && order.has(Flag.GIVES_WAY) && inCircle(order))
         .min(
-            Comparator.comparing((Edge edge) -> !edge.first.operation.equals("monitor"))
-                .thenComparing(edge -> !endsSomething(edge.first))
-                .thenComparingInt(edge -> edge.first.id)
-                .thenComparingInt(edge -> edge.then.id));
+            Comparator.comparing((Ordering order) -> !order.first.operation.equals("monitor"))
+                .thenComparing(order -> !endsSomething(order.first))
+                .thenComparingInt(order -> order.first.id)
+                .thenComparingInt(order -> order.then.id));
   }
 
   /** Whether without it there would be one circle less. */
-  private static boolean inCircle(Edge edge) {
+  private static boolean inCircle(Ordering order) {
     boolean onlyOne =
-        edge.first.outgoing.stream()
-            .filter(other -> other.then == edge.then && other.binds())
-            .allMatch(other -> other.has(Effect.GIVES_WAY));
-    return onlyOne && Waits.after(edge.then).contains(edge.first);
+        order.first.outgoing.stream()
+            .filter(other -> other.then == order.then && other.binds())
+            .allMatch(other -> other.has(Flag.GIVES_WAY));
+    return onlyOne && Waits.after(order.then).contains(order.first);
   }
 
   private static boolean endsSomething(Action action) {
@@ -146,7 +146,8 @@ public final class Circles {
     while (!path.contains(next)) {
       path.add(next);
       next =
-          Waits.sorted(next.incoming.stream().filter(this::within).map(edge -> edge.first).toList())
+          Waits.sorted(
+                  next.incoming.stream().filter(this::within).map(order -> order.first).toList())
               .getFirst();
     }
     return path.subList(path.indexOf(next), path.size()).reversed();

@@ -3,7 +3,7 @@ package ha.policy.ordering;
 import ha.model.Role;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
-import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
 import ha.policy.placement.Colocation;
@@ -45,7 +45,7 @@ public final class ColocationOrderings {
             .filter(first -> !primary.isPrimitive() || first.node != null)
             .toList();
     List<Action> thens = graph.actions(c.dependent().primitives(), blocked);
-    graph.order(firsts, thens, c.id(), c.position(), Effect.NEEDS_FIRST, Effect.UNORDERED);
+    graph.order(firsts, thens, c.id(), c.position(), Flag.NEEDS_FIRST, Flag.UNORDERED);
   }
 
   /** An instance of a cloned group is there as far as its members may run, which is meant so. */
@@ -75,7 +75,7 @@ public final class ColocationOrderings {
       for (Action probe : each(graph, leaves, List.of("monitor"))) {
         if (begin.node != null && begin.node == probe.node && probe.required) {
           // Where containers must be apart, one cannot be asked before it runs.
-          graph.order(probe, begin, c.id(), c.position(), Effect.GIVES_WAY);
+          graph.order(probe, begin, c.id(), c.position(), Flag.GIVES_WAY);
         }
       }
     }

@@ -8,7 +8,7 @@ import ha.model.definition.SourcePosition;
 import ha.model.plan.Reason;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
-import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Ordering.Flag;
 import ha.policy.actions.Starts;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
@@ -21,12 +21,12 @@ import java.util.Set;
 /** Phase: which actions of which resources wait for each other, from the definitions. */
 public final class ConstraintOrderings {
   private final ActionGraph graph;
-  private final Partners partners;
+  private final InterleavedInstances partners;
   private final String id;
   private final SourcePosition position;
 
   private ConstraintOrderings(
-      ActionGraph graph, Partners partners, String id, SourcePosition position) {
+      ActionGraph graph, InterleavedInstances partners, String id, SourcePosition position) {
     this.graph = graph;
     this.partners = partners;
     this.id = id;
@@ -34,7 +34,7 @@ public final class ConstraintOrderings {
   }
 
   public static void apply(ActionGraph graph) {
-    Partners partners = new Partners(graph);
+    InterleavedInstances partners = new InterleavedInstances(graph);
     for (Constraint constraint : graph.facts.definitions.constraints()) {
       if (constraint instanceof Constraint.Order order) {
         new ConstraintOrderings(graph, partners, order.id(), order.position()).pair(order);
@@ -138,10 +138,10 @@ public final class ConstraintOrderings {
     Action gate = graph.make(Action.Kind.MILESTONE, null, "one-of:" + set, Duration.ZERO, null);
     gate.requiredRunnable = 1;
     for (Side first : firsts) {
-      graph.order(ends(first), List.of(gate), id, position, Effect.THEN_TOO, Effect.NEEDS_SOME);
+      graph.order(ends(first), List.of(gate), id, position, Flag.THEN_TOO, Flag.NEEDS_SOME);
     }
     for (Side then : thens) {
-      graph.order(List.of(gate), begins(then), id, position, Effect.NEEDS_FIRST);
+      graph.order(List.of(gate), begins(then), id, position, Flag.NEEDS_FIRST);
     }
   }
 
@@ -149,7 +149,7 @@ public final class ConstraintOrderings {
   private void noneBefore(List<Side> firsts, List<Side> thens) {
     for (Side above : thens) {
       for (Side below : firsts) {
-        apply(above.inverse(), below.inverse(), EnumSet.noneOf(Effect.class), true);
+        apply(above.inverse(), below.inverse(), EnumSet.noneOf(Flag.class), true);
       }
     }
   }
@@ -158,65 +158,65 @@ public final class ConstraintOrderings {
 
   private void both(
       Side first, Side then, OrderingKind kind, boolean symmetrical, boolean someInstances) {
-    Set<Effect> forward = forward(kind, symmetrical || someInstances, first.action);
+    Set<Flag> forward = forward(kind, symmetrical || someInstances, first.action);
     boolean restartsAnyway =
         kind == OrderingKind.OPTIONAL
             && "restart".equals(then.resource.options.get("restart-type"));
     if (restartsAnyway) {
-      forward.add(Effect.THEN_TOO);
+      forward.add(Flag.THEN_TOO);
     }
     boolean givesWay = kind != OrderingKind.MANDATORY;
     if (givesWay) {
-      forward.add(Effect.GIVES_WAY);
+      forward.add(Flag.GIVES_WAY);
     }
     boolean stuck =
         first.action.equals("stop") && !first.resource.managed && first.resource.isActive();
     if (stuck && kind == OrderingKind.MANDATORY) {
-      forward.add(Effect.NEEDS_FIRST);
+      forward.add(Flag.NEEDS_FIRST);
     }
     apply(first, then, forward, someInstances);
     if (symmetrical) {
-      Set<Effect> inverse = EnumSet.noneOf(Effect.class);
+      Set<Flag> inverse = EnumSet.noneOf(Flag.class);
       if (kind == OrderingKind.MANDATORY) {
         if (!isDown(first.action)) { // what starts stops nobody
-          inverse.add(Effect.FIRST_TOO);
+          inverse.add(Flag.FIRST_TOO);
         }
-        inverse.add(Effect.NEEDS_FIRST_DONE);
+        inverse.add(Flag.NEEDS_FIRST_DONE);
         if (someInstances) {
           inverse.clear();
         }
       }
       if (restartsAnyway) {
-        inverse.add(Effect.FIRST_TOO);
+        inverse.add(Flag.FIRST_TOO);
       }
       if (givesWay) {
-        inverse.add(Effect.GIVES_WAY);
+        inverse.add(Flag.GIVES_WAY);
       }
       apply(then.inverse(), first.inverse(), inverse, someInstances);
     }
   }
 
-  private static Set<Effect> forward(OrderingKind kind, boolean symmetrical, String firstAction) {
-    Set<Effect> effects = EnumSet.noneOf(Effect.class);
+  private static Set<Flag> forward(OrderingKind kind, boolean symmetrical, String firstAction) {
+    Set<Flag> flags = EnumSet.noneOf(Flag.class);
     boolean up = firstAction.equals("start") || firstAction.equals("promote");
     if (kind == OrderingKind.MANDATORY) {
       if (symmetrical) {
-        effects.add(Effect.THEN_TOO);
+        flags.add(Flag.THEN_TOO);
         if (up) {
-          effects.add(Effect.NEEDS_FIRST);
+          flags.add(Flag.NEEDS_FIRST);
         }
       } else {
-        effects.add(Effect.NEEDS_FIRST_ONCE);
+        flags.add(Flag.NEEDS_FIRST_ONCE);
       }
     }
-    return effects;
+    return flags;
   }
 
   private static boolean isDown(String action) {
     return action.equals("stop") || action.equals("demote");
   }
 
-  private void apply(Side first, Side then, Set<Effect> effects, boolean someInstances) {
+  private void apply(Side first, Side then, Set<Flag> flags, boolean someInstances) {
     Side dependent = isDown(first.action) && isDown(then.action) ? first : then;
     boolean pairs =
         !someInstances
@@ -225,11 +225,11 @@ public final class ConstraintOrderings {
             && first.resource != then.resource
             && dependent.resource.interleave;
     if (pairs) {
-      interleave(first, then, effects);
+      interleave(first, then, flags);
       if (graph.facts.options.waitForWholeClone()) {
-        Set<Effect> whole = EnumSet.noneOf(Effect.class);
-        if (effects.contains(Effect.GIVES_WAY)) {
-          whole.add(Effect.GIVES_WAY);
+        Set<Flag> whole = EnumSet.noneOf(Flag.class);
+        if (flags.contains(Flag.GIVES_WAY)) {
+          whole.add(Flag.GIVES_WAY);
         }
         for (Action end : ends(first)) {
           begins(then).forEach(begin -> order(end, begin, whole));
@@ -237,36 +237,36 @@ public final class ConstraintOrderings {
       }
       return;
     }
-    Set<Effect> between = EnumSet.copyOf(effects);
-    if (someInstances && between.remove(Effect.THEN_TOO)) {
-      between.add(Effect.NEEDS_FIRST);
+    Set<Flag> between = EnumSet.copyOf(flags);
+    if (someInstances && between.remove(Flag.THEN_TOO)) {
+      between.add(Flag.NEEDS_FIRST);
     }
     List<Action> ends = ends(first);
     List<Action> begins = begins(then);
-    Set<Effect> direct = EnumSet.copyOf(between);
+    Set<Flag> direct = EnumSet.copyOf(between);
     if (first.action.equals("demote")) { // as in spreadBack
-      direct.remove(Effect.FIRST_TOO);
+      direct.remove(Flag.FIRST_TOO);
     }
     if (!then.resource.isPrimitive()) {
-      direct.remove(Effect.THEN_TOO);
+      direct.remove(Flag.THEN_TOO);
     }
     if (!first.resource.isPrimitive()) {
-      direct.remove(Effect.FIRST_TOO);
+      direct.remove(Flag.FIRST_TOO);
     }
     if (first.resource.isMultiple()) {
-      direct.remove(Effect.THEN_TOO);
+      direct.remove(Flag.THEN_TOO);
     }
-    if (then.resource.isMultiple() && direct.remove(Effect.FIRST_TOO)) {
-      direct.add(Effect.FIRST_NOT_LIVE); // whichever instance is gone for a while
+    if (then.resource.isMultiple() && direct.remove(Flag.FIRST_TOO)) {
+      direct.add(Flag.FIRST_NOT_LIVE); // whichever instance is gone for a while
     }
     for (Action end : ends) {
       begins.forEach(begin -> order(end, begin, direct));
     }
-    if (between.contains(Effect.THEN_TOO)
+    if (between.contains(Flag.THEN_TOO)
         && !(first.resource.isPrimitive() && then.resource.isPrimitive())) {
       spread(first, ends, then);
     }
-    if (between.contains(Effect.FIRST_TOO)
+    if (between.contains(Flag.FIRST_TOO)
         && !(first.resource.isPrimitive() && then.resource.isPrimitive())) {
       spreadBack(first, then, begins);
     }
@@ -281,11 +281,11 @@ public final class ConstraintOrderings {
       if (first.resource.isMultiple()) {
         for (Action end : each(first)) {
           if (then.resource.isMultiple() || end.node == begin.node) {
-            order(end, begin, EnumSet.of(Effect.THEN_TOO));
+            order(end, begin, EnumSet.of(Flag.THEN_TOO));
           }
         }
       } else {
-        ends.forEach(end -> order(end, begin, EnumSet.of(Effect.THEN_TOO)));
+        ends.forEach(end -> order(end, begin, EnumSet.of(Flag.THEN_TOO)));
       }
     }
   }
@@ -300,25 +300,25 @@ public final class ConstraintOrderings {
       if (then.resource.isMultiple()) {
         for (Action begin : each(then)) {
           if (begin.node == end.node) {
-            order(end, begin, EnumSet.of(Effect.FIRST_NOT_LIVE));
+            order(end, begin, EnumSet.of(Flag.FIRST_NOT_LIVE));
           }
         }
       } else if (!first.action.equals("demote")) {
-        begins.forEach(begin -> order(end, begin, EnumSet.of(Effect.FIRST_TOO)));
+        begins.forEach(begin -> order(end, begin, EnumSet.of(Flag.FIRST_TOO)));
       }
     }
   }
 
-  private void order(Action first, Action then, Set<Effect> effects) {
-    Set<Effect> lasting = EnumSet.copyOf(effects);
+  private void order(Action first, Action then, Set<Flag> flags) {
+    Set<Flag> lasting = EnumSet.copyOf(flags);
     if (leftAlone(first)) {
-      lasting.remove(Effect.FIRST_TOO);
-      lasting.remove(Effect.NEEDS_FIRST_DONE);
+      lasting.remove(Flag.FIRST_TOO);
+      lasting.remove(Flag.NEEDS_FIRST_DONE);
     }
     if (leftAlone(then)) {
-      lasting.remove(Effect.FIRST_TOO);
+      lasting.remove(Flag.FIRST_TOO);
     }
-    graph.order(first, then, id, position, lasting.toArray(Effect[]::new));
+    graph.order(first, then, id, position, lasting.toArray(Flag[]::new));
   }
 
   /** The stop of what nobody manages never comes, and nothing waits for it. */
@@ -335,7 +335,7 @@ public final class ConstraintOrderings {
     Resource r = side.resource;
     String action = side.action;
     if (!r.isPrimitive()) {
-      Action milestone = r.isClone() && r.notify ? graph.told(r, action) : graph.end(r, action);
+      Action milestone = r.isClone() && r.notify ? graph.notified(r, action) : graph.end(r, action);
       if (action.equals("promote") && !r.promotable && !r.inPromotable()) {
         milestone.forbid(Reason.of("promotion", r + " is nothing that can be promoted"));
       }
@@ -354,9 +354,9 @@ public final class ConstraintOrderings {
         : List.of(graph.milestone(r, side.action));
   }
 
-  private void interleave(Side first, Side then, Set<Effect> effects) {
+  private void interleave(Side first, Side then, Set<Flag> flags) {
     boolean down = isDown(first.action);
-    if (!down && effects.contains(Effect.NEEDS_FIRST)) {
+    if (!down && flags.contains(Flag.NEEDS_FIRST)) {
       partners.need(first.resource, then.resource, then.action, id, position);
     }
     for (Resource instance : then.resource.copies()) {
@@ -368,7 +368,7 @@ public final class ConstraintOrderings {
                 .filter(c -> down ? c.active.contains(place) : graph.placeOf(c) == place)
                 .findFirst();
         if (partner.isPresent()) {
-          apply(acting(partner.get(), first.action), acting(instance, then.action), effects, false);
+          apply(acting(partner.get(), first.action), acting(instance, then.action), flags, false);
         }
       }
     }

@@ -2,8 +2,8 @@ package ha.policy.ordering;
 
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
-import ha.policy.actions.Edge;
-import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Ordering;
+import ha.policy.actions.Ordering.Flag;
 import ha.policy.actions.Starts;
 import ha.policy.facts.Resource;
 import java.util.List;
@@ -26,15 +26,15 @@ public final class ContainerOrderings {
           start,
           id,
           container.position(),
-          Effect.THEN_TOO,
-          Effect.NEEDS_FIRST);
+          Flag.THEN_TOO,
+          Flag.NEEDS_FIRST);
     }
     graph.order(
         graph.actions(filler, "stop"),
         graph.actions(container, "stop"),
         id,
         container.position(),
-        Effect.FIRST_TOO);
+        Flag.FIRST_TOO);
   }
 
   /**
@@ -64,9 +64,9 @@ public final class ContainerOrderings {
   public static void untangle(ActionGraph graph) {
     for (Action fence : List.copyOf(graph.actions())) {
       if (fence.kind == Action.Kind.FENCE && fence.pseudo && fence.planned()) {
-        for (Edge edge : List.copyOf(fence.incoming)) {
-          if (edge.binds() && edge.first.operation.equals("stop")) {
-            Waits.bypass(graph, edge.first, fence);
+        for (Ordering order : List.copyOf(fence.incoming)) {
+          if (order.binds() && order.first.operation.equals("stop")) {
+            Waits.bypass(graph, order.first, fence);
           }
         }
       }

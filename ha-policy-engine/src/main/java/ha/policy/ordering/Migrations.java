@@ -3,9 +3,9 @@ package ha.policy.ordering;
 import ha.model.plan.Reason;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
-import ha.policy.actions.Edge;
-import ha.policy.actions.Edge.Effect;
 import ha.policy.actions.Milestones;
+import ha.policy.actions.Ordering;
+import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import java.util.List;
@@ -111,11 +111,11 @@ public final class Migrations {
     Action stop = only(r, "stop", graph.places.current(r));
     Action from = only(r, "migrate_from", graph.assigned(r));
     Action to = r.partialSent ? from : only(r, "migrate_to", graph.places.current(r));
-    for (Edge edge : List.copyOf(start.incoming)) {
-      Action first = edge.first;
+    for (Ordering order : List.copyOf(start.incoming)) {
+      Action first = order.first;
       Resource other = first.resource;
       boolean own = other == r && !first.operation.equals("monitor");
-      if (own || edge.has(Effect.UNORDERED)) {
+      if (own || order.has(Flag.UNORDERED)) {
         continue;
       }
       if (other != null && graph.migrating.contains(other) && first.operation.equals("start")) {
@@ -123,26 +123,26 @@ public final class Migrations {
       }
       boolean within = other != null && other.parent == r.parent;
       boolean groupFirst = r.parent != null && r.parent.isGroup() && !within;
-      boolean trade = edge.effects.length == 0 && !first.operation.equals("monitor");
+      boolean trade = order.flags.length == 0 && !first.operation.equals("monitor");
       if (groupFirst || trade) { // its group may have to go first, and two may change places
-        graph.order(first, to, Effect.GIVES_WAY);
+        graph.order(first, to, Flag.GIVES_WAY);
       } else {
-        before(first, to, edge);
+        before(first, to, order);
       }
     }
-    for (Edge edge : List.copyOf(stop.incoming)) {
-      Resource other = edge.first.resource;
+    for (Ordering order : List.copyOf(stop.incoming)) {
+      Resource other = order.first.resource;
       boolean goesToo =
           other != null
               && graph.migrating.contains(other)
-              && !edge.first.operation.equals("monitor");
-      if (other != r && !goesToo && !edge.has(Effect.UNORDERED)) {
-        before(edge.first, to, edge);
+              && !order.first.operation.equals("monitor");
+      if (other != r && !goesToo && !order.has(Flag.UNORDERED)) {
+        before(order.first, to, order);
       }
     }
     probes(r).forEach(probe -> graph.order(probe, to));
     graph.order(to, from);
-    graph.order(from, stop, Effect.NEEDS_FIRST);
+    graph.order(from, stop, Flag.NEEDS_FIRST);
     graph.order(from, start);
   }
 
@@ -161,9 +161,9 @@ public final class Migrations {
   private void startsBeforeItStopped(Resource whole) {
     Action start = graph.milestone(whole, "start");
     Action stopped = graph.milestone(whole, "stopped");
-    for (Edge edge : List.copyOf(start.incoming)) {
-      if (edge.first == stopped) {
-        graph.waive(edge);
+    for (Ordering order : List.copyOf(start.incoming)) {
+      if (order.first == stopped) {
+        graph.waive(order);
         whole.children.stream()
             .filter(part -> !graph.migrating.contains(part))
             .flatMap(part -> graph.actions(part, "stop").stream())
@@ -179,10 +179,9 @@ public final class Migrations {
     }
   }
 
-  private void before(Action first, Action to, Edge because) {
-    Effect[] effects =
-        because.has(Effect.GIVES_WAY) ? new Effect[] {Effect.GIVES_WAY} : new Effect[0];
-    graph.order(first, to, because.definition, because.position, effects);
+  private void before(Action first, Action to, Ordering because) {
+    Flag[] flags = because.has(Flag.GIVES_WAY) ? new Flag[] {Flag.GIVES_WAY} : new Flag[0];
+    graph.order(first, to, because.definition, because.position, flags);
   }
 
   private Action only(Resource r, String operation, @Nullable Node node) {

@@ -104,7 +104,7 @@ public final class Notifications {
 
   private void around(String operation, Action begin) {
     Action end = graph.end(clone, operation);
-    Action told = graph.told(clone, operation);
+    Action told = graph.notified(clone, operation);
     if (end.planned()) {
       told.require(Reason.of("notify", clone + " has notifications"));
     }

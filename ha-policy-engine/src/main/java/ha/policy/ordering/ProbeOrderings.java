@@ -2,8 +2,8 @@ package ha.policy.ordering;
 
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
-import ha.policy.actions.Edge;
-import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Ordering;
+import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.Resource;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * not stop before.
  */
 public final class ProbeOrderings {
-  private static final Effect[] NO_EFFECT = {};
-  private static final Effect[] GIVES_WAY = {Effect.GIVES_WAY};
+  private static final Flag[] NO_FLAG = {};
+  private static final Flag[] GIVES_WAY = {Flag.GIVES_WAY};
 
   private ProbeOrderings() {}
 
@@ -37,11 +37,11 @@ public final class ProbeOrderings {
   private static void beforeWhatWaitsForStop(ActionGraph graph, Resource r, List<Action> probes) {
     Set<Action> waiting = new HashSet<>();
     for (Action stop : graph.actions(r, "stop")) {
-      for (Edge edge : stop.outgoing) {
-        if (edge.then.resource != r && !edge.has(Effect.UNORDERED) && waiting.add(edge.then)) {
+      for (Ordering order : stop.outgoing) {
+        if (order.then.resource != r && !order.has(Flag.UNORDERED) && waiting.add(order.then)) {
           for (Action probe : probes) {
-            if (!startsBefore(edge.then.resource, probe)) {
-              before(graph, probe, edge.then);
+            if (!startsBefore(order.then.resource, probe)) {
+              before(graph, probe, order.then);
             }
           }
         }
@@ -58,7 +58,7 @@ public final class ProbeOrderings {
     boolean across = probe.node != null && probe.node.remote();
     boolean fence = then.kind == Action.Kind.FENCE;
     boolean givesWay = stop || fence || (across && !then.operation.equals("start"));
-    graph.order(probe, then, givesWay ? GIVES_WAY : NO_EFFECT);
+    graph.order(probe, then, givesWay ? GIVES_WAY : NO_FLAG);
   }
 
   /**
@@ -107,14 +107,14 @@ public final class ProbeOrderings {
             };
         stops.addAll(graph.actions(other, undo));
       }
-      for (Edge edge : start.outgoing) {
-        Action then = edge.then;
+      for (Ordering order : start.outgoing) {
+        Action then = order.then;
         boolean part =
             other != null
                 && !other.isPrimitive()
                 && then.resource != null
                 && then.resource.parent == other;
-        if ((edge.has(Effect.THEN_TOO) || part) && seen.add(then)) {
+        if ((order.has(Flag.THEN_TOO) || part) && seen.add(then)) {
           open.add(then);
         }
       }

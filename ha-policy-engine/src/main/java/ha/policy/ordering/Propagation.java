@@ -7,9 +7,9 @@ import ha.model.plan.Meaning.Sentence;
 import ha.model.plan.Reason;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
-import ha.policy.actions.Edge;
-import ha.policy.actions.Edge.Effect;
 import ha.policy.actions.Milestones;
+import ha.policy.actions.Ordering;
+import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.Resource;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -41,9 +41,9 @@ public final class Propagation {
     }
   }
 
-  private void apply(List<Edge> edges) {
-    for (int i = 0; i < edges.size(); i++) { // an iterator for each of a hundred thousand costs
-      apply(edges.get(i));
+  private void apply(List<Ordering> orders) {
+    for (int i = 0; i < orders.size(); i++) { // an iterator for each of a hundred thousand costs
+      apply(orders.get(i));
     }
   }
 
@@ -54,23 +54,23 @@ public final class Propagation {
     }
   }
 
-  private void apply(Edge edge) {
-    Action first = edge.first;
-    Action then = edge.then;
+  private void apply(Ordering order) {
+    Action first = order.first;
+    Action then = order.then;
     if (first.dropped || then.dropped) {
       return;
     }
-    for (Effect effect : edge.effects) {
-      switch (effect) {
+    for (Flag flag : order.flags) {
+      switch (flag) {
         case THEN_TOO -> {
           if (first.required && !first.migratable) {
-            require(then, edge, first);
+            require(then, order, first);
           }
         }
         case FIRST_TOO -> {
           if (then.required) {
             if (!movesLive(then)) {
-              require(first, edge, then);
+              require(first, order, then);
             }
             if (!goesAway(then, first)) {
               unmigratable(first, then);
@@ -85,26 +85,26 @@ public final class Propagation {
         case PROMOTED_FIRST_TOO -> {
           Resource r = then.resource;
           if (then.required && r != null && r.role == Role.PROMOTED) {
-            require(first, edge, then);
+            require(first, order, then);
           }
         }
         case NEEDS_FIRST -> {
           if (!first.runnable) {
-            forbid(then, edge, first);
+            forbid(then, order, first);
           }
         }
         case NEEDS_FIRST_DONE -> {
           if (first.required && !first.runnable) {
-            forbid(then, edge, first);
+            forbid(then, order, first);
           }
         }
         case NEEDS_FIRST_ONCE -> {
           if (!first.runnable && !achieved(then)) {
-            forbid(then, edge, first);
+            forbid(then, order, first);
           }
         }
-        case NEEDS_SOME -> needsSome(edge, then);
-        case RESTART -> restart(edge, first, then);
+        case NEEDS_SOME -> needsSome(order, then);
+        case RESTART -> restart(order, first, then);
         case UNORDERED, GIVES_WAY -> {}
       }
     }
@@ -178,25 +178,25 @@ public final class Propagation {
         };
   }
 
-  private void needsSome(Edge edge, Action then) {
+  private void needsSome(Ordering order, Action then) {
     int possible = 0;
-    for (Edge other : then.incoming) {
-      if (other.has(Effect.NEEDS_SOME) && other.first.runnable) {
+    for (Ordering other : then.incoming) {
+      if (other.has(Flag.NEEDS_SOME) && other.first.runnable) {
         possible++;
       }
     }
     if (possible < Math.max(1, then.requiredRunnable)) {
-      forbid(then, edge, edge.first);
+      forbid(then, order, order.first);
     }
   }
 
-  private void restart(Edge edge, Action stop, Action start) {
+  private void restart(Ordering order, Action stop, Action start) {
     Resource r = start.resource;
     if (r == null) {
       return;
     }
     if (start.required) {
-      require(stop, edge, start);
+      require(stop, order, start);
       unmigratable(stop, start);
       unmigratable(start, stop);
     } else if (!start.runnable && r.managed) {
@@ -211,19 +211,19 @@ public final class Propagation {
       }
     }
     if (stop.required) {
-      require(start, edge, stop);
+      require(start, order, stop);
       if (!stop.runnable) {
-        forbid(start, edge, stop);
+        forbid(start, order, stop);
       }
     }
   }
 
-  private void require(Action action, Edge edge, Action because) {
+  private void require(Action action, Ordering order, Action because) {
     if (!action.required) {
       Reason reason =
-          edge.definition.isEmpty() && because.reason != null
+          order.definition.isEmpty() && because.reason != null
               ? because.reason
-              : reason(edge, idOf(because), because.describe() + " is needed");
+              : reason(order, idOf(because), because.describe() + " is needed");
       action.require(reason);
       enqueue(action);
       if (action.resource != null && action.operation.equals("start")) {
@@ -232,19 +232,19 @@ public final class Propagation {
     }
   }
 
-  private void forbid(Action action, Edge edge, Action because) {
+  private void forbid(Action action, Ordering order, Action because) {
     if (action.runnable) {
       action.forbid(
-          edge.definition.isEmpty() && because.obstacle != null
+          order.definition.isEmpty() && because.obstacle != null
               ? because.obstacle
-              : impossible(edge, because));
+              : impossible(order, because));
       enqueue(action);
     }
   }
 
-  private static Reason impossible(Edge edge, Action because) {
+  private static Reason impossible(Ordering order, Action because) {
     String why = because.obstacle == null ? "" : ": " + because.obstacle.text();
-    return reason(edge, awaited(edge, because), because.describe() + " is not possible" + why);
+    return reason(order, awaited(order, because), because.describe() + " is not possible" + why);
   }
 
   /** What has to follow a real stop or start cannot go on living while it moves. */
@@ -256,11 +256,11 @@ public final class Propagation {
   }
 
   /** Of several in a row that one definition orders, the one for which all others wait. */
-  private static @Nullable ResourceId awaited(Edge edge, Action because) {
+  private static @Nullable ResourceId awaited(Ordering order, Action because) {
     Reason obstacle = because.obstacle;
     return obstacle != null
             && obstacle.meaning() instanceof Awaits first
-            && obstacle.definition().equals(Optional.of(edge.definition))
+            && obstacle.definition().equals(Optional.of(order.definition))
         ? first.other()
         : idOf(because);
   }
@@ -269,13 +269,13 @@ public final class Propagation {
     return action.resource == null ? null : action.resource.id;
   }
 
-  private static Reason reason(Edge edge, @Nullable ResourceId other, String text) {
-    if (edge.definition.isEmpty()) {
+  private static Reason reason(Ordering order, @Nullable ResourceId other, String text) {
+    if (order.definition.isEmpty()) {
       return Reason.of("order", text);
     }
     String named =
-        (edge.has(Effect.UNORDERED) ? "colocation " : "order ") + edge.definition + ": " + text;
+        (order.has(Flag.UNORDERED) ? "colocation " : "order ") + order.definition + ": " + text;
     return Reason.of("order", other == null ? new Sentence(named) : new Awaits(other, named))
-        .by(edge.definition, edge.position);
+        .by(order.definition, order.position);
   }
 }

@@ -4,7 +4,7 @@ import ha.model.Role;
 import ha.model.snapshot.Standing;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
-import ha.policy.actions.Edge.Effect;
+import ha.policy.actions.Ordering.Flag;
 import ha.policy.actions.Starts;
 import ha.policy.facts.Node;
 import ha.policy.facts.RemoteFailures;
@@ -24,7 +24,7 @@ public final class RemoteOrderings {
   }
 
   /** What a connection is good for during this plan. */
-  private enum Link {
+  private enum ConnectionState {
     /** Up, and it stays or is stopped in order. */
     ALIVE,
     /** Its host is gone or it moves: it is up again later. */
@@ -68,7 +68,7 @@ public final class RemoteOrderings {
           node.kind == Node.Kind.REMOTE && !node.online && graph.facts.options.probes();
       if (unknown
           && node.connection.isPresent()
-          && link(node, node.connection.get()) == Link.FAILED) {
+          && state(node, node.connection.get()) == ConnectionState.FAILED) {
         graph.facts.mustFence(node, "its connection is lost");
       }
     }
@@ -110,24 +110,24 @@ public final class RemoteOrderings {
   }
 
   private void onRemote(Action action, Node node, Resource connection) {
-    Link link = link(node, connection);
+    ConnectionState state = state(node, connection);
     switch (action.operation) {
-      case "start", "promote" -> afterStart(connection, action, link == Link.FAILED);
-      case "stop" -> stop(action, node, connection, link);
+      case "start", "promote" -> afterStart(connection, action, state == ConnectionState.FAILED);
+      case "stop" -> stop(action, node, connection, state);
       case "demote" -> {
-        if (link == Link.RESTING || link == Link.UNKNOWN) {
+        if (state == ConnectionState.RESTING || state == ConnectionState.UNKNOWN) {
           afterStart(connection, action, false);
         }
       }
       default -> {
         boolean probe = action.operation.equals("monitor") && action.interval.isZero();
-        if (probe && link == Link.FAILED) {
+        if (probe && state == ConnectionState.FAILED) {
           graph.facts.mustFence(node, "what runs there is not known, and its connection is lost");
         }
         if (action.interval.isZero()
-            && link == Link.STOPPED
+            && state == ConnectionState.STOPPED
             && graph.places.current(connection) != null) {
-          beforeStop(action, connection, Effect.NEEDS_FIRST);
+          beforeStop(action, connection, Flag.NEEDS_FIRST);
         } else {
           afterStart(connection, action, !action.interval.isZero());
         }
@@ -135,58 +135,52 @@ public final class RemoteOrderings {
     }
   }
 
-  private void stop(Action stop, Node node, Resource connection, Link link) {
+  private void stop(Action stop, Node node, Resource connection, ConnectionState state) {
     boolean goesDown = graph.nextRole(connection) == Role.STOPPED;
-    if (link == Link.FAILED) {
+    if (state == ConnectionState.FAILED) {
       graph.facts.mustFence(node, "resources are active there, and its connection is lost");
-    } else if (link == Link.ALIVE || goesDown) {
+    } else if (state == ConnectionState.ALIVE || goesDown) {
       beforeStop(stop, connection);
     } else {
       afterStart(connection, stop, false);
     }
   }
 
-  private Link link(Node node, Resource connection) {
+  private ConnectionState state(Node node, Resource connection) {
     @Nullable Node host = graph.places.current(connection);
     boolean goesDown =
         graph.assigned(connection) == null || graph.nextRole(connection) == Role.STOPPED;
     if (goesDown) {
       if (host != null && host.unclean) {
-        return Link.FAILED;
+        return ConnectionState.FAILED;
       }
       if (!connection.failed) {
-        return Link.STOPPED;
+        return ConnectionState.STOPPED;
       }
       boolean triedAgainLater =
           graph.nextRole(connection) == Role.STOPPED
               && RemoteFailures.reconnects(graph.facts, connection)
               && node.standing == Standing.FENCED;
-      return triedAgainLater ? Link.UNKNOWN : Link.FAILED;
+      return triedAgainLater ? ConnectionState.UNKNOWN : ConnectionState.FAILED;
     }
     if (host == null) {
-      return Link.UNKNOWN;
+      return ConnectionState.UNKNOWN;
     }
     boolean moving = connection.active.size() > 1 && graph.places.arrivingAt(connection) != null;
-    return host.unclean || !host.online || moving ? Link.RESTING : Link.ALIVE;
+    return host.unclean || !host.online || moving ? ConnectionState.RESTING : ConnectionState.ALIVE;
   }
 
   /** It needs the start; and, if {@code anew}, is done again whenever there is one. */
   private void afterStart(Resource connection, Action action, boolean anew) {
-    Effect[] effects =
-        anew
-            ? new Effect[] {Effect.NEEDS_FIRST, Effect.THEN_TOO}
-            : new Effect[] {Effect.NEEDS_FIRST};
+    Flag[] flags =
+        anew ? new Flag[] {Flag.NEEDS_FIRST, Flag.THEN_TOO} : new Flag[] {Flag.NEEDS_FIRST};
     graph.order(
-        Starts.of(graph, connection),
-        action,
-        connection.id.value(),
-        connection.position(),
-        effects);
+        Starts.of(graph, connection), action, connection.id.value(), connection.position(), flags);
   }
 
-  private void beforeStop(Action action, Resource connection, Effect... effects) {
+  private void beforeStop(Action action, Resource connection, Flag... flags) {
     for (Action stop : graph.actions(connection, "stop")) {
-      graph.order(action, stop, connection.id.value(), connection.position(), effects);
+      graph.order(action, stop, connection.id.value(), connection.position(), flags);
     }
   }
 }

@@ -2,7 +2,7 @@ package ha.policy.ordering;
 
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
-import ha.policy.actions.Edge;
+import ha.policy.actions.Ordering;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -17,22 +17,23 @@ final class Waits {
 
   /** What waits for the action, directly or not, and itself. */
   static Set<Action> after(Action action) {
-    return reached(action, Edge::binds);
+    return reached(action, Ordering::binds);
   }
 
   /** What is not done unless the action is: what waits for it, and what must be with it. */
   static Set<Action> without(Action action) {
     return reached(
-        action, edge -> edge.binds() || (edge.has(Edge.Effect.NEEDS_FIRST) && edge.then.planned()));
+        action,
+        order -> order.binds() || (order.has(Ordering.Flag.NEEDS_FIRST) && order.then.planned()));
   }
 
-  private static Set<Action> reached(Action action, Predicate<Edge> follows) {
+  private static Set<Action> reached(Action action, Predicate<Ordering> follows) {
     Set<Action> seen = new HashSet<>(Set.of(action));
     Deque<Action> open = new ArrayDeque<>(seen);
     while (!open.isEmpty()) {
-      for (Edge edge : open.remove().outgoing) {
-        if (follows.test(edge) && seen.add(edge.then)) {
-          open.add(edge.then);
+      for (Ordering order : open.remove().outgoing) {
+        if (follows.test(order) && seen.add(order.then)) {
+          open.add(order.then);
         }
       }
     }
@@ -48,18 +49,18 @@ final class Waits {
     Set<Action> before = new HashSet<>();
     Set<Action> seen = new HashSet<>(Set.of(action, end));
     Deque<Action> open = new ArrayDeque<>();
-    for (Edge edge : List.copyOf(action.incoming)) {
-      if (edge.binds() && late.contains(edge.first)) {
-        graph.waive(edge);
-        if (seen.add(edge.first)) {
-          open.add(edge.first);
+    for (Ordering order : List.copyOf(action.incoming)) {
+      if (order.binds() && late.contains(order.first)) {
+        graph.waive(order);
+        if (seen.add(order.first)) {
+          open.add(order.first);
         }
       }
     }
     while (!open.isEmpty()) {
-      for (Edge edge : open.remove().incoming) {
-        if (edge.binds() && seen.add(edge.first)) {
-          (late.contains(edge.first) ? open : before).add(edge.first);
+      for (Ordering order : open.remove().incoming) {
+        if (order.binds() && seen.add(order.first)) {
+          (late.contains(order.first) ? open : before).add(order.first);
         }
       }
     }

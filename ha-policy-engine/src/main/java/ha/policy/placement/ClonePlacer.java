@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 final class ClonePlacer {
   private final Placements places;
   private final Placer placer;
-  private final Wishes wishes;
+  private final PreferenceMerger merger;
 
-  ClonePlacer(Placements places, Placer placer, Wishes wishes) {
+  ClonePlacer(Placements places, Placer placer, PreferenceMerger merger) {
     this.places = places;
     this.placer = placer;
-    this.wishes = wishes;
+    this.merger = merger;
   }
 
   void distribute(Resource clone) {
@@ -33,7 +33,7 @@ final class ClonePlacer {
     places.of(clone).fewerThanNodes = clone.limits.all() < available;
     int fairShare = available == 0 ? 1 : Math.max(1, clone.limits.all() / available);
     List<Resource> instances = new ArrayList<>(clone.copies());
-    instances.sort(new InstanceComparator(places, clone, wishes));
+    instances.sort(new InstanceComparator(places, clone, merger));
     List<Resource> stuck = instances.stream().filter(ClonePlacer::stuck).toList();
 
     int placed = 0;

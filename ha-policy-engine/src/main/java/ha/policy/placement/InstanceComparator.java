@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 final class InstanceComparator implements Comparator<Resource> {
   private final Placements places;
   private final Resource clone;
-  private final Wishes wishes;
+  private final PreferenceMerger merger;
   private final Map<Node, Integer> pull = new LinkedHashMap<>();
 
-  InstanceComparator(Placements places, Resource clone, Wishes wishes) {
+  InstanceComparator(Placements places, Resource clone, PreferenceMerger merger) {
     this.places = places;
     this.clone = clone;
-    this.wishes = wishes;
+    this.merger = merger;
   }
 
   @Override
@@ -84,11 +84,11 @@ final class InstanceComparator implements Comparator<Resource> {
   private int pullOfClone(Node node) {
     Scores table = Scores.level(places.facts.nodes.size());
     for (Colocation c : Colocations.of(places, clone)) {
-      table = wishes.add(c.primary(), table, c, 1, false, false, true);
+      table = merger.add(c.primary(), table, c, 1, false, false, true);
     }
     for (Colocation c : Colocations.dependingOn(places, clone)) {
       if (c.influences()) {
-        table = wishes.add(c.dependent(), table, c, 1, true, false, false);
+        table = merger.add(c.dependent(), table, c, 1, true, false, false);
       }
     }
     return table.get(node.index);

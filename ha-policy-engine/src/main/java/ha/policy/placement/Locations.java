@@ -9,7 +9,7 @@ import ha.model.definition.Constraint.Selector;
 import ha.model.plan.Reason;
 import ha.policy.facts.BundleReplica;
 import ha.policy.facts.Node;
-import ha.policy.facts.Reached;
+import ha.policy.facts.RemoteNodes;
 import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
 import ha.policy.options.OptionValues;
@@ -192,7 +192,7 @@ public final class Locations {
   }
 
   private static boolean connection(Resource part) {
-    return part.isPrimitive() && Reached.connects(part.agent());
+    return part.isPrimitive() && RemoteNodes.connects(part.agent());
   }
 
   private static Reason reason(Constraint.Location location, NodeScore score, int value) {

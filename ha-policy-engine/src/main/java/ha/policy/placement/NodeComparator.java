@@ -55,7 +55,7 @@ final class NodeComparator implements Comparator<Node> {
   public int compare(Node a, Node b) {
     int order = Integer.compare(cost(a), cost(b));
     if (order == 0 && strategy == PlacementStrategy.BALANCED) {
-      order = NodeRoom.compareLeft(places.room(a), places.room(b));
+      order = NodeCapacity.compareLeft(places.room(a), places.room(b));
     }
     if (order == 0 && strategy != PlacementStrategy.MINIMAL) {
       order = Integer.compare(places.room(a).instances(), places.room(b).instances());

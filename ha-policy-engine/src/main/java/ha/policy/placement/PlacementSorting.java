@@ -16,10 +16,10 @@ import java.util.Map;
 final class PlacementSorting {
   private PlacementSorting() {}
 
-  static void sort(Placements places, Wishes wishes) {
+  static void sort(Placements places, PreferenceMerger merger) {
     Map<Resource, Scores> wanted = new HashMap<>();
     for (Resource r : places.resources) {
-      wanted.put(r, wishes.ranking(r));
+      wanted.put(r, merger.ranking(r));
     }
     List<Node> nodes = new ArrayList<>(places.facts.nodes);
     nodes.sort(new NodeComparator(places, Scores.level(nodes.size()), null));

@@ -27,20 +27,20 @@ public final class Placements {
   public final List<DecisionFacts.Obsolete> obsolete = new ArrayList<>();
 
   private final List<Place> places;
-  private final List<NodeRoom> rooms;
+  private final List<NodeCapacity> rooms;
 
   public Placements(DecisionFacts facts) {
     this.facts = facts;
     this.resources = new ArrayList<>(facts.resources);
     this.places = facts.all.stream().map(Place::new).toList();
-    this.rooms = facts.nodes.stream().map(NodeRoom::new).toList();
+    this.rooms = facts.nodes.stream().map(NodeCapacity::new).toList();
   }
 
   Place of(Resource r) {
     return places.get(r.index);
   }
 
-  NodeRoom room(Node node) {
+  NodeCapacity room(Node node) {
     return rooms.get(node.index);
   }
 

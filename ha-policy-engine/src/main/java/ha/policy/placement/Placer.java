@@ -18,22 +18,22 @@ import org.jspecify.annotations.Nullable;
 public final class Placer {
   private final Placements places;
   private final ColocationScores colocation;
-  private final Wishes wishes;
+  private final PreferenceMerger merger;
   private final ClonePlacer clones;
   private final Promotion promotion;
 
   private Placer(Placements places) {
     this.places = places;
     this.colocation = new ColocationScores(places);
-    this.wishes = new Wishes(places);
-    this.clones = new ClonePlacer(places, this, wishes);
-    this.promotion = new Promotion(places, colocation, wishes, this::withdraw);
+    this.merger = new PreferenceMerger(places);
+    this.clones = new ClonePlacer(places, this, merger);
+    this.promotion = new Promotion(places, colocation, merger, this::withdraw);
   }
 
   public static void placeAll(Placements places) {
     Placer placer = new Placer(places);
     if (places.facts.options.strategy() != PlacementStrategy.DEFAULT) {
-      PlacementSorting.sort(places, placer.wishes);
+      PlacementSorting.sort(places, placer.merger);
     }
     for (Resource r : places.resources) {
       if (r.isConnection()) {
@@ -142,7 +142,7 @@ public final class Placer {
     for (Colocation c : Colocations.of(places, whole)) {
       place(c.primary(), null);
     }
-    wishes.listen(whole, true);
+    merger.addDependents(whole, true);
     clones.distribute(whole);
   }
 
@@ -167,13 +167,13 @@ public final class Placer {
     for (Colocation c : Colocations.of(places, r)) {
       follow(r, c);
     }
-    wishes.listen(r, false);
+    merger.addDependents(r, false);
     if (places.of(r).becomes(Role.STOPPED)) {
       banEverywhere(r, places.next(r).why());
     }
     Node wanted = preferred;
     if (places.facts.options.strategy() != PlacementStrategy.DEFAULT) {
-      Node roomiest = Needs.banWhereTooMuch(places, r);
+      Node roomiest = CapacityBans.banWhereTooMuch(places, r);
       wanted = preferred == null ? roomiest : preferred;
     }
     choose(r, wanted);

@@ -26,7 +26,7 @@ import java.util.function.BiConsumer;
 final class Promotion {
   private final Placements places;
   private final ColocationScores colocation;
-  private final Wishes wishes;
+  private final PreferenceMerger merger;
 
   /** By a node's attributes, whether agents say anything there: mostly they do not. */
   private final IdentityHashMap<Map<String, String>, Boolean> scored = new IdentityHashMap<>();
@@ -41,12 +41,12 @@ final class Promotion {
   Promotion(
       Placements places,
       ColocationScores colocation,
-      Wishes wishes,
+      PreferenceMerger merger,
       BiConsumer<Resource, Reason> withdraw) {
     this.withdraw = withdraw;
     this.places = places;
     this.colocation = colocation;
-    this.wishes = wishes;
+    this.merger = merger;
   }
 
   /** Before placement: instances are drawn to where their agents promise to be good. */
@@ -74,7 +74,7 @@ final class Promotion {
     }
     Map<Resource, Integer> rank = rank(clone, wanted);
     List<Resource> order = new ArrayList<>(clone.children);
-    order.sort(new Precedence(places, clone, rank));
+    order.sort(new PromotionComparator(places, clone, rank));
     int[] promotedOn = new int[places.facts.nodes.size()];
     int promoted = 0;
     for (Resource instance : order) {
@@ -180,12 +180,12 @@ final class Promotion {
     }
     for (Colocation c : Colocations.of(places, clone)) {
       if (c.ofPromoted()) {
-        table = wishes.add(c.primary(), table, c, 1, false, !c.mandatory(), false);
+        table = merger.add(c.primary(), table, c, 1, false, !c.mandatory(), false);
       }
     }
     for (Colocation c : Colocations.dependingOn(places, clone)) {
       if (c.primaryRole().equals(Optional.of(Role.PROMOTED)) && c.influences()) {
-        table = wishes.add(c.dependent(), table, c, 1, true, true, false);
+        table = merger.add(c.dependent(), table, c, 1, true, true, false);
       }
     }
     return table;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** What becomes of each instance, in one word, with the reasons. */
 final class Decisions {
   private final ActionGraph graph;
-  private final Verdicts verdicts;
+  private final NodeVerdicts verdicts;
   private final Resource r;
   private final Role from;
   private final Role to;
@@ -29,7 +29,7 @@ final class Decisions {
   private final @Nullable Action promote;
   private final @Nullable Action demote;
 
-  private Decisions(ActionGraph graph, Resource r, Verdicts verdicts) {
+  private Decisions(ActionGraph graph, Resource r, NodeVerdicts verdicts) {
     this.graph = graph;
     this.verdicts = verdicts;
     this.r = r;
@@ -46,7 +46,7 @@ final class Decisions {
   /** The verdict on one primitive. */
   private record Verdict(Kind kind, boolean blocked, @Nullable Action because) {}
 
-  static Decision of(ActionGraph graph, Resource r, Verdicts verdicts) {
+  static Decision of(ActionGraph graph, Resource r, NodeVerdicts verdicts) {
     return new Decisions(graph, r, verdicts).decide();
   }
 

@@ -10,7 +10,7 @@ import ha.model.plan.PlannedAction;
 import ha.model.plan.Reason;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
-import ha.policy.actions.Edge;
+import ha.policy.actions.Ordering;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import java.util.ArrayList;
@@ -26,16 +26,16 @@ import java.util.TreeMap;
 public final class PlanWriter {
   private final ActionGraph graph;
 
-  private final Verdicts verdicts;
-  private final Inputs inputs;
+  private final NodeVerdicts verdicts;
+  private final AgentInputs inputs;
 
   /** What the agent of each resource is told of its clone. */
   private final Map<Resource, SortedMap<String, String>> ofClones = new HashMap<>();
 
   private PlanWriter(ActionGraph graph) {
     this.graph = graph;
-    this.verdicts = new Verdicts(graph);
-    this.inputs = new Inputs(graph);
+    this.verdicts = new NodeVerdicts(graph);
+    this.inputs = new AgentInputs(graph);
   }
 
   public static Plan write(ActionGraph graph) {
@@ -64,12 +64,12 @@ public final class PlanWriter {
     for (Action first : planned) {
       int size = 0;
       for (int i = 0; i < first.outgoing.size(); i++) {
-        Edge edge = first.outgoing.get(i);
-        if (number[edge.then.id] >= 0 && !edge.has(Edge.Effect.UNORDERED)) {
+        Ordering order = first.outgoing.get(i);
+        if (number[order.then.id] >= 0 && !order.has(Ordering.Flag.UNORDERED)) {
           if (size == after.length) {
             after = Arrays.copyOf(after, 2 * size);
           }
-          after[size++] = number[edge.then.id];
+          after[size++] = number[order.then.id];
         }
       }
       Arrays.sort(after, 0, size);
@@ -102,7 +102,7 @@ public final class PlanWriter {
       if (!(r.orphan && r.active.isEmpty())) {
         Decision decision = Decisions.of(graph, r, verdicts);
         decisions.add(decision);
-        Obstacles.find(graph, r, decision);
+        DecisionProblems.find(graph, r, decision);
       }
     }
     return decisions;
@@ -153,7 +153,7 @@ public final class PlanWriter {
   private PlannedAction operation(Action a, Reason reason) {
     Resource r = resource(a);
     Node node = node(a);
-    Inputs.Input input = inputs.of(r, a.operation, a.interval, node);
+    AgentInputs.Input input = inputs.of(r, a.operation, a.interval, node);
     return new PlannedAction.Operation(
         known(r, node),
         r.base(),

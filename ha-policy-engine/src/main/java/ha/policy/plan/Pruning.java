@@ -2,7 +2,7 @@ package ha.policy.plan;
 
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
-import ha.policy.actions.Edge;
+import ha.policy.actions.Ordering;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +27,8 @@ final class Pruning {
           && !pruning.endsWithGuest(action)
           && !(pruning.waits(action) && pruning.awaited(action))) {
         pruning.in[action.id] = false;
-        action.incoming.forEach(edge -> open.add(edge.first));
-        action.outgoing.forEach(edge -> open.add(edge.then));
+        action.incoming.forEach(order -> open.add(order.first));
+        action.outgoing.forEach(order -> open.add(order.then));
       }
     }
     List<Action> planned = new ArrayList<>(graph.actions().size());
@@ -48,8 +48,8 @@ final class Pruning {
   }
 
   private boolean waits(Action action) {
-    for (Edge edge : action.incoming) {
-      if (in[edge.first.id] && !edge.has(Edge.Effect.UNORDERED)) {
+    for (Ordering order : action.incoming) {
+      if (in[order.first.id] && !order.has(Ordering.Flag.UNORDERED)) {
         return true;
       }
     }
@@ -57,8 +57,8 @@ final class Pruning {
   }
 
   private boolean awaited(Action action) {
-    for (Edge edge : action.outgoing) {
-      if (in[edge.then.id] && !edge.has(Edge.Effect.UNORDERED)) {
+    for (Ordering order : action.outgoing) {
+      if (in[order.then.id] && !order.has(Ordering.Flag.UNORDERED)) {
         return true;
       }
     }

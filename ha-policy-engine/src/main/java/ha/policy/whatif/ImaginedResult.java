@@ -42,7 +42,7 @@ final class ImaginedResult {
 
   /** What the history would show, or empty after an addition to {@code unknown}. */
   static Optional<ImaginedResult> of(
-      Definitions definitions, Injection.Result result, List<Unknown> unknown) {
+      Definitions definitions, Injection.Result result, List<UnknownName> unknown) {
     Map<ResourceId, Primitive> primitives = new LinkedHashMap<>();
     definitions.primitives().forEach(primitive -> primitives.put(primitive.id(), primitive));
     Optional<Primitive> found =
@@ -51,7 +51,7 @@ final class ImaginedResult {
                 Optional.ofNullable(primitives.get(new ResourceId(result.resource().base()))));
     if (found.isEmpty()) {
       List<String> known = primitives.keySet().stream().map(ResourceId::value).toList();
-      unknown.add(new Unknown("resource", result.resource().value(), known));
+      unknown.add(new UnknownName("resource", result.resource().value(), known));
     }
     Score weight = weight(definitions, result.operation());
     return found.map(p -> new ImaginedResult(result, p, interval(result, p), weight));

@@ -54,15 +54,15 @@ public final class LookAhead {
     Plan plan = Scheduler.decide(definitions, known, now);
     Plan all = plan;
     while (true) {
-      List<Told> news = told(known, plan);
+      List<Assumption> news = told(known, plan);
       if (news.isEmpty()) {
         return all;
       }
       int earlier = all.actions().size() - plan.actions().size();
       List<Integer> from = news.stream().map(t -> earlier + t.action()).distinct().toList();
-      known = with(CarriedOut.of(known, plan, now), news);
+      known = with(SnapshotAfterPlan.of(known, plan, now), news);
       plan = Scheduler.decide(definitions, known, now);
-      all = Joined.of(all, plan, from);
+      all = JoinedPlans.of(all, plan, from);
     }
   }
 
@@ -74,7 +74,7 @@ public final class LookAhead {
       if (plan.actions().isEmpty()) {
         break;
       }
-      reached = with(CarriedOut.of(reached, plan, now), told(reached, plan));
+      reached = with(SnapshotAfterPlan.of(reached, plan, now), told(reached, plan));
     }
     return reached;
   }
@@ -84,10 +84,10 @@ public final class LookAhead {
    *
    * @param action index of the start that brings it
    */
-  private record Told(int action, NodeName node, String name, String value) {}
+  private record Assumption(int action, NodeName node, String name, String value) {}
 
-  private List<Told> told(Snapshot snapshot, Plan plan) {
-    List<Told> told = new ArrayList<>();
+  private List<Assumption> told(Snapshot snapshot, Plan plan) {
+    List<Assumption> told = new ArrayList<>();
     for (int i = 0; i < plan.actions().size(); i++) {
       int action = i;
       if (plan.actions().get(i) instanceof PlannedAction.Operation op
@@ -97,15 +97,15 @@ public final class LookAhead {
         if (node != null) {
           said.keySet().removeAll(node.attributes().keySet());
         }
-        said.forEach((name, value) -> told.add(new Told(action, op.node(), name, value)));
+        said.forEach((name, value) -> told.add(new Assumption(action, op.node(), name, value)));
       }
     }
     return told;
   }
 
-  private Snapshot with(Snapshot snapshot, List<Told> news) {
+  private Snapshot with(Snapshot snapshot, List<Assumption> news) {
     SortedMap<NodeName, NodeState> nodes = new TreeMap<>(snapshot.nodes());
-    for (Told told : news) {
+    for (Assumption told : news) {
       assumed.computeIfAbsent(told.name(), n -> new TreeSet<>()).add(told.value());
       nodes.computeIfPresent(
           told.node(), (name, state) -> WhatIf.with(state, a -> a.put(told.name(), told.value())));

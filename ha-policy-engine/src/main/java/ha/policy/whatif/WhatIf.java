@@ -29,7 +29,7 @@ public final class WhatIf {
   private final Instant now;
   private final SortedMap<NodeName, NodeState> nodes;
   private final SortedMap<String, TicketState> tickets;
-  private final List<Unknown> unknown = new ArrayList<>();
+  private final List<UnknownName> unknown = new ArrayList<>();
   private boolean quorate;
 
   private WhatIf(Definitions definitions, Snapshot snapshot, Instant now) {
@@ -46,7 +46,7 @@ public final class WhatIf {
    * @param snapshot with all injections whose names are known
    * @param unknown names that are not
    */
-  public record Outcome(Snapshot snapshot, List<Unknown> unknown) {
+  public record Outcome(Snapshot snapshot, List<UnknownName> unknown) {
     public Outcome {
       unknown = List.copyOf(unknown);
     }
@@ -110,7 +110,8 @@ public final class WhatIf {
     }
     SortedSet<NodeName> known = new TreeSet<>(definitions.nodes().keySet());
     known.addAll(nodes.keySet());
-    unknown.add(new Unknown("node", name.value(), known.stream().map(NodeName::value).toList()));
+    unknown.add(
+        new UnknownName("node", name.value(), known.stream().map(NodeName::value).toList()));
   }
 
   private static NodeState with(
@@ -180,7 +181,7 @@ public final class WhatIf {
     String name = injection.resource().base();
     List<String> known = definitions.primitives().stream().map(p -> p.id().value()).toList();
     if (!known.contains(name)) {
-      unknown.add(new Unknown("resource", name, known));
+      unknown.add(new UnknownName("resource", name, known));
       return;
     }
     Consumer<SortedMap<String, String>> rated =
@@ -197,7 +198,7 @@ public final class WhatIf {
     known.addAll(tickets.keySet());
     String name = injection.ticket();
     if (!known.contains(name)) {
-      unknown.add(new Unknown("ticket", name, List.copyOf(known)));
+      unknown.add(new UnknownName("ticket", name, List.copyOf(known)));
       return;
     }
     Optional<TicketState> before = Optional.ofNullable(tickets.get(name));

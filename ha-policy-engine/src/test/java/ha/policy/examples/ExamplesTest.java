@@ -15,7 +15,7 @@ import ha.model.snapshot.Standing;
 import ha.model.yaml.YamlReader;
 import ha.policy.Scheduler;
 import ha.policy.scenario.World;
-import ha.policy.whatif.CarriedOut;
+import ha.policy.whatif.SnapshotAfterPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,7 +157,7 @@ final class ExamplesTest {
     /** What happens, in steps: all of one line may happen at once. */
     private void waves(Plan plan) {
       int[] step = new int[plan.actions().size()];
-      for (int index : CarriedOut.inOrder(plan)) {
+      for (int index : SnapshotAfterPlan.inOrder(plan)) {
         for (Plan.Ordering order : plan.orders()) {
           if (order.before() == index) {
             step[order.after()] = Math.max(step[order.after()], step[index] + 1);

@@ -14,7 +14,7 @@ import ha.model.snapshot.OperationRecord.Status;
 import ha.model.snapshot.Standing;
 import ha.policy.Endless;
 import ha.policy.Scheduler;
-import ha.policy.whatif.CarriedOut;
+import ha.policy.whatif.SnapshotAfterPlan;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -69,7 +69,7 @@ final class PlanPropertyTest {
       Scenario scenario = scenario(seed, lines);
       Set<String> stuck = stuck(scenario);
       Plan plan = decide(scenario);
-      for (Integer index : CarriedOut.inOrder(plan)) {
+      for (Integer index : SnapshotAfterPlan.inOrder(plan)) {
         switch (plan.actions().get(index)) {
           case PlannedAction.Fence f -> stuck.removeIf(s -> s.endsWith("@" + f.node()));
           case PlannedAction.Operation op when op.operation().equals("stop") ->
@@ -116,7 +116,7 @@ final class PlanPropertyTest {
           .forEach(scenario::read);
       Plan plan = decide(scenario);
       Set<String> active = active(scenario);
-      for (Integer index : CarriedOut.inOrder(plan)) {
+      for (Integer index : SnapshotAfterPlan.inOrder(plan)) {
         follow(seed, plan.actions().get(index), active, scenario);
       }
     }

@@ -13,7 +13,7 @@ import ha.model.snapshot.OperationRecord.Status;
 import ha.model.snapshot.Snapshot;
 import ha.model.snapshot.Standing;
 import ha.model.snapshot.TicketState;
-import ha.policy.whatif.CarriedOut;
+import ha.policy.whatif.SnapshotAfterPlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -98,7 +98,7 @@ public final class World {
 
   /** Carries a plan out. */
   public void carryOut(Plan plan) {
-    CarriedOut.of(snapshot(), plan, LONG_AGO)
+    SnapshotAfterPlan.of(snapshot(), plan, LONG_AGO)
         .nodes()
         .forEach((name, state) -> {
           Machine m = machine(name);

@@ -68,7 +68,7 @@ class LookAheadTest {
         .containsEntry("disk:0", Decision.Kind.PROMOTE)
         .containsEntry("web", Decision.Kind.START)
         .containsEntry("far", Decision.Kind.START);
-    List<Integer> order = CarriedOut.inOrder(plan);
+    List<Integer> order = SnapshotAfterPlan.inOrder(plan);
     assertThat(order.indexOf(index(plan, "start", "scout")))
         .isLessThan(order.indexOf(index(plan, "start", "far")));
     assertThat(order.indexOf(index(plan, "promote", "disk")))

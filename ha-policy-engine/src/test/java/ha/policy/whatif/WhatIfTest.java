@@ -116,9 +116,9 @@ class WhatIfTest {
 
     assertThat(outcome.unknown())
         .containsExactly(
-            new Unknown("node", "carol", List.of("alice", "bob")),
-            new Unknown("ticket", "sight", List.of("site")),
-            new Unknown("resource", "wbe", List.of("web")));
+            new UnknownName("node", "carol", List.of("alice", "bob")),
+            new UnknownName("ticket", "sight", List.of("site")),
+            new UnknownName("resource", "wbe", List.of("web")));
   }
 
   private static WhatIf.Outcome apply(Injection... injections) {

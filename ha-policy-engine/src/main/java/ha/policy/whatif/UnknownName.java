@@ -8,8 +8,8 @@ import java.util.List;
  * @param kind {@code node}, {@code resource} or {@code ticket}
  * @param known the names that there are, in order
  */
-public record Unknown(String kind, String name, List<String> known) {
-  public Unknown {
+public record UnknownName(String kind, String name, List<String> known) {
+  public UnknownName {
     known = List.copyOf(known);
   }
 }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Keeps resources off nodes that have no room for them; where some node has room for all that must
  * be together, off those that have not.
  */
-final class Needs {
-  private Needs() {}
+final class CapacityBans {
+  private CapacityBans() {}
 
   /**
    * Bans where there is too little room. The node with the most room is returned if none has room
@@ -28,16 +28,16 @@ final class Needs {
     Map<String, Long> all = new TreeMap<>();
     for (Resource other : together) {
       if (other == r || places.of(other).provisional) {
-        other.utilization.forEach((kind, amount) -> all.merge(kind, amount, Needs::sum));
+        other.utilization.forEach((kind, amount) -> all.merge(kind, amount, CapacityBans::sum));
       }
     }
     boolean someFitsAll = false;
     Node roomiest = null;
-    for (Node node : TableSorting.of(places.facts.nodes)) {
+    for (Node node : PacemakerNodeSorting.of(places.facts.nodes)) {
       if (node.available() && places.score(r, node) >= 0) {
         someFitsAll |= places.room(node).fits(all);
         if (roomiest == null
-            || NodeRoom.compareLeft(places.room(node), places.room(roomiest)) < 0) {
+            || NodeCapacity.compareLeft(places.room(node), places.room(roomiest)) < 0) {
           roomiest = node;
         }
       }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * now. Of several that are equally good one that runs well where it may stay, then one that does
  * not run, then the others (measured with 2.1.5).
  */
-final class Precedence implements Comparator<Resource> {
+final class PromotionComparator implements Comparator<Resource> {
   private final Placements places;
   private final Resource clone;
   private final Map<Resource, Integer> rank;
@@ -22,7 +22,7 @@ final class Precedence implements Comparator<Resource> {
    *
    * @param rank how much each wants to be promoted where it is
    */
-  Precedence(Placements places, Resource clone, Map<Resource, Integer> rank) {
+  PromotionComparator(Placements places, Resource clone, Map<Resource, Integer> rank) {
     this.places = places;
     this.clone = clone;
     this.rank = rank;

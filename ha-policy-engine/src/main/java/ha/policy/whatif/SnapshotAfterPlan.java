@@ -22,18 +22,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A snapshot after a plan of which every action succeeded. */
-public final class CarriedOut {
+public final class SnapshotAfterPlan {
   private final SortedMap<NodeName, ChangingNode> nodes = new TreeMap<>();
   private final Instant now;
 
-  private CarriedOut(Snapshot before, Instant now) {
+  private SnapshotAfterPlan(Snapshot before, Instant now) {
     before.nodes().forEach((name, state) -> nodes.put(name, new ChangingNode(state)));
     this.now = now;
   }
 
   /** The snapshot after all of the plan. */
   public static Snapshot of(Snapshot before, Plan plan, Instant now) {
-    CarriedOut after = new CarriedOut(before, now);
+    SnapshotAfterPlan after = new SnapshotAfterPlan(before, now);
     inOrder(plan).forEach(index -> after.carryOut(plan.actions().get(index)));
     SortedMap<NodeName, NodeState> states = new TreeMap<>();
     after.nodes.forEach((name, node) -> states.put(name, node.state()));

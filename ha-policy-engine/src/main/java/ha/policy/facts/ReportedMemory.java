@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  * Memory that a resource needs by the word of its agent, where the definitions do not say it: an
  * agent that reads it from a configuration leaves it, in bytes, as an attribute of its node.
  */
-public final class ToldMemory {
+public final class ReportedMemory {
   /** The kind of capacity that this is about. */
   public static final String KIND = "memory";
 
@@ -20,7 +20,7 @@ public final class ToldMemory {
 
   private static final long MEBIBYTE = 1L << 20;
 
-  private ToldMemory() {}
+  private ReportedMemory() {}
 
   /**
    * In the unit in which the nodes' memory is written, MiB or bytes; rounded up. Empty if no agent

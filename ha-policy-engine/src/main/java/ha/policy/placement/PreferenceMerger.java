@@ -8,7 +8,7 @@ import java.util.BitSet;
 import java.util.List;
 
 /** What others wish who must be with a resource, or apart from it, before that gets its place. */
-final class Wishes {
+final class PreferenceMerger {
   /** A score that a wish has driven below zero and that later wishes leave alone. */
   private static final int GIVEN_UP = Scores.INFINITY * -100;
 
@@ -17,12 +17,12 @@ final class Wishes {
   /** Resources whose wishes are being added: colocations may go round in a circle. */
   private final BitSet asked = new BitSet();
 
-  Wishes(Placements places) {
+  PreferenceMerger(Placements places) {
     this.places = places;
   }
 
   /** Adds what those who depend on {@code r} wish to its scores; none of them may leave no node. */
-  void listen(Resource r, boolean onlyNonNegative) {
+  void addDependents(Resource r, boolean onlyNonNegative) {
     for (Colocation c : Colocations.dependingOn(places, r)) {
       if (c.influences()) {
         Scores scores = places.scores(r);

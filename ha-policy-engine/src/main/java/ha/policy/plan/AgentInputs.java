@@ -16,19 +16,20 @@ import org.jspecify.annotations.Nullable;
  * What agents are given for an operation. Mostly it is the same on every node, and so found out
  * once: a cluster that starts for the first time looks for each resource on each node.
  */
-final class Inputs {
+final class AgentInputs {
   private final ActionGraph graph;
 
   /** By the resource's index, what is the same everywhere. */
-  private final @Nullable Known[] everywhere;
+  private final @Nullable Cached[] everywhere;
 
-  Inputs(ActionGraph graph) {
+  AgentInputs(ActionGraph graph) {
     this.graph = graph;
-    this.everywhere = new Known[graph.facts.all.size()];
+    this.everywhere = new Cached[graph.facts.all.size()];
   }
 
   /** The input of an operation, and that of another one of the same resource. */
-  private record Known(String operation, Duration interval, Input input, @Nullable Known another) {}
+  private record Cached(
+      String operation, Duration interval, Input input, @Nullable Cached another) {}
 
   /** How an operation is run, with what. */
   record Input(
@@ -37,15 +38,15 @@ final class Inputs {
       SortedMap<String, String> own) {}
 
   Input of(Resource r, String operation, Duration interval, Node node) {
-    Known first = everywhere[r.index];
-    for (Known known = first; known != null; known = known.another) {
+    Cached first = everywhere[r.index];
+    for (Cached known = first; known != null; known = known.another) {
       if (known.operation.equals(operation) && known.interval.equals(interval)) {
         return known.input;
       }
     }
     Input input = input(r, operation, interval, node);
     if (sameEverywhere(r, operation, interval)) {
-      everywhere[r.index] = new Known(operation, interval, input, first);
+      everywhere[r.index] = new Cached(operation, interval, input, first);
     }
     return input;
   }

@@ -6,16 +6,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** What a node has been given so far, and what it has left of each capacity. */
-final class NodeRoom {
+final class NodeCapacity {
   private final Map<String, Long> left;
   private int instances;
 
-  NodeRoom(Node node) {
+  NodeCapacity(Node node) {
     this.left = new TreeMap<>(node.capacity);
   }
 
   /** The one with more left of more kinds comes first. */
-  static int compareLeft(NodeRoom a, NodeRoom b) {
+  static int compareLeft(NodeCapacity a, NodeCapacity b) {
     int balance = 0;
     TreeSet<String> kinds = new TreeSet<>(a.left.keySet());
     kinds.addAll(b.left.keySet());

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Says why resources and nodes are as they are, from one plan and what it was made from. */
-public final class Why {
+public final class Explainer {
   private final PlanFacts known;
   private final ResourceAnswers resources;
   private final NodeAnswers nodes;
@@ -27,7 +27,7 @@ public final class Why {
    * @param orders operators' orders in force: by key, who gave it and why; may be empty
    * @param witnesses nodes that only vote, of which the definitions say nothing
    */
-  public Why(
+  public Explainer(
       Definitions definitions,
       Snapshot snapshot,
       Instant now,

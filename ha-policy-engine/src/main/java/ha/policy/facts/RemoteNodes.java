@@ -24,7 +24,7 @@ import java.util.TreeSet;
  * Which nodes are reached through a connection: a resource of the agent {@value #AGENT} is a remote
  * node of its own name, a resource with the option {@code remote-node} holds a guest of that name.
  */
-public final class Reached {
+public final class RemoteNodes {
   /** The agent whose resources are connections. */
   public static final String AGENT = "ocf:pacemaker:remote";
 
@@ -33,12 +33,12 @@ public final class Reached {
   private final RuleContext rules;
   private final SortedMap<NodeName, Node.Kind> kinds = new TreeMap<>();
 
-  private Reached(RuleContext rules) {
+  private RemoteNodes(RuleContext rules) {
     this.rules = rules;
   }
 
-  static Reached of(DecisionFacts facts) {
-    Reached reached = new Reached(facts.rules);
+  static RemoteNodes of(DecisionFacts facts) {
+    RemoteNodes reached = new RemoteNodes(facts.rules);
     facts.definitions.resources().values().forEach(reached::add);
     reached.forgotten(facts);
     return reached;
@@ -46,7 +46,7 @@ public final class Reached {
 
   /** The nodes that these definitions reach, whatever the time. */
   public static SortedSet<NodeName> defined(Definitions definitions) {
-    Reached reached = new Reached(RuleContext.at(Instant.EPOCH));
+    RemoteNodes reached = new RemoteNodes(RuleContext.at(Instant.EPOCH));
     definitions.resources().values().forEach(reached::add);
     return reached.names();
   }

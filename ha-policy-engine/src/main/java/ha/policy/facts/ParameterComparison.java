@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Compares the parameters of an operation of history with those that are defined now. */
-public final class Comparison {
+public final class ParameterComparison {
   /** At the end of a secret parameter: all whose names begin so. */
   public static final String ANY = "*";
 
@@ -21,7 +21,7 @@ public final class Comparison {
   private final Map<String, String> extra;
   private final SortedMap<String, String> given;
 
-  private Comparison(
+  private ParameterComparison(
       DecisionFacts facts, Resource r, Node node, OperationRecord op, Optional<Node> host) {
     this.facts = facts;
     this.r = r;
@@ -45,7 +45,7 @@ public final class Comparison {
   /** What is different, secrets aside. */
   public static Verdict of(
       DecisionFacts facts, Resource r, Node node, OperationRecord op, Optional<Node> host) {
-    Comparison comparison = new Comparison(facts, r, node, op, host);
+    ParameterComparison comparison = new ParameterComparison(facts, r, node, op, host);
     return comparison.openOnesAreSame() ? Verdict.SAME : comparison.verdict();
   }
 
@@ -53,7 +53,7 @@ public final class Comparison {
   public static boolean differs(
       DecisionFacts facts, Resource r, Node node, OperationRecord op, Optional<Node> host) {
     return Fingerprint.isKnown(op.given().parametersDigest())
-        && new Comparison(facts, r, node, op, host).verdict() != Verdict.SAME;
+        && new ParameterComparison(facts, r, node, op, host).verdict() != Verdict.SAME;
   }
 
   private boolean openOnesAreSame() {

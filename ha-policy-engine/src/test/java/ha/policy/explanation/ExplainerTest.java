@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Whatever the engine decides can be explained; {@code hactl}'s puzzles hold the words. */
-class WhyTest {
+class ExplainerTest {
   private static final Path SCENARIOS = Path.of("src/test/scenarios");
 
   @TestFactory
@@ -40,12 +40,12 @@ class WhyTest {
   private static void check(Path file) throws IOException {
     Scenario scenario = new Scenario(file.getFileName().toString());
     Files.readString(file).lines().takeWhile(l -> !l.startsWith("----")).forEach(scenario::read);
-    Why why = why(scenario, Map.of());
+    Explainer why = why(scenario, Map.of());
     for (String name : why.names()) {
       List<Answer> answers = why.about(name, Optional.empty());
 
       assertThat(answers).as(name).isNotEmpty();
-      assertThat(answers).as(name).allSatisfy(WhyTest::saysEnough);
+      assertThat(answers).as(name).allSatisfy(ExplainerTest::saysEnough);
     }
   }
 
@@ -64,11 +64,11 @@ class WhyTest {
     }
   }
 
-  private static Why why(Scenario scenario, Map<String, String> orders) {
+  private static Explainer why(Scenario scenario, Map<String, String> orders) {
     Definitions definitions = scenario.definitions();
     Snapshot snapshot = scenario.world.snapshot();
     Plan plan = Scheduler.decide(definitions, snapshot, scenario.now);
-    return new Why(definitions, snapshot, scenario.now, plan, orders, Set.of());
+    return new Explainer(definitions, snapshot, scenario.now, plan, orders, Set.of());
   }
 
   @Test

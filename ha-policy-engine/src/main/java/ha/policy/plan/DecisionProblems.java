@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Turns decisions that leave a resource short of its aim into problems with a way out. */
-final class Obstacles {
-  private Obstacles() {}
+final class DecisionProblems {
+  private DecisionProblems() {}
 
   static void find(ActionGraph graph, Resource r, Decision decision) {
     boolean wanted = !r.targetRole.equals(Optional.of(Role.STOPPED)) && !r.orphan;

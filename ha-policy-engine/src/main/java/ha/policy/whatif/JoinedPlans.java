@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * Two plans as one, of which the second was made when the first had been carried out. Copies of a
  * clone may have other numbers by then, so each is known by where it has come to.
  */
-final class Joined {
+final class JoinedPlans {
   private final Plan first;
   private final Plan second;
 
@@ -37,7 +37,7 @@ final class Joined {
   /** An instance where it is when the second plan begins. */
   private record Copy(ResourceId base, Optional<NodeName> node) {}
 
-  private Joined(Plan first, Plan second) {
+  private JoinedPlans(Plan first, Plan second) {
     this.first = first;
     this.second = second;
     Map<Copy, Decision> placed = new LinkedHashMap<>();
@@ -69,7 +69,7 @@ final class Joined {
    * @param news indices of the actions of {@code first} that brought the second about
    */
   static Plan of(Plan first, Plan second, List<Integer> news) {
-    Joined joined = new Joined(first, second);
+    JoinedPlans joined = new JoinedPlans(first, second);
     return new Plan(
         second.placement(),
         Stream.concat(second.decisions().stream().map(joined::decision), joined.gone.stream())

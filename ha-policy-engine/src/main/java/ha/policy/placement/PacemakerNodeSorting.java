@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  * The order in which Pacemaker looks at nodes where it has no reason for another: as they are in
  * its table, by a number made of their ids (measured with 2.1.5).
  */
-final class TableSorting {
+final class PacemakerNodeSorting {
   /** What the number is divided by, for tables with 2³, 2⁴, … places. */
   private static final int[] MODULI = {7, 13, 31, 61, 127, 251, 509, 1021, 2039, 4093};
 
-  private TableSorting() {}
+  private PacemakerNodeSorting() {}
 
   static List<Node> of(List<Node> nodes) {
     int size = 0;

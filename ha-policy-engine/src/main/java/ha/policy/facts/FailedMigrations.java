@@ -13,11 +13,11 @@ import java.util.Queue;
  * What a migration that failed has left where it is, and all that it stands on there: nothing of it
  * is stopped, so that the domain keeps its disks.
  */
-final class Staying {
+final class FailedMigrations {
   private final DecisionFacts facts;
   private final Queue<Resource> held = new ArrayDeque<>();
 
-  private Staying(DecisionFacts facts) {
+  private FailedMigrations(DecisionFacts facts) {
     this.facts = facts;
   }
 
@@ -29,10 +29,10 @@ final class Staying {
 
   /** Holds whatever those that are held must be started after; once what runs where is known. */
   static void spread(DecisionFacts facts) {
-    Staying staying = new Staying(facts);
-    facts.all.stream().filter(r -> r.staysOn != null).forEach(staying.held::add);
-    while (!staying.held.isEmpty()) {
-      staying.holdNeeds(staying.held.remove());
+    FailedMigrations migrations = new FailedMigrations(facts);
+    facts.all.stream().filter(r -> r.staysOn != null).forEach(migrations.held::add);
+    while (!migrations.held.isEmpty()) {
+      migrations.holdNeeds(migrations.held.remove());
     }
   }
 

@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** How each node was judged for an instance. */
-final class Verdicts {
+final class NodeVerdicts {
   private final ActionGraph graph;
   private final List<Node> nodes;
 
@@ -23,13 +23,13 @@ final class Verdicts {
   /** By the node's index, the last verdict that nothing contributed to: nearly all are alike. */
   private final @Nullable NodeVerdict[] plain;
 
-  Verdicts(ActionGraph graph) {
+  NodeVerdicts(ActionGraph graph) {
     this.graph = graph;
     nodes = graph.facts.nodes;
     obstacles = new Reason[nodes.size()];
     plain = new NodeVerdict[nodes.size()];
     for (Node node : nodes) {
-      obstacles[node.index] = node.unavailability().map(Verdicts::obstacle).orElse(null);
+      obstacles[node.index] = node.unavailability().map(NodeVerdicts::obstacle).orElse(null);
     }
   }
 

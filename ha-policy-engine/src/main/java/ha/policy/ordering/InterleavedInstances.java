@@ -14,11 +14,11 @@ import java.util.List;
  * Instances of interleaved clones that can run only where their partner does: who has none stops,
  * and with it whoever needed it as a partner.
  */
-final class Partners {
+final class InterleavedInstances {
   private final ActionGraph graph;
   private final List<Need> needs = new ArrayList<>();
 
-  Partners(ActionGraph graph) {
+  InterleavedInstances(ActionGraph graph) {
     this.graph = graph;
   }
 

@@ -3,36 +3,36 @@ package ha.policy.actions;
 import ha.model.definition.SourcePosition;
 
 /** {@code first} ends before {@code then} begins, if both are done; and what more follows. */
-public final class Edge {
+public final class Ordering {
   public final Action first;
   public final Action then;
 
   /** In the order in which they are applied. Not to be changed. */
-  public final Effect[] effects;
+  public final Flag[] flags;
 
   /** The id of the definition that says so; empty where none does. */
   public final String definition;
 
   public final SourcePosition position;
 
-  /** The effects as bits: nothing is asked for as often. */
+  /** The flags as bits: nothing is asked for as often. */
   private final int bits;
 
-  Edge(Action first, Action then, Effect[] effects, String definition, SourcePosition position) {
+  Ordering(Action first, Action then, Flag[] flags, String definition, SourcePosition position) {
     this.first = first;
     this.then = then;
-    this.effects = effects;
+    this.flags = flags;
     this.definition = definition;
     this.position = position;
     int all = 0;
-    for (Effect effect : effects) {
-      all |= effect.bit;
+    for (Flag flag : flags) {
+      all |= flag.bit;
     }
     this.bits = all;
   }
 
   /** How one action's fate decides the other's. */
-  public enum Effect {
+  public enum Flag {
     /** If the first is required, so is the second. */
     THEN_TOO(1 << 0),
     /** If the second is required, so is the first. */
@@ -58,18 +58,18 @@ public final class Edge {
 
     private final int bit;
 
-    Effect(int bit) {
+    Flag(int bit) {
       this.bit = bit;
     }
   }
 
   /** Whether the plan keeps the order, if both are done. */
   public boolean binds() {
-    return first.planned() && then.planned() && !has(Effect.UNORDERED);
+    return first.planned() && then.planned() && !has(Flag.UNORDERED);
   }
 
-  /** Whether the effect follows. */
-  public boolean has(Effect effect) {
-    return (bits & effect.bit) != 0;
+  /** Whether it has the flag. */
+  public boolean has(Flag flag) {
+    return (bits & flag.bit) != 0;
   }
 }
