@@ -79,7 +79,6 @@ public record ApiView(
   /** How a node stands, as far as this node knows. */
   Standing standing(NodeName name) {
     NodeFact fact = record.node(name);
-
     if (leading.isPresent() && leading.get().members().containsKey(name)) {
       return leading.get().members().get(name).leaving() ? Standing.LEAVING : Standing.MEMBER;
     }

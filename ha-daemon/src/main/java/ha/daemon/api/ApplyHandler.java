@@ -161,7 +161,7 @@ public final class ApplyHandler {
     }
     new OutdatedReplicas(s, now).requireRememberedBy(next);
     NodeChanges nodes = new NodeChanges(s, now, next);
-    nodes.requireEmptyWhatGoes();
+    nodes.requireRemovedNodesOff();
     nodes.requireQuorum();
   }
 

@@ -40,7 +40,7 @@ record NodeChanges(ApiView situation, Definitions now, Definitions next) {
    * Refuses to take out a node on which something may run. Its fence devices go with it: nobody
    * could make sure of that, and the others would wait for it without end.
    */
-  void requireEmptyWhatGoes() throws Refusal {
+  void requireRemovedNodesOff() throws Refusal {
     SortedSet<NodeName> off = new TreeSet<>(now.nodes().keySet());
     off.removeAll(next.nodes().keySet());
     SortedSet<NodeName> holding = new TreeSet<>(off);

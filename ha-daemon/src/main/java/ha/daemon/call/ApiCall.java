@@ -28,20 +28,10 @@ public record ApiCall(
     String author,
     Optional<List<String>> groups,
     Optional<String> browser) {
-  /** Of somebody at the socket. */
-  public ApiCall(
-      String method,
-      String path,
-      String query,
-      String body,
-      String author,
-      Optional<List<String>> groups) {
-    this(method, path, query, body, author, groups, Optional.empty());
-  }
 
   /** Of somebody who may do everything. */
   public ApiCall(String method, String path, String query, String body, String author) {
-    this(method, path, query, body, author, Optional.empty());
+    this(method, path, query, body, author, Optional.empty(), Optional.empty());
   }
 
   /** Of a daemon, or of somebody who may do everything, for what only that node can answer. */

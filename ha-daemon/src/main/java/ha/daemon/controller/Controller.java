@@ -11,9 +11,7 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
 import ha.model.plan.Plan;
-import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -134,7 +132,7 @@ public final class Controller {
 
   /** Takes one event in; returns what is to be done, in order. */
   public List<ControllerEffect> step(ControllerEvent event, Now now) {
-    Step step = new Step(now);
+    Step step = new Step(self, now);
     handle(event, step);
     receiveOwn(step);
     // Whoever is about to lead plans on what this node reported with its promise. What it stopped
@@ -157,33 +155,21 @@ public final class Controller {
     return step.effects();
   }
 
-  /** Messages to ourselves do not travel. */
   private void receiveOwn(Step step) {
-    Deque<ControllerMessage> own = takeOwn(step);
-    while (!own.isEmpty()) {
-      received(self, own.remove(), step);
-      own.addAll(takeOwn(step));
+    while (!step.toSelf().isEmpty()) {
+      received(self, step.toSelf().remove(), step);
     }
-  }
-
-  private Deque<ControllerMessage> takeOwn(Step step) {
-    Deque<ControllerMessage> own = new ArrayDeque<>();
-    step.effects()
-        .removeIf(effect -> {
-          boolean mine = effect instanceof CoreEffect.SendController send && send.to().equals(self);
-          if (mine) {
-            own.add(((CoreEffect.SendController) effect).message());
-          }
-          return mine;
-        });
-    return own;
   }
 
   private void handle(ControllerEvent event, Step step) {
     switch (event) {
       case CoreEvent.Tick ignored -> tick(step);
       case ControllerEvent.Agreed e -> agreed(e.news(), step);
-      case ControllerEvent.AppendEnded e -> appendEnded(e);
+      case ControllerEvent.AppendEnded e -> {
+        if (leadership != null) {
+          leadership.appendEnded(e.token());
+        }
+      }
       case CoreEvent.ControllerSaid e -> received(e.from(), e.message(), step);
       case CoreEvent.OperationEnded e -> {
         local.ended(e, step);
@@ -354,12 +340,6 @@ public final class Controller {
     view.defined().ifPresent(d -> step.add(new CoreEffect.DefinitionsChanged(d)));
   }
 
-  private void appendEnded(ControllerEvent.AppendEnded event) {
-    if (leadership != null) {
-      leadership.appendEnded(event.token());
-    }
-  }
-
   private void received(NodeName from, ControllerMessage message, Step step) {
     if (message.term().newerThan(term)) {
       early.keep(from, message);
@@ -368,29 +348,24 @@ public final class Controller {
     if (!message.term().equals(term) || leader.isEmpty()) {
       return;
     }
+    boolean fromLeader = leader.get().equals(from);
     switch (message) {
-      case ControllerMessage.MemberCommand m -> {
-        if (fromLeader(from)) {
-          local.take(m, step);
-        }
-      }
-      case ControllerMessage.ReportReceived m -> {
-        if (fromLeader(from)) {
+      case ControllerMessage.MemberCommand m when fromLeader -> local.take(m, step);
+      case ControllerMessage.ReportReceived m when fromLeader ->
           local.acknowledged(
               m.version(),
               view.record().attributes().getOrDefault(self, Collections.emptySortedMap()),
               step.now());
+      case ControllerMessage.Released _ when fromLeader && local.isLeaving() -> {
+        withoutLeader.released();
+        if (!local.stopFailed().isEmpty()) {
+          step.add(new CoreEffect.StopsFailed(local.stopFailed()));
         }
+        step.add(new ControllerEffect.Leave());
       }
-      case ControllerMessage.Released ignored -> {
-        if (fromLeader(from) && local.isLeaving()) {
-          withoutLeader.released();
-          if (!local.stopFailed().isEmpty()) {
-            step.add(new CoreEffect.StopsFailed(local.stopFailed()));
-          }
-          step.add(new ControllerEffect.Leave());
-        }
-      }
+      case ControllerMessage.MemberCommand _,
+          ControllerMessage.ReportReceived _,
+          ControllerMessage.Released _ -> {}
       case ControllerMessage.CommandAccepted m -> {
         MemberState member = leadership == null ? null : leadership.members().get(from);
         if (member != null) {
@@ -403,10 +378,6 @@ public final class Controller {
         }
       }
     }
-  }
-
-  private boolean fromLeader(NodeName from) {
-    return leader.map(from::equals).orElse(false);
   }
 
   /**

@@ -6,16 +6,21 @@ import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 
 /** One step of the controller: its moment, and its effects in the order wanted. */
 final class Step {
   private final List<ControllerEffect> effects = new ArrayList<>();
+  private final Queue<ControllerMessage> toSelf = new ArrayDeque<>();
+  private final NodeName self;
   private final Now now;
 
-  Step(Now now) {
+  Step(NodeName self, Now now) {
+    this.self = self;
     this.now = now;
   }
 
@@ -43,8 +48,18 @@ final class Step {
     effects.add(effect);
   }
 
+  /** Messages to this node itself do not travel. */
   void send(NodeName to, ControllerMessage message) {
-    add(new CoreEffect.SendController(to, message));
+    if (to.equals(self)) {
+      toSelf.add(message);
+    } else {
+      add(new CoreEffect.SendController(to, message));
+    }
+  }
+
+  /** What this node has said to itself and not heard yet, oldest first. */
+  Queue<ControllerMessage> toSelf() {
+    return toSelf;
   }
 
   void say(String sentence) {

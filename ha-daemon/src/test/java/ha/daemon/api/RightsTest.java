@@ -58,7 +58,8 @@ final class RightsTest {
         "",
         "",
         user + "@alice",
-        Optional.of(List.of(groups)));
+        Optional.of(List.of(groups)),
+        Optional.empty());
   }
 
   private static String refused(String user, String... groups) {

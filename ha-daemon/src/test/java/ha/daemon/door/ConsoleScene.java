@@ -124,7 +124,14 @@ abstract class ConsoleScene {
   ApiReply ask(Endpoint<?, ?> endpoint) {
     return console
         .answer(
-            new ApiCall("POST", endpoint.path(), "", "{}", "anna@alice", Optional.of(List.of())))
+            new ApiCall(
+                "POST",
+                endpoint.path(),
+                "",
+                "{}",
+                "anna@alice",
+                Optional.of(List.of()),
+                Optional.empty()))
         .join();
   }
 

@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Whether this site may run what needs a ticket. */
-final class TicketHandlerTest extends HandlerScene {
+final class TicketOrdersTest extends HandlerScene {
   private static final Instant LATER = AT.plus(Duration.ofHours(1));
 
   private final Definitions definitions =
