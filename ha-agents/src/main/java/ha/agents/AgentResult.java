@@ -73,6 +73,21 @@ public sealed interface AgentResult {
         Kind.UNIMPLEMENTED, "the agent has no operation '" + operation.wireName() + "'");
   }
 
+  /** A part of an operation. */
+  @FunctionalInterface
+  interface Part {
+    AgentResult run() throws InterruptedException;
+  }
+
+  /** Runs one part after the other for as long as they succeed; the result of the last that ran. */
+  static AgentResult inOrder(Part... parts) throws InterruptedException {
+    AgentResult result = OK;
+    for (int i = 0; i < parts.length && result instanceof Ok; i++) {
+      result = parts[i].run();
+    }
+    return result;
+  }
+
   /** Why something failed, as far as it decides what to try next. */
   enum Kind {
     GENERIC(1),

@@ -35,8 +35,13 @@ public final class AgentTable {
         table.example(),
         table.notes().getFirst(),
         table.byName().values().stream().map(AgentTable::parameter).toList(),
-        Arrays.stream(operations.split(", ")).map(AgentTable::action).toList(),
+        actions(operations),
         List.of());
+  }
+
+  /** Operations as that table writes them: {@code start 1min, monitor 20s every 10s}. */
+  public static List<Action> actions(String operations) {
+    return Arrays.stream(operations.split(", ")).map(AgentTable::action).toList();
   }
 
   /** The parameter that a built-in agent needs where it is not given this one. */

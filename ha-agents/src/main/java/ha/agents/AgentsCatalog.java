@@ -7,7 +7,9 @@ import ha.model.yaml.AgentSchema;
 import ha.model.yaml.AgentSchema.WrongValue;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -70,27 +72,18 @@ public final class AgentsCatalog implements AgentCatalog {
 
   /** Scripts say of values what people take for a hint: their kinds are not held against anyone. */
   private static AgentSchema schema(AgentMetadata metadata, boolean ours) {
-    Function<AgentMetadata.Parameter, Function<String, Optional<WrongValue>>> check =
-        parameter ->
-            value ->
-                parameter
-                    .expected(value)
-                    .filter(expected -> ours)
-                    .map(e -> new WrongValue(e, ValueAdvice.of(metadata, parameter, value)));
-    Function<AgentMetadata.Parameter, Optional<String>> unless =
-        parameter ->
-            ours ? AgentTable.requiredUnless(metadata.name(), parameter.name()) : Optional.empty();
-    return new AgentSchema(
-        metadata.parameters().stream()
-            .map(p ->
-                new AgentSchema.Parameter(
-                    p.name(),
-                    p.required() || unless.apply(p).isPresent(),
-                    unless.apply(p),
-                    p.uniqueGroup(),
-                    check.apply(p)))
-            .toList(),
-        ours,
-        metadata.promotable());
+    List<AgentSchema.Parameter> parameters = new ArrayList<>();
+    for (AgentMetadata.Parameter p : metadata.parameters()) {
+      Optional<String> unless =
+          ours ? AgentTable.requiredUnless(metadata.name(), p.name()) : Optional.empty();
+      Function<String, Optional<WrongValue>> check =
+          value ->
+              p.expected(value)
+                  .filter(expected -> ours)
+                  .map(e -> new WrongValue(e, ValueAdvice.of(metadata, p, value)));
+      boolean required = p.required() || unless.isPresent();
+      parameters.add(new AgentSchema.Parameter(p.name(), required, unless, p.uniqueGroup(), check));
+    }
+    return new AgentSchema(List.copyOf(parameters), ours, metadata.promotable());
   }
 }

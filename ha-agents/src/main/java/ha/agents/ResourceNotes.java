@@ -4,7 +4,6 @@ import ha.model.ResourceId;
 import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -23,10 +22,8 @@ public final class ResourceNotes {
   public Optional<String> of(ResourceId resource) {
     try {
       return Optional.of(Files.readString(file(resource)).strip()).filter(t -> !t.isEmpty());
-    } catch (NoSuchFileException e) {
-      return Optional.empty();
     } catch (IOException e) {
-      // As good as nothing: the parameters tell it again.
+      // None, or as good as none: the parameters tell it again.
       return Optional.empty();
     }
   }

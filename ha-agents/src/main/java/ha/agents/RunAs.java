@@ -1,6 +1,6 @@
 package ha.agents;
 
-import ha.agents.command.CommandOutcome;
+import ha.agents.command.Command;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
@@ -58,11 +58,8 @@ public record RunAs(String user, Optional<String> numbers) {
   public Optional<String> numbers(AgentCall call) throws InterruptedException {
     List<String> all = new ArrayList<>();
     for (String which : List.of("-u", "-G")) {
-      if (call.run(Tools.command("id", which, "--", user))
-              instanceof CommandOutcome.Exited(int code, String output, var _)
-          && code == 0) {
-        all.add(output.strip());
-      }
+      Command id = Tools.command("id", which, "--", user);
+      Tools.output(call, id).known().map(String::strip).ifPresent(all::add);
     }
     return Optional.of(String.join(" ", all)).filter(text -> NUMBERS.matcher(text).matches());
   }

@@ -9,7 +9,6 @@ import ha.agents.command.CommandOutcome;
 import ha.agents.command.Pause;
 import ha.model.MonoTime;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,13 +47,17 @@ public final class ToolRun {
     /** It did not end by itself; whether it has done its work is not known. */
     record Lost(AgentResult result) implements Answer {}
 
-    /** Why {@code tool} did not succeed; empty if it did. */
-    default Optional<AgentResult> problem(String tool) {
+    /** Success, or why {@code tool} did not succeed. */
+    default AgentResult result(String tool) {
       return switch (this) {
-        case Lost lost -> Optional.of(lost.result());
-        case Exited exited when exited.ok() -> Optional.empty();
-        case Exited exited -> Optional.of(AgentResult.failed(exited.words(tool)));
+        case Lost lost -> lost.result();
+        case Exited exited -> exited.ok() ? AgentResult.OK : AgentResult.failed(exited.words(tool));
       };
+    }
+
+    /** What it wrote, if it succeeded. */
+    default Optional<String> written() {
+      return this instanceof Exited e && e.ok() ? Optional.of(e.output()) : Optional.empty();
     }
   }
 
@@ -65,7 +68,7 @@ public final class ToolRun {
 
   /** Runs a tool to change something, until {@code deadline} at most. */
   public Answer changeBy(MonoTime deadline, List<String> arguments) throws InterruptedException {
-    return run(arguments, true, earlier(deadline));
+    return run(arguments, true, deadline.min(call.deadline()));
   }
 
   /** Runs a tool to read what it writes to its normal output alone. */
@@ -75,19 +78,14 @@ public final class ToolRun {
 
   /** Runs a tool to read what it writes, for {@code patience} at most. */
   public Answer readWithin(Duration patience, List<String> arguments) throws InterruptedException {
-    return run(arguments, false, earlier(call.clock().now().plus(patience)));
-  }
-
-  private MonoTime earlier(MonoTime deadline) {
-    return deadline.since(call.deadline()).isNegative() ? deadline : call.deadline();
+    return run(arguments, false, call.clock().now().plus(patience).min(call.deadline()));
   }
 
   private Answer run(List<String> arguments, boolean errorsToo, MonoTime deadline)
       throws InterruptedException {
     String tool = arguments.getFirst();
     MonoTime began = call.clock().now();
-    Command command =
-        new Command(new ArrayList<>(arguments), ENVIRONMENT, Optional.empty(), errorsToo);
+    Command command = new Command(arguments, ENVIRONMENT, Optional.empty(), errorsToo);
     return switch (call.commands().run(command, deadline)) {
       case CommandOutcome.Exited exited -> new Answer.Exited(exited.code(), exited.output());
       case CommandOutcome.Signalled signalled ->

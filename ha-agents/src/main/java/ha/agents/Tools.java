@@ -59,6 +59,18 @@ public final class Tools {
         : unfinished(call, command, outcome);
   }
 
+  /** What a program wrote that ended with exit code 0. */
+  public static Seen<String> output(AgentCall call, Command command) throws InterruptedException {
+    return output(call, command, call.run(command));
+  }
+
+  /** The same of one that has run. */
+  public static Seen<String> output(AgentCall call, Command command, CommandOutcome outcome) {
+    return outcome instanceof CommandOutcome.Exited exited && exited.code() == 0
+        ? new Seen.Known<>(exited.output())
+        : new Seen.Unclear<>(unfinished(call, command, outcome));
+  }
+
   /** What to say of a program that did not come to its own end; never "not running". */
   public static AgentResult unfinished(AgentCall call, Command command, CommandOutcome outcome) {
     return switch (outcome) {

@@ -75,6 +75,37 @@ public final class DlmAgent implements ResourceAgent {
     };
   }
 
+  /**
+   * Whether a file system can take distributed locks.
+   *
+   * @param cluster whose locks are meant; empty if any will do
+   */
+  public AgentResult givesLocks(AgentCall call, Optional<String> cluster)
+      throws InterruptedException {
+    return switch (monitor(call)) {
+      case NotRunning n ->
+          AgentResult.failed(
+              "dlm_controld does not run; start a resource of agent dlm on this node first (a"
+                  + " clone, ordered before this one)");
+      case Ok ok when ok.degraded() ->
+          AgentResult.failed(ok.reason() + "; locks are given only with quorum");
+      case Ok ok -> cluster.map(this::hasJoined).orElse(AgentResult.OK);
+      case AgentResult other -> other;
+    };
+  }
+
+  private AgentResult hasJoined(String wanted) {
+    String joined = machine.cluster();
+    return joined.isEmpty() || joined.equals(wanted)
+        ? AgentResult.OK
+        : AgentResult.failed(
+            "the file system was made for the cluster '"
+                + wanted
+                + "', and Corosync's is '"
+                + joined
+                + "'; name it so in corosync.conf, or see tunegfs2 -o locktable");
+  }
+
   /** What {@code dlm_tool status} amounts to. */
   static AgentResult quorate(String status) {
     Matcher quorate = QUORATE.matcher(status);
@@ -94,22 +125,20 @@ public final class DlmAgent implements ResourceAgent {
       return now;
     }
     ToolRun tools = new ToolRun(call);
-    Optional<AgentResult> failed = unconfigured(call);
-    if (failed.isEmpty()) {
-      failed = failure("modprobe dlm", tools.change("modprobe", "dlm"));
-    }
-    if (failed.isEmpty() && !machine.hasConfiguration()) {
-      failed =
-          failure(
-              "mount of configfs",
-              tools.change("mount", "-t", "configfs", "configfs", "/sys/kernel/config"));
-    }
-    if (failed.isEmpty()) {
-      failed = failure("dlm_controld", tools.changeBy(call.deadline(), command(call)));
-    }
-    if (failed.isPresent()) {
-      return failed.get();
-    }
+    return AgentResult.inOrder(
+        () -> configured(call),
+        () -> result("modprobe dlm", tools.change("modprobe", "dlm")),
+        () ->
+            machine.hasConfiguration()
+                ? AgentResult.OK
+                : result(
+                    "mount of configfs",
+                    tools.change("mount", "-t", "configfs", "configfs", "/sys/kernel/config")),
+        () -> result("dlm_controld", tools.changeBy(call.deadline(), command(call))),
+        () -> awaitQuorum(call, tools));
+  }
+
+  private AgentResult awaitQuorum(AgentCall call, ToolRun tools) throws InterruptedException {
     while (true) {
       AgentResult seen = monitor(call);
       if (seen.equals(AgentResult.OK)) {
@@ -123,19 +152,18 @@ public final class DlmAgent implements ResourceAgent {
   }
 
   /** Without an answer GFS2 would stand still after a loss, without a question go on too early. */
-  private Optional<AgentResult> unconfigured(AgentCall call) {
+  private AgentResult configured(AgentCall call) {
     try {
       return machine.asksWhoIsOff(call.parameter(ARGUMENTS).orElse(""))
-          ? Optional.empty()
-          : Optional.of(
-              new Failed(
-                  Kind.NOT_INSTALLED,
-                  "dlm_controld would not always ask whether a lost node is off; write into"
-                      + " /etc/dlm/dlm.conf: fence_all /usr/share/ha/dlm/had-fence-node"
-                      + " (/opt/ha/dlm where it was installed by hand), and leave enable_fencing"
-                      + " (-f) and enable_startup_fencing (-s) on"));
+          ? AgentResult.OK
+          : new Failed(
+              Kind.NOT_INSTALLED,
+              "dlm_controld would not always ask whether a lost node is off; write into"
+                  + " /etc/dlm/dlm.conf: fence_all /usr/share/ha/dlm/had-fence-node"
+                  + " (/opt/ha/dlm where it was installed by hand), and leave enable_fencing"
+                  + " (-f) and enable_startup_fencing (-s) on");
     } catch (IOException e) {
-      return Optional.of(AgentResult.failed("dlm.conf cannot be read: " + e.getMessage()));
+      return AgentResult.failed("dlm.conf cannot be read: " + e.getMessage());
     }
   }
 
@@ -149,13 +177,10 @@ public final class DlmAgent implements ResourceAgent {
     return words;
   }
 
-  private static Optional<AgentResult> failure(String what, Answer answer) {
-    return switch (answer) {
-      case Answer.Lost lost -> Optional.of(lost.result());
-      case Answer.Exited exited when exited.ok() -> Optional.empty();
-      case Answer.Exited exited ->
-          Optional.of(AgentResult.failed(exited.words(what) + "; does Corosync run?"));
-    };
+  private static AgentResult result(String what, Answer answer) {
+    return answer instanceof Answer.Exited exited && !exited.ok()
+        ? AgentResult.failed(exited.words(what) + "; does Corosync run?")
+        : answer.result(what);
   }
 
   @Override

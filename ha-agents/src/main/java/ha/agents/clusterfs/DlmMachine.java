@@ -4,10 +4,8 @@ import ha.agents.command.ProcFs;
 import ha.agents.command.ProcessView;
 import ha.model.system.TextFile;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -57,6 +55,16 @@ record DlmMachine(Path system) {
         && !TOLD_NOT_TO_ASK.matcher(arguments).find();
   }
 
+  /** What dlm_controld writes when it has joined its cluster; empty if that is not known. */
+  String cluster() {
+    try {
+      return Files.readString(system.resolve("sys/kernel/config/dlm/cluster/cluster_name")).strip();
+    } catch (IOException e) {
+      // mount(8) will tell; this was only to say it in better words.
+      return "";
+    }
+  }
+
   /** Whether the kernel's settings of the lock manager can be seen, which lie in configfs. */
   boolean hasConfiguration() {
     return Files.isDirectory(system.resolve("sys/kernel/config/dlm"));
@@ -68,13 +76,6 @@ record DlmMachine(Path system) {
    * @throws IOException if they cannot be seen
    */
   List<String> lockspaces() throws IOException {
-    Path all = system.resolve("sys/kernel/dlm");
-    List<String> names = new ArrayList<>();
-    if (Files.isDirectory(all)) {
-      try (DirectoryStream<Path> entries = Files.newDirectoryStream(all)) {
-        entries.forEach(e -> names.add(e.getFileName().toString()));
-      }
-    }
-    return names.stream().sorted().toList();
+    return O2cbKernel.entries(system.resolve("sys/kernel/dlm"));
   }
 }

@@ -1,6 +1,8 @@
 package ha.agents.clusterfs;
 
 import ha.agents.AgentCall;
+import ha.agents.AgentResult;
+import ha.agents.AgentResult.Ok;
 import ha.agents.ToolRun;
 import ha.agents.ToolRun.Answer;
 import ha.model.MonoTime;
@@ -80,10 +82,9 @@ final class HeartbeatDisk {
             "conv=notrunc,fsync",
             "status=none");
     Answer answer = new ToolRun(call.from(call.clock().now())).changeBy(deadline, dd);
-    switch (answer) {
-      case Answer.Exited exited when exited.ok() -> {}
-      case Answer.Exited exited -> throw new IOException(exited.words("dd"));
-      case Answer.Lost lost -> throw new IOException(lost.result().reason());
+    AgentResult copied = answer.result("dd");
+    if (!(copied instanceof Ok)) {
+      throw new IOException(copied.reason());
     }
   }
 }

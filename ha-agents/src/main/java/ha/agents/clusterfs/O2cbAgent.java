@@ -3,9 +3,8 @@ package ha.agents.clusterfs;
 import ha.agents.AgentCall;
 import ha.agents.AgentDescription;
 import ha.agents.AgentResult;
-import ha.agents.AgentResult.Failed;
-import ha.agents.AgentResult.Kind;
 import ha.agents.AgentResult.NotRunning;
+import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.Unknown;
 import ha.agents.AgentSettings;
 import ha.agents.Observer;
@@ -23,8 +22,6 @@ import java.util.Optional;
 
 /** Registers the cluster with O2CB. What is active is read from the kernel, not from a tool. */
 public final class O2cbAgent implements ResourceAgent {
-  private static final String STACK = "o2cb";
-  private static final List<String> MODULES = List.of("configfs", "ocfs2_stack_o2cb", "ocfs2");
 
   private final AgentSettings settings;
   private final O2cbKernel kernel;
@@ -55,8 +52,7 @@ public final class O2cbAgent implements ResourceAgent {
       case Answer.Lost lost -> lost.result();
       case Answer.Exited exited when exited.ok() -> AgentResult.OK;
       case Answer.Exited exited ->
-          new Failed(
-              Kind.INVALID_PARAMETER,
+          AgentResult.invalid(
               "cluster '" + cluster + "' is not in /etc/ocfs2/cluster.conf of this node");
     };
   }
@@ -84,7 +80,7 @@ public final class O2cbAgent implements ResourceAgent {
   /** What a registered cluster lacks to be of use. */
   private Optional<String> missing(String cluster, String self) throws IOException {
     String stack = kernel.stack();
-    if (!stack.equals(STACK)) {
+    if (!stack.equals(O2cbKernel.OWN)) {
       return Optional.of("the cluster stack of OCFS2 is '" + stack + "', not 'o2cb'");
     }
     List<String> nodes = kernel.nodes(cluster);
@@ -105,9 +101,9 @@ public final class O2cbAgent implements ResourceAgent {
     WrongParameter.refuse(O2cbParameters.problem(call));
     String cluster = O2cbParameters.cluster(call).orElseThrow();
     try {
-      Optional<AgentResult> problem = load(call);
-      if (problem.isPresent()) {
-        return problem.get();
+      AgentResult loaded = load(call);
+      if (!(loaded instanceof Ok)) {
+        return loaded;
       }
       List<String> others = new ArrayList<>(kernel.registered());
       others.remove(cluster);
@@ -117,9 +113,9 @@ public final class O2cbAgent implements ResourceAgent {
       }
       remembered.put(call.resource(), cluster);
       // Also where it is registered: it then takes over what cluster.conf says now.
-      problem = failure(new ToolRun(call).change("o2cb", "register-cluster", cluster));
-      if (problem.isPresent()) {
-        return problem.get();
+      AgentResult registered = run(call, "o2cb", "register-cluster", cluster);
+      if (!(registered instanceof Ok)) {
+        return registered;
       }
       if (kernel.regions(cluster).isEmpty()) {
         kernel.set(cluster, O2cbParameters.settings(call));
@@ -130,25 +126,22 @@ public final class O2cbAgent implements ResourceAgent {
     return monitor(call);
   }
 
-  private Optional<AgentResult> load(AgentCall call) throws IOException, InterruptedException {
-    ToolRun tools = new ToolRun(call);
+  private AgentResult load(AgentCall call) throws IOException, InterruptedException {
+    AgentResult result = AgentResult.OK;
     if (!kernel.hasNodeManager() || kernel.stack().isEmpty()) {
-      for (String module : MODULES) {
-        Optional<AgentResult> failed = failure(tools.change("modprobe", module));
-        if (failed.isPresent()) {
-          return failed;
-        }
-      }
+      result =
+          AgentResult.inOrder(
+              () -> run(call, "modprobe", "configfs"),
+              () -> run(call, "modprobe", "ocfs2_stack_o2cb"),
+              () -> run(call, "modprobe", "ocfs2"));
     }
-    if (!kernel.hasConfigfs()) {
-      Optional<AgentResult> failed =
-          failure(tools.change("mount", "-t", "configfs", "configfs", "/sys/kernel/config"));
-      if (failed.isPresent()) {
-        return failed;
-      }
+    if (result instanceof Ok && !kernel.hasConfigfs()) {
+      result = run(call, "mount", "-t", "configfs", "configfs", "/sys/kernel/config");
     }
-    kernel.useStack(STACK);
-    return Optional.empty();
+    if (result instanceof Ok) {
+      kernel.useStack(O2cbKernel.OWN);
+    }
+    return result;
   }
 
   @Override
@@ -169,10 +162,9 @@ public final class O2cbAgent implements ResourceAgent {
                 + regions
                 + "; stop the file systems first (order them after this resource)");
       }
-      Optional<AgentResult> failed =
-          failure(new ToolRun(call).change("o2cb", "unregister-cluster", cluster.get()));
-      if (failed.isPresent()) {
-        return failed.get();
+      AgentResult unregistered = run(call, "o2cb", "unregister-cluster", cluster.get());
+      if (!(unregistered instanceof Ok)) {
+        return unregistered;
       }
       if (kernel.registered().contains(cluster.get())) {
         return AgentResult.failed("o2cb succeeded, but the cluster is still registered");
@@ -208,7 +200,7 @@ public final class O2cbAgent implements ResourceAgent {
     return remembered.of(call.resource()).or(() -> O2cbParameters.cluster(call));
   }
 
-  private static Optional<AgentResult> failure(Answer answer) {
-    return answer.problem("a tool of O2CB");
+  private static AgentResult run(AgentCall call, String... words) throws InterruptedException {
+    return new ToolRun(call).change(words).result("a tool of O2CB");
   }
 }

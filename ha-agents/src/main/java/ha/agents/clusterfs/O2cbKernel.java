@@ -1,5 +1,6 @@
 package ha.agents.clusterfs;
 
+import ha.model.NodeName;
 import ha.model.system.TextFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -16,9 +17,64 @@ import java.util.SortedMap;
  *
  * @param system root of the machine's file systems
  */
-record O2cbKernel(Path system) {
+public record O2cbKernel(Path system) {
   private static final String CONFIGFS = "sys/kernel/config";
   private static final String STACK = "sys/fs/ocfs2/cluster_stack";
+
+  /** The name of this stack. */
+  static final String OWN = "o2cb";
+
+  /** What an operator does about a stack that is not there. */
+  private static final String WAY_OUT =
+      "start a resource of agent o2cb on this node first (a clone, ordered before this one)";
+
+  /**
+   * What a file system lacks that was made for {@code stack}; empty if it can be mounted.
+   *
+   * @param cluster that it was made for; empty if it does not say
+   * @throws IOException if the kernel's state cannot be read
+   */
+  public Optional<String> missing(String stack, Optional<String> cluster, NodeName self)
+      throws IOException {
+
+    String running = stack();
+    if (running.isEmpty()) {
+      return Optional.of("the cluster stack of OCFS2 is not loaded; " + WAY_OUT);
+    }
+    if (!running.equals(stack)) {
+      return Optional.of(
+          "the file system was made for the cluster stack '"
+              + stack
+              + "', and OCFS2 on this node uses '"
+              + running
+              + "'");
+    }
+    return stack.equals(OWN) ? offline(cluster, self) : Optional.empty();
+  }
+
+  private Optional<String> offline(Optional<String> cluster, NodeName self) throws IOException {
+    List<String> registered = registered();
+    if (registered.isEmpty()) {
+      return Optional.of(
+          "no cluster of O2CB is online, the file system wants '"
+              + cluster.orElse("any")
+              + "'; "
+              + WAY_OUT);
+    }
+    String online = registered.getFirst();
+    if (cluster.isPresent() && !registered.contains(cluster.get())) {
+      return Optional.of(
+          "the file system was made for the cluster '"
+              + cluster.get()
+              + "', and the one that is online is '"
+              + online
+              + "'; name it so in /etc/ocfs2/cluster.conf, or see tunefs.ocfs2"
+              + " --update-cluster-stack");
+    }
+    return nodes(online).contains(self.value())
+        ? Optional.empty()
+        : Optional.of("cluster '" + online + "' of O2CB does not have this node, '" + self + "'");
+  }
 
   /** Whether configfs is mounted where it belongs. */
   boolean hasConfigfs() throws IOException {
@@ -42,21 +98,20 @@ record O2cbKernel(Path system) {
 
   /** Names of the clusters that are registered; there can be one. */
   List<String> registered() throws IOException {
-    return hasNodeManager() ? entries(clusters()) : List.of();
+    return entries(clusters());
   }
 
   /** Names of the nodes of a cluster. */
   List<String> nodes(String name) throws IOException {
-    Path nodes = cluster(name).resolve("node");
-    return Files.isDirectory(nodes) ? entries(nodes) : List.of();
+    return entries(cluster(name).resolve("node"));
   }
 
   /** Disks that this node beats on: one for each file system that is mounted. */
   List<String> regions(String name) throws IOException {
     Path heartbeat = cluster(name).resolve("heartbeat");
-    return Files.isDirectory(heartbeat)
-        ? entries(heartbeat).stream().filter(e -> Files.isDirectory(heartbeat.resolve(e))).toList()
-        : List.of();
+    return entries(heartbeat).stream()
+        .filter(e -> Files.isDirectory(heartbeat.resolve(e)))
+        .toList();
   }
 
   /**
@@ -99,8 +154,14 @@ record O2cbKernel(Path system) {
         : OptionalInt.empty();
   }
 
-  /** The regions of one device, where each file system has its own. */
-  List<String> localRegionsOf(String device) throws IOException {
+  /**
+   * Heartbeat regions that the kernel keeps for a device alone, by their UUIDs. A global heartbeat
+   * goes on without file systems and is none.
+   *
+   * @param device its last name, {@code drbd0}
+   * @throws IOException if the kernel's state cannot be read
+   */
+  public List<String> localRegionsOf(String device) throws IOException {
     List<String> found = new ArrayList<>();
     for (String cluster : registered()) {
       if (setting(cluster, "heartbeat/mode").filter("global"::equals).isPresent()) {
@@ -156,7 +217,11 @@ record O2cbKernel(Path system) {
     }
   }
 
-  private static List<String> entries(Path directory) throws IOException {
+  /** The names in a directory of the kernel, which is missing where its module is. */
+  static List<String> entries(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
     List<String> names = new ArrayList<>();
     try (DirectoryStream<Path> all = Files.newDirectoryStream(directory)) {
       all.forEach(entry -> names.add(entry.getFileName().toString()));

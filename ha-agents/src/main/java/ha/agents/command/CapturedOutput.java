@@ -29,12 +29,13 @@ final class CapturedOutput {
 
   /** All of it, or both ends with a line between them that says how much is left out. */
   String text() {
-    String first = new String(head, 0, headLength, StandardCharsets.UTF_8);
     if (tailWritten <= tail.length) {
-      return first.isEmpty() || tailWritten == 0
-          ? first + new String(tail, 0, (int) tailWritten, StandardCharsets.UTF_8)
-          : joined();
+      // Decoded as one, so that no character is cut where head and tail meet.
+      byte[] all = Arrays.copyOf(head, headLength + (int) tailWritten);
+      System.arraycopy(tail, 0, all, headLength, (int) tailWritten);
+      return new String(all, StandardCharsets.UTF_8);
     }
+    String first = new String(head, 0, headLength, StandardCharsets.UTF_8);
     int split = (int) (tailWritten % tail.length);
     byte[] last = Arrays.copyOfRange(tail, split, split + tail.length);
     System.arraycopy(tail, 0, last, tail.length - split, split);
@@ -44,12 +45,5 @@ final class CapturedOutput {
         + (tailWritten - tail.length)
         + " bytes left out ...]\n"
         + new String(last, StandardCharsets.UTF_8);
-  }
-
-  /** Decoded as one, so that no character is cut where head and tail meet. */
-  private String joined() {
-    byte[] all = Arrays.copyOf(head, headLength + (int) tailWritten);
-    System.arraycopy(tail, 0, all, headLength, (int) tailWritten);
-    return new String(all, StandardCharsets.UTF_8);
   }
 }

@@ -40,21 +40,17 @@ public final class ProcFs {
     try {
       return new Found.There(read(pid));
     } catch (NoSuchFileException e) {
-      return exists(pid)
+      return Signals.exists(pid)
           ? new Found.Unreadable("process " + pid + " exists, but " + root + " does not show it")
           : sane();
     } catch (IOException e) {
       // A process that ends while its file is read gives ESRCH, which has no exception of its own.
-      return exists(pid)
+      return Signals.exists(pid)
           ? new Found.Unreadable(root + "/" + pid + "/stat: " + e.getMessage())
           : sane();
     } catch (IllegalArgumentException e) {
       return new Found.Unreadable(root + "/" + pid + "/stat: " + e.getMessage());
     }
-  }
-
-  private static boolean exists(long pid) {
-    return Signals.exists(pid);
   }
 
   /** Gone, unless the whole file system is not what it should be. */

@@ -9,15 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What keeps a device open, for messages. */
-final class DeviceHolders {
+record DeviceHolders(Path system) {
   /** Registered for DRBD in the kernel's list of devices. */
   private static final int MAJOR = 147;
-
-  private final Path system;
-
-  DeviceHolders(Path system) {
-    this.system = system;
-  }
 
   /** "; it is in use: mounted on /srv/xen", or empty if nothing was found. */
   String sentence(DrbdState state) {

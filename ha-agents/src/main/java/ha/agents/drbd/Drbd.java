@@ -3,7 +3,7 @@ package ha.agents.drbd;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Failed;
-import ha.agents.AgentResult.Kind;
+import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.Unknown;
 import ha.agents.ToolRun;
 import ha.agents.ToolRun.Answer;
@@ -34,35 +34,34 @@ final class Drbd {
   }
 
   /** What a look at the kernel found. */
-  sealed interface Seen {
+  sealed interface Found {
     /** It is configured. */
-    record There(DrbdState state) implements Seen {}
+    record There(DrbdState state) implements Found {}
 
     /** It is certainly not configured. */
-    record Absent() implements Seen {}
+    record Absent() implements Found {}
 
     /** It cannot be told. */
-    record Unclear(AgentResult result) implements Seen {}
+    record Unclear(AgentResult result) implements Found {}
+
+    static Found unknown(String reason) {
+      return new Unclear(new Unknown(reason));
+    }
   }
 
-  Seen look() throws InterruptedException {
+  Found look() throws InterruptedException {
     if (!Files.exists(module)) {
       // Without the module there is no resource, and looking must not load it.
-      return new Seen.Absent();
+      return new Found.Absent();
     }
     Answer answer = tools.readWithin(LOOK, List.of("drbdsetup", "events2", "--now", "all"));
     return switch (answer) {
       case Answer.Lost lost when lost.result() instanceof Failed failed ->
-          new Seen.Unclear(new Unknown("the DRBD module is loaded, but " + failed.reason()));
-      case Answer.Lost lost -> new Seen.Unclear(lost.result());
+          Found.unknown("the DRBD module is loaded, but " + failed.reason());
+      case Answer.Lost lost -> new Found.Unclear(lost.result());
       case Answer.Exited exited when !exited.ok() ->
-          new Seen.Unclear(new Unknown(exited.words("drbdsetup events2")));
-      case Answer.Exited exited ->
-          switch (Events2.read(resource, exited.output())) {
-            case Events2.Reading.Configured c -> new Seen.There(c.state());
-            case Events2.Reading.Absent a -> new Seen.Absent();
-            case Events2.Reading.Incomplete i -> new Seen.Unclear(new Unknown(i.reason()));
-          };
+          Found.unknown(exited.words("drbdsetup events2"));
+      case Answer.Exited exited -> Events2.read(resource, exited.output());
     };
   }
 
@@ -74,49 +73,44 @@ final class Drbd {
     if (configuration.isEmpty()) {
       Answer answer = tools.readWithin(DUMP, List.of("drbdadm", "dump", resource, "--verbose"));
       configuration =
-          Optional.of(
-              answer instanceof Answer.Exited exited && exited.ok()
-                  ? Configuration.read(exited.output())
-                  : Configuration.UNKNOWN);
+          Optional.of(answer.written().map(Configuration::read).orElse(Configuration.UNKNOWN));
     }
     return configuration.get();
   }
 
-  /** Loads the kernel's module; empty if it is there. */
-  Optional<AgentResult> load() throws InterruptedException {
+  /** Loads the kernel's module, unless it is there. */
+  AgentResult load() throws InterruptedException {
     return Files.exists(module)
-        ? Optional.empty()
-        : failure("modprobe drbd", tools.change("modprobe", "drbd"));
+        ? AgentResult.OK
+        : result("modprobe drbd", tools.change("modprobe", "drbd"));
   }
 
-  /** Runs {@code drbdadm COMMAND RESOURCE}; empty if it succeeded. */
-  Optional<AgentResult> admin(String command) throws InterruptedException {
-    return failure("drbdadm " + command, tools.change("drbdadm", command, resource));
+  /** Runs {@code drbdadm COMMAND RESOURCE}. */
+  AgentResult admin(String command) throws InterruptedException {
+    return result("drbdadm " + command, tools.change("drbdadm", command, resource));
   }
 
   /** Removes the resource from the kernel; needs no configuration. */
-  Optional<AgentResult> down() throws InterruptedException {
-    return failure("drbdsetup down", tools.change("drbdsetup", "down", resource));
+  AgentResult down() throws InterruptedException {
+    return result("drbdsetup down", tools.change("drbdsetup", "down", resource));
   }
 
   /** To unpromoted; by {@code drbdsetup} where the configuration does not know it any more. */
-  Optional<AgentResult> secondary(DrbdState state) throws InterruptedException {
-    Optional<AgentResult> problem = admin("secondary");
-    if (problem.isEmpty() || !isUnconfigured(problem.get())) {
-      return problem;
+  AgentResult secondary(DrbdState state) throws InterruptedException {
+    AgentResult result = admin("secondary");
+    if (!isUnconfigured(result)) {
+      return result;
     }
-    Answer byName = tools.change("drbdsetup", "secondary", resource);
-    if (byName instanceof Answer.Exited exited && exited.ok()) {
-      return Optional.empty();
-    }
-    for (DrbdState.Volume volume : state.volumes()) {
-      Answer byMinor = tools.change("drbdsetup", "secondary", Integer.toString(volume.minor()));
-      Optional<AgentResult> failed = failure("drbdsetup secondary", byMinor);
-      if (failed.isPresent()) {
-        return failed;
+    if (tools.change("drbdsetup", "secondary", resource).written().isEmpty()) {
+      for (DrbdState.Volume volume : state.volumes()) {
+        Answer answer = tools.change("drbdsetup", "secondary", Integer.toString(volume.minor()));
+        AgentResult byMinor = result("drbdsetup secondary", answer);
+        if (!(byMinor instanceof Ok)) {
+          return byMinor;
+        }
       }
     }
-    return Optional.empty();
+    return AgentResult.OK;
   }
 
   /** Whether drbdadm failed because its configuration lacks the resource. */
@@ -132,26 +126,23 @@ final class Drbd {
    */
   Optional<String> generation() throws InterruptedException {
     Answer answer = tools.readWithin(GENERATION, List.of("drbdadm", "get-gi", resource));
-    if (answer instanceof Answer.Exited exited && exited.ok()) {
-      List<String> ids =
-          UUID.matcher(exited.output()).results().map(MatchResult::group).limit(2).toList();
-      return ids.size() == 2
-          ? Optional.of(plain(ids.get(0)) + "," + plain(ids.get(1)))
-          : Optional.empty();
-    }
-    return Optional.empty();
+    List<String> ids =
+        UUID.matcher(answer.written().orElse("")).results().map(MatchResult::group).toList();
+    return ids.size() < 2
+        ? Optional.empty()
+        : Optional.of(plain(ids.get(0)) + "," + plain(ids.get(1)));
   }
 
   private static String plain(String id) {
     return String.format("%016X", Long.parseUnsignedLong(id, 16) & ~1L);
   }
 
-  private static Optional<AgentResult> failure(String what, Answer answer) {
+  private static AgentResult result(String what, Answer answer) {
     return answer instanceof Answer.Exited exited
             && !exited.ok()
             && exited.output().contains("not defined in your config")
-        ? Optional.of(new Failed(Kind.INVALID_PARAMETER, exited.words(what)))
-        : answer.problem(what);
+        ? AgentResult.invalid(exited.words(what))
+        : answer.result(what);
   }
 
   ToolRun tools() {

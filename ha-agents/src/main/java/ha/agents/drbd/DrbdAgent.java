@@ -16,7 +16,7 @@ import ha.agents.Watch;
 import ha.agents.WrongParameter;
 import ha.agents.command.Command;
 import ha.agents.command.Following;
-import ha.agents.drbd.Drbd.Seen;
+import ha.agents.drbd.Drbd.Found;
 import ha.model.snapshot.Standing;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,9 +49,7 @@ public final class DrbdAgent implements ResourceAgent {
   @Override
   public AgentResult validate(AgentCall call) throws InterruptedException {
     WrongParameter.refuse(DrbdParameters.problem(call));
-    return drbd(call, DrbdParameters.resource(call).orElseThrow())
-        .admin("dump")
-        .orElse(AgentResult.OK);
+    return drbd(call, DrbdParameters.resource(call).orElseThrow()).admin("dump");
   }
 
   @Override
@@ -74,13 +72,13 @@ public final class DrbdAgent implements ResourceAgent {
     // Before the look: a replica that is seen in sync then is so after what was declared of it.
     Facts facts = settings.cluster().facts();
     return switch (drbd.look()) {
-      case Seen.Unclear unclear -> unclear.result();
-      case Seen.Absent absent -> {
+      case Found.Unclear unclear -> unclear.result();
+      case Found.Absent absent -> {
         Report.gone(call);
         yield AgentResult.NOT_RUNNING;
       }
-      case Seen.There there -> {
-        report(call, drbd, facts, there.state());
+      case Found.There there -> {
+        new Report(call, drbd, facts).publish(there.state());
         writingAlone.see(call, drbd, facts, there.state());
         yield role(there.state());
       }
@@ -123,24 +121,24 @@ public final class DrbdAgent implements ResourceAgent {
     WrongParameter.refuse(DrbdParameters.problem(call));
     String resource = DrbdParameters.resource(call).orElseThrow();
     Drbd drbd = drbd(call, resource);
-    Optional<AgentResult> loaded = drbd.load();
-    if (loaded.isPresent()) {
-      return loaded.get();
+    AgentResult loaded = drbd.load();
+    if (!(loaded instanceof Ok)) {
+      return loaded;
     }
     return switch (drbd.look()) {
-      case Seen.Unclear unclear -> unclear.result();
-      case Seen.There there when there.state().isPrimary() ->
+      case Found.Unclear unclear -> unclear.result();
+      case Found.There there when there.state().isPrimary() ->
           AgentResult.failed(resource + " runs already, and is promoted");
-      case Seen.There there when !there.state().volumes().isEmpty() && !there.state().isGivenUp() ->
+      case Found.There there
+          when !there.state().volumes().isEmpty() && !there.state().isGivenUp() ->
           started(call, drbd);
-      case Seen.There there -> begun(call, drbd, "adjust");
-      case Seen.Absent absent -> begun(call, drbd, "up");
+      case Found.There there -> begun(call, drbd, "adjust");
+      case Found.Absent absent -> begun(call, drbd, "up");
     };
   }
 
   private AgentResult begun(AgentCall call, Drbd drbd, String command) throws InterruptedException {
-    Optional<AgentResult> problem = drbd.admin(command);
-    return problem.isPresent() ? problem.get() : started(call, drbd);
+    return AgentResult.inOrder(() -> drbd.admin(command), () -> started(call, drbd));
   }
 
   /** Gives the connection a little time, so that a promotion that follows finds the peer. */
@@ -148,20 +146,20 @@ public final class DrbdAgent implements ResourceAgent {
     var end = call.clock().now().plus(DrbdParameters.patience(call));
     while (true) {
       switch (drbd.look()) {
-        case Seen.Unclear unclear -> {
+        case Found.Unclear unclear -> {
           return unclear.result();
         }
-        case Seen.Absent absent -> {
+        case Found.Absent absent -> {
           return AgentResult.failed("drbdadm succeeded, but the kernel does not know the resource");
         }
-        case Seen.There there -> {
+        case Found.There there -> {
           boolean wait =
               !there.state().isConnected()
                   && !there.state().isGivenUp()
                   && expected(call, drbd, there.state())
                   && call.clock().now().before(end);
           if (!wait || !drbd.tools().pause(POLL)) {
-            report(call, drbd, settings.cluster().facts(), there.state());
+            new Report(call, drbd, settings.cluster().facts()).publish(there.state());
             boolean whole = there.state().isInSync();
             return new Ok(!whole, whole ? "" : there.state().ailments());
           }
@@ -186,24 +184,24 @@ public final class DrbdAgent implements ResourceAgent {
     String problem = "";
     while (true) {
       switch (drbd.look()) {
-        case Seen.Unclear unclear -> {
+        case Found.Unclear unclear -> {
           return unclear.result();
         }
-        case Seen.Absent absent -> {
+        case Found.Absent absent -> {
           Report.gone(call);
           return AgentResult.OK;
         }
-        case Seen.There there -> {
+        case Found.There there -> {
           if (!problem.isEmpty() && !drbd.tools().pause(POLL)) {
             return new TimedOut(problem + new DeviceHolders(system).sentence(there.state()));
           }
         }
       }
-      Optional<AgentResult> failed = drbd.down();
-      if (failed.isPresent() && !(failed.get() instanceof Failed)) {
-        return failed.get();
+      AgentResult said = drbd.down();
+      if (isUnanswered(said)) {
+        return said;
       }
-      problem = failed.map(AgentResult::reason).orElse("drbdsetup down has left it there");
+      problem = said instanceof Ok ? "drbdsetup down has left it there" : said.reason();
     }
   }
 
@@ -219,34 +217,34 @@ public final class DrbdAgent implements ResourceAgent {
     String refusal = "";
     while (refusal.isEmpty() || (call.clock().now().before(end) && drbd.tools().pause(POLL))) {
       switch (drbd.look()) {
-        case Seen.Unclear unclear -> {
+        case Found.Unclear unclear -> {
           return unclear.result();
         }
-        case Seen.Absent absent -> {
+        case Found.Absent absent -> {
           return AgentResult.NOT_RUNNING;
         }
-        case Seen.There there when there.state().isPrimary() -> {
+        case Found.There there when there.state().isPrimary() -> {
           monitor(call);
           return AgentResult.OK;
         }
-        case Seen.There there -> {
+        case Found.There there -> {
           DrbdPeers peers = peers(call, drbd, there.state());
           Optional<String> rule =
               PromotionRule.refusal(there.state(), peers)
                   .or(() -> left.refusal(peers.idle(there.state())));
           if (rule.isEmpty()) {
-            Optional<AgentResult> failed = drbd.admin("primary");
-            if (failed.isPresent() && !(failed.get() instanceof Failed)) {
-              return failed.get();
+            AgentResult said = drbd.admin("primary");
+            if (isUnanswered(said)) {
+              return said;
             }
             // However late it is by now: drbdadm waits for the fence-peer handler.
-            if (failed.isEmpty()
-                && drbd.look() instanceof Seen.There after
+            if (said instanceof Ok
+                && drbd.look() instanceof Found.There after
                 && after.state().isPrimary()) {
               monitor(call);
               return AgentResult.OK;
             }
-            rule = failed.map(AgentResult::reason);
+            rule = said instanceof Ok ? Optional.empty() : Optional.of(said.reason());
           }
           refusal = rule.orElse("drbdadm primary succeeded, but the role has not changed");
         }
@@ -266,26 +264,26 @@ public final class DrbdAgent implements ResourceAgent {
     String problem = "";
     while (true) {
       switch (drbd.look()) {
-        case Seen.Unclear unclear -> {
+        case Found.Unclear unclear -> {
           return unclear.result();
         }
-        case Seen.Absent absent -> {
+        case Found.Absent absent -> {
           return AgentResult.NOT_RUNNING;
         }
-        case Seen.There there when !there.state().isPrimary() -> {
+        case Found.There there when !there.state().isPrimary() -> {
           monitor(call);
           return AgentResult.OK;
         }
-        case Seen.There there -> {
+        case Found.There there -> {
           if (!problem.isEmpty() && !drbd.tools().pause(POLL)) {
             return new TimedOut(
                 "not demoted: " + problem + new DeviceHolders(system).sentence(there.state()));
           }
-          Optional<AgentResult> failed = drbd.secondary(there.state());
-          if (failed.isPresent() && !(failed.get() instanceof Failed)) {
-            return failed.get();
+          AgentResult said = drbd.secondary(there.state());
+          if (isUnanswered(said)) {
+            return said;
           }
-          problem = failed.map(AgentResult::reason).orElse("the role has not changed");
+          problem = said instanceof Ok ? "the role has not changed" : said.reason();
         }
       }
     }
@@ -298,13 +296,13 @@ public final class DrbdAgent implements ResourceAgent {
     return AgentResult.OK;
   }
 
-  private Drbd drbd(AgentCall call, String resource) {
-    return new Drbd(call, resource, system);
+  /** A tool that refuses is asked again; one that was killed or cut off is not. */
+  private static boolean isUnanswered(AgentResult said) {
+    return !(said instanceof Ok || said instanceof Failed);
   }
 
-  private static void report(AgentCall call, Drbd drbd, Facts facts, DrbdState state)
-      throws InterruptedException {
-    new Report(call, drbd, facts).publish(state);
+  private Drbd drbd(AgentCall call, String resource) {
+    return new Drbd(call, resource, system);
   }
 
   private DrbdPeers peers(AgentCall call, Drbd drbd, DrbdState state) throws InterruptedException {

@@ -1,6 +1,7 @@
 package ha.agents.drbd;
 
 import ha.agents.command.CommandOutcome;
+import ha.agents.drbd.Drbd.Found;
 import ha.agents.drbd.DrbdState.Connection;
 import ha.agents.drbd.DrbdState.Volume;
 import java.util.ArrayList;
@@ -35,25 +36,13 @@ final class Events2 {
     this.resource = resource;
   }
 
-  /** What was read. */
-  sealed interface Reading {
-    /** The kernel knows the resource. */
-    record Configured(DrbdState state) implements Reading {}
-
-    /** The kernel certainly does not know it. */
-    record Absent() implements Reading {}
-
-    /** The output is not whole, so nothing is known. */
-    record Incomplete(String reason) implements Reading {}
-  }
-
-  static Reading read(String resource, String output) {
+  static Found read(String resource, String output) {
     Events2 events = new Events2(resource);
     try {
       output.lines().forEach(events::line);
       return events.reading();
     } catch (NumberFormatException e) {
-      return new Reading.Incomplete("drbdsetup wrote a number that is none: " + e.getMessage());
+      return Found.unknown("drbdsetup wrote a number that is none: " + e.getMessage());
     }
   }
 
@@ -125,17 +114,17 @@ final class Events2 {
     return values.getOrDefault(key, UNKNOWN);
   }
 
-  private Reading reading() {
+  private Found reading() {
     if (!complete || cut) {
-      return new Reading.Incomplete(
+      return Found.unknown(
           cut
               ? "drbdsetup told of more volumes than can be read at once"
               : "drbdsetup ended before it had told everything");
     }
     if (self.isEmpty()) {
       return volumes.isEmpty() && connections.isEmpty()
-          ? new Reading.Absent()
-          : new Reading.Incomplete("drbdsetup told of parts of " + resource + " only");
+          ? new Found.Absent()
+          : Found.unknown("drbdsetup told of parts of " + resource + " only");
     }
     List<Connection> found = new ArrayList<>();
     connections.forEach((key, values) ->
@@ -147,7 +136,7 @@ final class Events2 {
                 word(values, "role"),
                 peerDisks.getOrDefault(key, List.of()),
                 peerDisks.containsKey(key) && !replicas.contains(key))));
-    return new Reading.Configured(
+    return new Found.There(
         new DrbdState(
             resource, word(self, "role"), self.getOrDefault("suspended", "no"), volumes, found));
   }

@@ -7,7 +7,7 @@ import ha.agents.AgentSettings;
 import ha.agents.ClusterView.Facts;
 import ha.agents.Operation;
 import ha.agents.ResourceAgent;
-import ha.agents.drbd.Drbd.Seen;
+import ha.agents.drbd.Drbd.Found;
 import ha.model.definition.AgentRef;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -17,16 +17,8 @@ import java.util.Optional;
  * has to know as well how the replica is, and when one that was behind has caught up; else it would
  * never be promoted again.
  */
-public final class ReportedReplica implements ResourceAgent {
-  private final ResourceAgent agent;
-  private final AgentSettings settings;
-  private final Path system;
-
-  ReportedReplica(ResourceAgent agent, AgentSettings settings, Path system) {
-    this.agent = agent;
-    this.settings = settings;
-    this.system = system;
-  }
+public record ReportedReplica(ResourceAgent agent, AgentSettings settings, Path system)
+    implements ResourceAgent {
 
   /** {@code agent} itself, unless it is the one for DRBD. */
   public static ResourceAgent of(AgentRef ref, ResourceAgent agent, AgentSettings settings) {
@@ -63,9 +55,9 @@ public final class ReportedReplica implements ResourceAgent {
     if (resource.isPresent()) {
       Drbd drbd = new Drbd(call, resource.get(), system);
       switch (drbd.look()) {
-        case Seen.There there -> new Report(call, drbd, before).publishState(there.state());
-        case Seen.Absent absent -> Report.forgetState(call);
-        case Seen.Unclear unclear -> {}
+        case Found.There there -> new Report(call, drbd, before).publishState(there.state());
+        case Found.Absent absent -> Report.forgetState(call);
+        case Found.Unclear unclear -> {}
       }
     }
     return result;

@@ -2,7 +2,6 @@ package ha.agents.filesystem;
 
 import ha.agents.AgentCall;
 import ha.agents.Tools;
-import ha.agents.command.CommandOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,10 +19,8 @@ final class BlockDevice {
     if (device.startsWith("/")) {
       return Optional.of(Path.of(device)).filter(Files::exists);
     }
-    CommandOutcome outcome = call.run(Tools.command("findfs", device));
-    return outcome instanceof CommandOutcome.Exited exited && exited.code() == 0
-        ? exited.output().lines().findFirst().map(String::strip).map(Path::of)
-        : Optional.empty();
+    String found = Tools.output(call, Tools.command("findfs", device)).known().orElse("");
+    return found.lines().findFirst().map(String::strip).map(Path::of);
   }
 
   /** Major and minor number, as in mountinfo; empty of what is no block device. */

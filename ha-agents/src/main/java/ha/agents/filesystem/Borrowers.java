@@ -15,16 +15,8 @@ import java.util.Optional;
  * What the kernel itself has made of files of a file system, and what keeps it busy without any
  * process: loop devices, which may be mounted in turn wherever that is, and swap files.
  */
-final class Borrowers {
+record Borrowers(AgentCall call, Path system) {
   private static final String DELETED = " (deleted)";
-
-  private final AgentCall call;
-  private final Path system;
-
-  Borrowers(AgentCall call, Path system) {
-    this.call = call;
-    this.system = system;
-  }
 
   /** What is mounted of a file in {@code mount}; empty if nothing is. */
   Optional<Mount> mounted(Mounts mounts, Mount mount) {

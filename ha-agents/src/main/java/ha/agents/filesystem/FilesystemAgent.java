@@ -17,7 +17,6 @@ import ha.agents.WrongParameter;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.ProcFs;
-import ha.agents.filesystem.Probe.Finding;
 import ha.model.Durations;
 import ha.model.MonoTime;
 import ha.model.ResourceId;
@@ -68,17 +67,15 @@ public final class FilesystemAgent implements ResourceAgent {
     return FilesystemParameters.METADATA;
   }
 
-  /** What is done once the parameters are good and the mounts are known. */
+  /** What is done once the mounts are known. */
   @FunctionalInterface
   private interface Body {
-    AgentResult run(FilesystemParameters parameters, Mounts mounts)
-        throws InterruptedException, IOException;
+    AgentResult run(Mounts mounts) throws InterruptedException, IOException;
   }
 
-  private AgentResult with(AgentCall call, Body body) throws InterruptedException {
-    FilesystemParameters parameters = FilesystemParameters.of(call);
+  private AgentResult withMounts(Body body) throws InterruptedException {
     try {
-      return body.run(parameters, Mounts.seenBy(proc.resolve("self")));
+      return body.run(Mounts.seenBy(proc.resolve("self")));
     } catch (IOException e) {
       return new Unknown("it cannot be seen what is mounted: " + e.getMessage());
     }
@@ -86,51 +83,53 @@ public final class FilesystemAgent implements ResourceAgent {
 
   @Override
   public AgentResult start(AgentCall call) throws InterruptedException {
-    return with(
-        call,
-        (p, mounts) -> {
-          Path directory = real(p.directory(), mounts);
-          Optional<Mount> mount = mounts.at(directory);
-          if (mount.isPresent()) {
-            return judge(call, p, mounts, mount.get());
-          }
-          Optional<AgentResult> refusal = refusal(call, p, mounts);
-          return refusal.isPresent() ? refusal.get() : mount(call, p, directory);
-        });
+    FilesystemParameters p = FilesystemParameters.of(call);
+    return withMounts(mounts -> {
+      Path directory = real(p.directory(), mounts);
+      Optional<Mount> mount = mounts.at(directory);
+      if (mount.isPresent()) {
+        return judge(call, p, mounts, mount.get());
+      }
+      AgentResult free = free(call, p, mounts);
+      return free instanceof Ok ? mount(call, p, directory) : free;
+    });
   }
 
-  private Optional<AgentResult> refusal(AgentCall call, FilesystemParameters p, Mounts mounts)
+  /** Whether the device may be mounted. */
+  private AgentResult free(AgentCall call, FilesystemParameters p, Mounts mounts)
       throws InterruptedException {
     if (!p.onBlockDevice()) {
-      return missing(call, p, p.device());
+      return mountable(call, p, p.device());
     }
     Optional<Path> file = BlockDevice.find(call, p.device());
     if (file.isEmpty()) {
-      return Optional.of(
-          new Failed(Kind.NOT_INSTALLED, "there is no device " + p.device() + " on this node"));
+      return noDevice(p);
     }
     Optional<String> number = BlockDevice.number(file.get());
     List<Mount> already =
         mounts.all().stream().filter(m -> number.filter(n -> isSame(n, m, p)).isPresent()).toList();
     return already.isEmpty() || p.shared()
-        ? missing(call, p, file.get().toString())
-        : Optional.of(
-            AgentResult.failed(
-                "the device is mounted already: " + already.getFirst() + "; unmount that first"));
+        ? mountable(call, p, file.get().toString())
+        : AgentResult.failed(
+            "the device is mounted already: " + already.getFirst() + "; unmount that first");
+  }
+
+  private static AgentResult noDevice(FilesystemParameters p) {
+    return new Failed(Kind.NOT_INSTALLED, "there is no device " + p.device() + " on this node");
   }
 
   /**
-   * What a kind of file system stands on and is not there; empty if nothing is known to be missing.
+   * Success unless something is known to be missing that a kind of file system stands on.
    *
    * @param device the file of the device where there is one, else as the parameters name it
    */
-  private Optional<AgentResult> missing(AgentCall call, FilesystemParameters p, String device)
+  private AgentResult mountable(AgentCall call, FilesystemParameters p, String device)
       throws InterruptedException {
     return switch (p.type()) {
-      case "ocfs2" -> Ocfs2.missing(call, device, system);
-      case "gfs2" -> Gfs2.missing(call, device, p.optionList(), system);
-      case String type when Nfs.isType(type) -> Nfs.missing(call, p, system);
-      case String other -> Optional.empty();
+      case "ocfs2" -> Ocfs2.mountable(call, device, system);
+      case "gfs2" -> Gfs2.mountable(call, device, p.optionList(), system);
+      case String type when Nfs.isType(type) -> Nfs.mountable(call, p, system);
+      case String other -> AgentResult.OK;
     };
   }
 
@@ -181,26 +180,20 @@ public final class FilesystemAgent implements ResourceAgent {
   @Override
   public AgentResult monitor(AgentCall call) throws InterruptedException {
     if (call.parameter("device").isEmpty()) {
-      return look(call);
+      return withMounts(mounts -> look(call, mounts));
     }
-    return with(
-        call,
-        (p, mounts) -> {
-          Optional<Mount> mount = mounts.at(real(p.directory(), mounts));
-          return mount.isEmpty() ? gone(call, mounts) : judge(call, p, mounts, mount.get());
-        });
+    FilesystemParameters p = FilesystemParameters.of(call);
+    return withMounts(mounts -> {
+      Optional<Mount> mount = mounts.at(real(p.directory(), mounts));
+      return mount.isEmpty() ? gone(call, mounts) : judge(call, p, mounts, mount.get());
+    });
   }
 
   /** All that can be told when nothing but the directory is known. */
-  private AgentResult look(AgentCall call) throws InterruptedException {
-    try {
-      Mounts mounts = Mounts.seenBy(proc.resolve("self"));
-      Optional<Mount> mount = mounts.at(real(directory(call), mounts));
-      mount.ifPresent(leftovers(call)::saw);
-      return mount.isPresent() ? AgentResult.OK : gone(call, mounts);
-    } catch (IOException e) {
-      return new Unknown("it cannot be seen what is mounted: " + e.getMessage());
-    }
+  private AgentResult look(AgentCall call, Mounts mounts) throws IOException, InterruptedException {
+    Optional<Mount> mount = mounts.at(real(directory(call), mounts));
+    mount.ifPresent(leftovers(call)::saw);
+    return mount.isPresent() ? AgentResult.OK : gone(call, mounts);
   }
 
   /** Not mounted there; but what is only out of sight is not stopped. */
@@ -262,27 +255,24 @@ public final class FilesystemAgent implements ResourceAgent {
               + " no node has it mounted");
     }
     MonoTime began = call.clock().now();
-    return switch (new Probe(call, p, probing).run(mount)) {
-      case Finding.Answers a -> {
-        silentSince.remove(call.resource());
-        yield AgentResult.OK;
-      }
-      case Finding.Fails fails -> fails.result();
-      case Finding.Silent silent -> {
-        if (!p.patience(mount).isZero() && isSomebodyMissing()) {
-          // However long that takes: what is held back goes on once the missing one is known to be
-          // off.
-          silentSince.remove(call.resource());
-          yield new Ok(true, silent.reason() + "; it waits until a lost node is known to be off");
-        }
-        MonoTime earlier = silentSince.putIfAbsent(call.resource(), began);
-        Duration lasted = call.clock().now().since(earlier == null ? began : earlier);
-        // To restart it would not help: it waits until the cluster is sure of a lost node.
-        yield lasted.compareTo(p.patience(mount)) < 0
-            ? new Ok(true, silent.reason() + "; silent for " + Durations.rounded(lasted))
-            : AgentResult.failed(silent.reason());
-      }
-    };
+    AgentResult probed = new Probe(call, p, probing).run(mount);
+    if (probed.equals(AgentResult.OK)) {
+      silentSince.remove(call.resource());
+    }
+    if (!(probed instanceof Ok silent && silent.degraded())) {
+      return probed;
+    }
+    if (!p.patience(mount).isZero() && isSomebodyMissing()) {
+      // However long that takes: what is held back goes on once the missing one is known to be off.
+      silentSince.remove(call.resource());
+      return new Ok(true, silent.reason() + "; it waits until a lost node is known to be off");
+    }
+    MonoTime earlier = silentSince.putIfAbsent(call.resource(), began);
+    Duration lasted = call.clock().now().since(earlier == null ? began : earlier);
+    // To restart it would not help: it waits until the cluster is sure of a lost node.
+    return lasted.compareTo(p.patience(mount)) < 0
+        ? new Ok(true, silent.reason() + "; silent for " + Durations.rounded(lasted))
+        : AgentResult.failed(silent.reason());
   }
 
   /** Whether a node is lost, or so many that nobody leads. */
@@ -364,12 +354,10 @@ public final class FilesystemAgent implements ResourceAgent {
 
   @Override
   public AgentResult validate(AgentCall call) throws InterruptedException {
-    return with(
-        call,
-        (p, mounts) ->
-            p.onBlockDevice() && BlockDevice.find(call, p.device()).isEmpty()
-                ? new Failed(
-                    Kind.NOT_INSTALLED, "there is no device " + p.device() + " on this node")
-                : AgentResult.OK);
+    FilesystemParameters p = FilesystemParameters.of(call);
+    return withMounts(mounts ->
+        p.onBlockDevice() && BlockDevice.find(call, p.device()).isEmpty()
+            ? noDevice(p)
+            : AgentResult.OK);
   }
 }

@@ -2,8 +2,8 @@ package ha.agents.filesystem;
 
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
-import ha.agents.clusterfs.DlmReady;
-import ha.agents.filesystem.DiskHead.Head;
+import ha.agents.Seen;
+import ha.agents.clusterfs.DlmAgent;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.file.DirectoryIteratorException;
@@ -55,28 +55,24 @@ final class Gfs2 {
     }
   }
 
-  static Optional<Volume> volume(Head.Bytes head) {
+  static Optional<Volume> volume(DiskHead head) {
     head.all().order(ByteOrder.BIG_ENDIAN);
     return head.has(0, LENGTH - 32) && head.all().getInt(0) == MAGIC
         ? Optional.of(new Volume(head.text(PROTOCOL, FIELD), head.text(TABLE, FIELD)))
         : Optional.empty();
   }
 
-  /** What is missing before {@code device} can be mounted; empty if nothing is. */
-  static Optional<AgentResult> missing(
-      AgentCall call, String device, List<String> options, Path system)
+  /** Whether all is there that {@code device} needs to be mounted. */
+  static AgentResult mountable(AgentCall call, String device, List<String> options, Path system)
       throws InterruptedException {
-    Head head = DiskHead.read(call, device, SUPERBLOCK, LENGTH);
-    if (head instanceof Head.Unreadable unreadable) {
-      return Optional.of(unreadable.why());
-    }
-    Optional<Volume> volume = volume((Head.Bytes) head).map(v -> v.with(options));
+    Seen<DiskHead> head = DiskHead.read(call, device, SUPERBLOCK, LENGTH);
+    Optional<Volume> volume = head.known().flatMap(Gfs2::volume).map(v -> v.with(options));
     if (volume.isEmpty()) {
-      return Optional.of(AgentResult.failed("there is no GFS2 file system on " + device));
+      return head.then(other -> AgentResult.failed("there is no GFS2 file system on " + device));
     }
     return volume.get().protocol().equals(DISTRIBUTED)
-        ? new DlmReady(system).missing(call, volume.get().cluster())
-        : Optional.empty();
+        ? new DlmAgent(system).givesLocks(call, volume.get().cluster())
+        : AgentResult.OK;
   }
 
   /** Whether the kernel has given the mounted file system up. */

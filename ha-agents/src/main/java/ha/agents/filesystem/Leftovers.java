@@ -3,7 +3,7 @@ package ha.agents.filesystem;
 import ha.agents.AgentCall;
 import ha.agents.ResourceNotes;
 import ha.agents.ToolRun;
-import ha.agents.clusterfs.O2cbOnline;
+import ha.agents.clusterfs.O2cbKernel;
 import ha.agents.command.ProcFs;
 import ha.agents.command.ProcessView;
 import java.io.IOException;
@@ -239,7 +239,7 @@ final class Leftovers {
   /** A region that is left keeps the device in use, and this node beating on it. */
   private Optional<String> heartbeat(Mounts mounts) throws IOException, InterruptedException {
     for (Map.Entry<String, String> device : beating.entrySet()) {
-      List<String> regions = new O2cbOnline(system).regionsOf(device.getValue());
+      List<String> regions = new O2cbKernel(system).localRegionsOf(device.getValue());
       // Another mount of it needs the region.
       if (!regions.isEmpty() && mounts.ofDevice(device.getKey()).isEmpty()) {
         new ToolRun(call).change("ocfs2_hb_ctl", "-K", "-u", regions.getFirst());
@@ -250,7 +250,7 @@ final class Leftovers {
     return Optional.empty();
   }
 
-  private static String words(List<?> things) {
+  static String words(List<?> things) {
     return String.join("; ", things.stream().map(Object::toString).toList());
   }
 }

@@ -65,37 +65,35 @@ final class Nfs {
         .findFirst();
   }
 
-  /** What is missing before it can be mounted; waits for the server as long as there is time. */
-  static Optional<AgentResult> missing(AgentCall call, FilesystemParameters p, Path system)
+  /** Whether it can be mounted; waits for the server as long as there is time. */
+  static AgentResult mountable(AgentCall call, FilesystemParameters p, Path system)
       throws InterruptedException {
     String helper = "mount." + p.type();
     if (!Files.exists(system.resolve("sbin").resolve(helper))
         && !Files.exists(system.resolve("usr/sbin").resolve(helper))) {
-      return Optional.of(
-          new Failed(
-              Kind.NOT_INSTALLED, "there is no " + helper + " on this node; install nfs-common"));
+      return new Failed(
+          Kind.NOT_INSTALLED, "there is no " + helper + " on this node; install nfs-common");
     }
     Optional<InetSocketAddress> server = server(p.device(), p.optionList());
     if (server.isEmpty()) {
-      return Optional.empty();
+      return AgentResult.OK;
     }
     Pause pause = new Pause();
     while (true) {
       Optional<String> problem = knock(server.get(), call.remaining());
       if (problem.isEmpty()) {
-        return Optional.empty();
+        return AgentResult.OK;
       }
       if (call.remaining().compareTo(RESERVED) <= 0) {
-        return Optional.of(
-            AgentResult.failed(
-                "the NFS server "
-                    + server.get().getHostString()
-                    + " did not answer on port "
-                    + server.get().getPort()
-                    + " within "
-                    + Durations.rounded(call.timeout())
-                    + ": "
-                    + problem.get()));
+        return AgentResult.failed(
+            "the NFS server "
+                + server.get().getHostString()
+                + " did not answer on port "
+                + server.get().getPort()
+                + " within "
+                + Durations.rounded(call.timeout())
+                + ": "
+                + problem.get());
       }
       pause.rest(call.remaining().minus(RESERVED));
     }

@@ -3,9 +3,9 @@ package ha.agents.filesystem;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Unknown;
-import ha.agents.clusterfs.DlmReady;
-import ha.agents.clusterfs.O2cbOnline;
-import ha.agents.filesystem.DiskHead.Head;
+import ha.agents.Seen;
+import ha.agents.clusterfs.DlmAgent;
+import ha.agents.clusterfs.O2cbKernel;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ final class Ocfs2 {
   record Volume(boolean local, String stack, Optional<String> cluster) {}
 
   /** Reads {@code head}, which begins at byte 1024 of the disk. */
-  static Optional<Volume> volume(Head.Bytes head) {
+  static Optional<Volume> volume(DiskHead head) {
     head.all().order(ByteOrder.LITTLE_ENDIAN);
     for (int size = FIRST; size <= LAST; size *= 2) {
       int at = size - FIRST;
@@ -62,7 +62,7 @@ final class Ocfs2 {
     return Optional.empty();
   }
 
-  private static Volume volume(Head.Bytes head, int at) {
+  private static Volume volume(DiskHead head, int at) {
     int features = head.all().getInt(at + INCOMPATIBLE);
     boolean named = (features & (OTHER_STACK | NAMED_CLUSTER)) != 0;
     String stack = named ? head.text(at + STACK, 4) : "";
@@ -73,32 +73,29 @@ final class Ocfs2 {
         Optional.of(cluster).filter(c -> !c.isEmpty()));
   }
 
-  /** What is missing before {@code device} can be mounted; empty if nothing is. */
-  static Optional<AgentResult> missing(AgentCall call, String device, Path system)
+  /** Whether all is there that {@code device} needs to be mounted. */
+  static AgentResult mountable(AgentCall call, String device, Path system)
       throws InterruptedException {
-    Head head = DiskHead.read(call, device, FIRST, LAST + LENGTH - FIRST);
-    if (head instanceof Head.Unreadable unreadable) {
-      return Optional.of(unreadable.why());
-    }
-    Optional<Volume> read = volume((Head.Bytes) head);
+    Seen<DiskHead> head = DiskHead.read(call, device, FIRST, LAST + LENGTH - FIRST);
+    Optional<Volume> read = head.known().flatMap(Ocfs2::volume);
     if (read.isEmpty()) {
-      return Optional.of(AgentResult.failed("there is no OCFS2 file system on " + device));
+      return head.then(other -> AgentResult.failed("there is no OCFS2 file system on " + device));
     }
     Volume volume = read.get();
     if (volume.local()) {
-      return Optional.empty();
+      return AgentResult.OK;
     }
     try {
-      Optional<String> stack =
-          new O2cbOnline(system).missing(volume.stack(), volume.cluster(), call.node());
-      if (stack.isPresent()) {
-        return stack.map(AgentResult::failed);
+      Optional<String> missing =
+          new O2cbKernel(system).missing(volume.stack(), volume.cluster(), call.node());
+      if (missing.isPresent()) {
+        return AgentResult.failed(missing.get());
       }
     } catch (IOException e) {
-      return Optional.of(new Unknown("the cluster stack of OCFS2 cannot be seen: " + e));
+      return new Unknown("the cluster stack of OCFS2 cannot be seen: " + e);
     }
     return volume.stack().equals("o2cb")
-        ? Optional.empty()
-        : new DlmReady(system).missing(call, volume.cluster());
+        ? AgentResult.OK
+        : new DlmAgent(system).givesLocks(call, volume.cluster());
   }
 }

@@ -2,6 +2,7 @@ package ha.agents.filesystem;
 
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
+import ha.agents.AgentResult.Ok;
 import ha.agents.Tools;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
@@ -17,48 +18,26 @@ import java.util.Optional;
 /**
  * Makes sure that a file system answers, by programs that can be left behind: who asks a dead disk
  * hangs with it.
+ *
+ * @param earlier probes that still wait for an answer
  */
-final class Probe {
+record Probe(AgentCall call, FilesystemParameters parameters, Survivors earlier) {
   private static final String BLOCK = "bs=4096";
 
-  private final AgentCall call;
-  private final FilesystemParameters parameters;
-  private final Survivors earlier;
-
   /**
-   * @param earlier probes that still wait for an answer
-   */
-  Probe(AgentCall call, FilesystemParameters parameters, Survivors earlier) {
-    this.call = call;
-    this.parameters = parameters;
-    this.earlier = earlier;
-  }
-
-  /** What came of it. */
-  sealed interface Finding {
-    /** It answers. */
-    record Answers() implements Finding {}
-
-    /** Nothing came in time; it may only be waiting for something. */
-    record Silent(String reason) implements Finding {}
-
-    /** It answers with an error, or cannot be asked. */
-    record Fails(AgentResult result) implements Finding {}
-  }
-
-  /**
-   * Reads or writes, as the parameters say.
+   * Reads or writes, as the parameters say. Degraded is what did not answer in time: it may only be
+   * waiting for something.
    *
    * @throws IOException if it cannot be seen whether earlier probes still wait
    */
-  Finding run(Mount mount) throws InterruptedException, IOException {
+  AgentResult run(Mount mount) throws InterruptedException, IOException {
     for (Command command : commands(mount)) {
-      Finding finding = run(command);
-      if (!(finding instanceof Finding.Answers)) {
-        return finding;
+      AgentResult result = run(command);
+      if (!result.equals(AgentResult.OK)) {
+        return result;
       }
     }
-    return new Finding.Answers();
+    return AgentResult.OK;
   }
 
   /** The file that a write probe leaves in the file system, one for each node. */
@@ -96,11 +75,12 @@ final class Probe {
     return commands;
   }
 
-  private Finding run(Command command) throws InterruptedException, IOException {
+  private AgentResult run(Command command) throws InterruptedException, IOException {
     Optional<String> waiting = earlier.of(call.resource());
     if (waiting.isPresent()) {
       // One more would wait beside them, and could not be ended either.
-      return new Finding.Silent(
+      return new Ok(
+          true,
           parameters.directory() + " still does not answer; waiting for it: " + waiting.get());
     }
     Duration own = parameters.probeTimeout();
@@ -111,18 +91,18 @@ final class Probe {
     return switch (outcome) {
       case CommandOutcome.Exited exited ->
           exited.code() == 0
-              ? new Finding.Answers()
-              : new Finding.Fails(
-                  AgentResult.failed(
-                      parameters.directory() + " does not answer" + Tools.said(exited.output())));
+              ? AgentResult.OK
+              : AgentResult.failed(
+                  parameters.directory() + " does not answer" + Tools.said(exited.output()));
       case CommandOutcome.Expired expired when shorter ->
-          new Finding.Silent(
+          new Ok(
+              true,
               parameters.directory()
                   + " did not answer within "
                   + Durations.rounded(own)
                   + "; "
                   + expired.sentence(own));
-      case CommandOutcome other -> new Finding.Fails(Tools.unfinished(call, command, other));
+      case CommandOutcome other -> Tools.unfinished(call, command, other);
     };
   }
 }

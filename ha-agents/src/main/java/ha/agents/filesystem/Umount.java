@@ -14,7 +14,7 @@ import java.util.List;
  * Runs umount(8) on one directory. Of a network file system each try has a time of its own: a
  * server that is gone is waited for without end.
  */
-final class Umount {
+record Umount(AgentCall call, Path directory) {
   private static final int BUSY_EXIT = 32;
 
   /** Of the whole time, what one try over the network may take. */
@@ -24,14 +24,6 @@ final class Umount {
 
   /** Neither looks at the directory nor asks the server to take note. */
   private static final List<String> BLINDLY = List.of("--no-canonicalize", "--internal-only");
-
-  private final AgentCall call;
-  private final Path directory;
-
-  Umount(AgentCall call, Path directory) {
-    this.call = call;
-    this.directory = directory;
-  }
 
   /** As usual. */
   Attempt plainly() throws InterruptedException {
@@ -59,8 +51,8 @@ final class Umount {
 
   private MonoTime endOfTry() {
     Duration share = call.timeout().dividedBy(TRY_SHARE);
-    MonoTime end = call.clock().now().plus(share.compareTo(LONGEST_TRY) < 0 ? share : LONGEST_TRY);
-    return end.before(call.deadline()) ? end : call.deadline();
+    Duration own = share.compareTo(LONGEST_TRY) < 0 ? share : LONGEST_TRY;
+    return call.clock().now().plus(own).min(call.deadline());
   }
 
   /**

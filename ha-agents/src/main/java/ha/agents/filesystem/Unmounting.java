@@ -70,7 +70,7 @@ final class Unmounting {
         } else if (next.isEmpty()) {
           List<Users.User> users = leftovers.users(mounts).find(call.resource(), force);
           end(users);
-          busy = users.isEmpty() ? "" : "; used by " + words(users);
+          busy = users.isEmpty() ? "" : "; used by " + Leftovers.words(users);
         } else {
           switch (unmount(mounts, next.get())) {
             case Attempt.Failed failed -> {
@@ -163,18 +163,14 @@ final class Unmounting {
     List<Users.User> users = users(mounts, mount);
     end(users);
     if (!below.isEmpty()) {
-      return "other file systems are mounted below it: " + words(below);
+      return "other file systems are mounted below it: " + Leftovers.words(below);
     }
     if (!users.isEmpty()) {
-      return "used by " + words(users);
+      return "used by " + Leftovers.words(users);
     }
     return attempt.why().isEmpty()
         ? "the kernel says that it is busy, and no process uses it: an NFS export, a loop device or"
             + " a swap file may lie on it"
         : attempt.why();
-  }
-
-  private static String words(List<?> things) {
-    return String.join("; ", things.stream().map(Object::toString).toList());
   }
 }

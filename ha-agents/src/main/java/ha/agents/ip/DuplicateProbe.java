@@ -14,16 +14,10 @@ import java.util.Optional;
  * Asks whether somebody else has an IPv4 address, as RFC 5227, section 2.1, does it, in less time:
  * who takes an address over has made sure already that its last owner is off.
  */
-final class DuplicateProbe {
+record DuplicateProbe(MonoClock clock) {
   private static final int PROBES = 3;
   private static final Duration POLL = Duration.ofMillis(5);
   private static final byte[] NOBODY = new byte[4];
-
-  private final MonoClock clock;
-
-  DuplicateProbe(MonoClock clock) {
-    this.clock = clock;
-  }
 
   /**
    * Asks for as long as {@code patience}; the hardware address of who has it, or empty if nobody

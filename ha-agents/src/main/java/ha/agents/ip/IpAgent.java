@@ -6,11 +6,10 @@ import ha.agents.AgentResult;
 import ha.agents.AgentResult.NotRunning;
 import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.TimedOut;
-import ha.agents.Operation;
 import ha.agents.ResourceAgent;
+import ha.agents.Seen;
 import ha.agents.command.MonoClock;
 import ha.agents.command.Pause;
-import ha.agents.ip.IpTool.Answer;
 import ha.model.ResourceId;
 import ha.model.Term;
 import java.io.IOException;
@@ -43,50 +42,27 @@ public final class IpAgent implements ResourceAgent {
     return IpParameters.METADATA;
   }
 
-  /** What is done once the parameters are good and it is known who has the address. */
-  @FunctionalInterface
-  private interface Body {
-    AgentResult run(IpParameters parameters, IpTool ip, List<IpLink> holders)
-        throws InterruptedException;
-  }
-
-  private static AgentResult with(AgentCall call, Body body) throws InterruptedException {
-    IpParameters parameters =
-        call.operation() == Operation.STOP ? IpParameters.toStop(call) : IpParameters.of(call);
-    IpTool ip = new IpTool(call);
-    return switch (ip.holders(parameters.address())) {
-      case Answer.None<List<IpLink>> none -> none.why();
-      case Answer.Known<List<IpLink>> known -> body.run(parameters, ip, known.value());
-    };
-  }
-
   @Override
   public AgentResult start(AgentCall call) throws InterruptedException {
-    return with(
-        call,
-        (p, ip, holders) -> {
-          if (holders.isEmpty()) {
-            return take(call, p, ip);
-          }
-          AgentResult seen = judge(p, holders);
-          return seen instanceof Ok ? finish(call, p, ip, holders.getFirst()) : seen;
-        });
+    IpParameters p = IpParameters.of(call);
+    IpTool ip = new IpTool(call);
+    return ip.holders(p.address())
+        .then(holders ->
+            holders.isEmpty()
+                ? IpPlace.of(p, ip).then(place -> take(call, p, ip, place))
+                : AgentResult.inOrder(
+                    () -> judge(p, holders), () -> finish(call, p, ip, holders.getFirst())));
   }
 
-  private AgentResult take(AgentCall call, IpParameters p, IpTool ip) throws InterruptedException {
-    return switch (IpPlace.of(p, ip)) {
-      case Answer.None<IpPlace> none -> none.why();
-      case Answer.Known<IpPlace> known -> {
-        IpPlace place = known.value();
-        Optional<AgentResult> refusal = refusal(call, p, place.link());
-        if (refusal.isPresent()) {
-          yield refusal.get();
-        }
-        keepNeighboursOf(place.link());
-        AgentResult added = ip.change(place.addition(p));
-        yield added instanceof Ok ? finish(call, p, ip, place.link()) : added;
-      }
-    };
+  private AgentResult take(AgentCall call, IpParameters p, IpTool ip, IpPlace place)
+      throws InterruptedException {
+    AgentResult free = free(call, p, place.link());
+    if (!(free instanceof Ok)) {
+      return free;
+    }
+    keepNeighboursOf(place.link());
+    AgentResult added = ip.change(place.addition(p));
+    return added instanceof Ok ? finish(call, p, ip, place.link()) : added;
   }
 
   /** Else the kernel drops all addresses of a network together with the one that came first. */
@@ -101,28 +77,26 @@ public final class IpAgent implements ResourceAgent {
     }
   }
 
-  private Optional<AgentResult> refusal(AgentCall call, IpParameters p, IpLink link)
+  /** Whether the address may be put on this interface. */
+  private AgentResult free(AgentCall call, IpParameters p, IpLink link)
       throws InterruptedException {
-    Optional<String> broken = broken(p, link);
-    if (broken.isPresent()) {
-      return Optional.of(AgentResult.failed(broken.get()));
-    }
-    Optional<byte[]> hardware = link.hardware();
+    AgentResult works = works(p, link);
+    Optional<byte[]> hardware = works instanceof Ok ? link.hardware() : Optional.empty();
     if (!(p.address() instanceof Inet4Address address)
         || hardware.isEmpty()
         || !p.duplicateCheck().isPositive()) {
-      return Optional.empty();
+      return works;
     }
     if (p.duplicateCheck().compareTo(call.remaining()) > 0) {
-      return Optional.of(new TimedOut("no time left to ask whether somebody has the address"));
+      return new TimedOut("no time left to ask whether somebody has the address");
     }
     try {
       return probe
           .holder(address, hardware.get(), link.number(), p.duplicateCheck())
-          .map(holder -> AgentResult.failed(heldElsewhere(p) + ": " + holder));
+          .<AgentResult>map(holder -> AgentResult.failed(heldElsewhere(p) + ": " + holder))
+          .orElse(AgentResult.OK);
     } catch (IOException e) {
-      return Optional.of(
-          AgentResult.failed("nobody can be asked for the address: " + e.getMessage()));
+      return AgentResult.failed("nobody can be asked for the address: " + e.getMessage());
     }
   }
 
@@ -130,13 +104,13 @@ public final class IpAgent implements ResourceAgent {
     return "another machine has " + p.address().getHostAddress();
   }
 
-  private static Optional<String> broken(IpParameters p, IpLink link) {
+  private static AgentResult works(IpParameters p, IpLink link) {
     if (!link.isUp()) {
-      return Optional.of("interface " + link.called() + " is down");
+      return AgentResult.failed("interface " + link.called() + " is down");
     }
     return p.carrier() && !link.hasCarrier()
-        ? Optional.of("interface " + link.called() + " has no carrier")
-        : Optional.empty();
+        ? AgentResult.failed("interface " + link.called() + " has no carrier")
+        : AgentResult.OK;
   }
 
   /** The address is there: waits until it can be used, sets the routes, tells everybody. */
@@ -162,26 +136,23 @@ public final class IpAgent implements ResourceAgent {
       throws InterruptedException {
     Pause pause = new Pause();
     while (true) {
-      switch (ip.holders(p.address())) {
-        case Answer.None<List<IpLink>> none -> {
-          return none.why();
-        }
-        case Answer.Known<List<IpLink>> known -> {
-          Optional<IpLink.Held> held = known.value().stream().findFirst().flatMap(IpLink::first);
-          if (held.isEmpty()) {
-            return AgentResult.failed("the address vanished from interface " + link.called());
-          }
-          if (held.get().isDuplicate()) {
-            ip.change(removal(p, known.value().getFirst()));
-            return AgentResult.failed(heldElsewhere(p) + ", the kernel found");
-          }
-          if (!held.get().isTentative()) {
-            return AgentResult.OK;
-          }
-          if (!call.remaining().isPositive()) {
-            return new TimedOut("the kernel still looks for others that have the address");
-          }
-        }
+      Seen<List<IpLink>> look = ip.holders(p.address());
+      if (!(look instanceof Seen.Known(List<IpLink> holders))) {
+        return look.problem();
+      }
+      Optional<IpLink.Held> held = holders.stream().findFirst().flatMap(IpLink::first);
+      if (held.isEmpty()) {
+        return AgentResult.failed("the address vanished from interface " + link.called());
+      }
+      if (held.get().isDuplicate()) {
+        ip.change(removal(p, holders.getFirst()));
+        return AgentResult.failed(heldElsewhere(p) + ", the kernel found");
+      }
+      if (!held.get().isTentative()) {
+        return AgentResult.OK;
+      }
+      if (!call.remaining().isPositive()) {
+        return new TimedOut("the kernel still looks for others that have the address");
       }
       pause.rest(call.remaining());
     }
@@ -194,13 +165,11 @@ public final class IpAgent implements ResourceAgent {
     if (p.announcements() == 0) {
       return Optional.empty();
     }
-    return switch (ip.link(name)) {
-      case Answer.None<Optional<IpLink>> none -> Optional.of(none.why().reason());
-      case Answer.Known<Optional<IpLink>> known ->
-          known.value().isEmpty()
-              ? Optional.of("interface " + name + " is gone")
-              : announce(p, known.value().get());
-    };
+    Seen<Optional<IpLink>> look = ip.link(name);
+    if (!(look instanceof Seen.Known(Optional<IpLink> link))) {
+      return Optional.of(look.problem().reason());
+    }
+    return link.isEmpty() ? Optional.of("interface " + name + " is gone") : announce(p, link.get());
   }
 
   private Optional<String> announce(IpParameters p, IpLink link) {
@@ -224,23 +193,22 @@ public final class IpAgent implements ResourceAgent {
 
   @Override
   public AgentResult monitor(AgentCall call) throws InterruptedException {
-    return with(
-        call,
-        (p, ip, holders) -> {
-          if (holders.isEmpty()) {
-            return AgentResult.NOT_RUNNING;
-          }
-          AgentResult seen = judge(p, holders);
-          if (seen instanceof Ok && !call.term().equals(announced.get(call.resource()))) {
-            announce(call, p, ip, holders.getFirst().called())
-                .ifPresent(problem ->
-                    LOG.warn(
-                        "Address {} cannot be announced: {}",
-                        p.address().getHostAddress(),
-                        problem));
-          }
-          return seen;
-        });
+    return look(call, IpParameters.of(call));
+  }
+
+  private AgentResult look(AgentCall call, IpParameters p) throws InterruptedException {
+    IpTool ip = new IpTool(call);
+    Seen<List<IpLink>> look = ip.holders(p.address());
+    if (!(look instanceof Seen.Known(List<IpLink> holders))) {
+      return look.problem();
+    }
+    AgentResult seen = holders.isEmpty() ? AgentResult.NOT_RUNNING : judge(p, holders);
+    if (seen instanceof Ok && !call.term().equals(announced.get(call.resource()))) {
+      String address = p.address().getHostAddress();
+      announce(call, p, ip, holders.getFirst().called())
+          .ifPresent(problem -> LOG.warn("Address {} cannot be announced: {}", address, problem));
+    }
+    return seen;
   }
 
   /** How good it is as it stands; {@code holders} is not empty. */
@@ -258,38 +226,37 @@ public final class IpAgent implements ResourceAgent {
     if (link.first().filter(IpLink.Held::isDuplicate).isPresent()) {
       return AgentResult.failed(heldElsewhere(p) + ", the kernel found");
     }
-    return broken(p, link).<AgentResult>map(AgentResult::failed).orElse(AgentResult.OK);
+    return works(p, link);
   }
 
   @Override
   public AgentResult stop(AgentCall call) throws InterruptedException {
     announced.remove(call.resource());
-    return with(
-        call,
-        (p, ip, holders) -> {
-          announcer.end(p.address());
-          if (holders.isEmpty()) {
-            return AgentResult.OK;
-          }
-          for (IpLink link : holders) {
-            for (IpRoute route : p.routes()) {
-              // One that is gone already is as good as removed; the address is what counts.
-              ip.change(route.words("del", p.address(), link.called()));
-            }
-            AgentResult removed = ip.change(removal(p, link));
-            if (!(removed instanceof Ok)) {
-              return removed;
-            }
-          }
-          return switch (monitor(call)) {
-            case NotRunning gone -> AgentResult.OK;
-            case AgentResult other -> other instanceof Ok ? stillThere(p) : other;
-          };
-        });
-  }
-
-  private static AgentResult stillThere(IpParameters p) {
-    return AgentResult.failed(p.address().getHostAddress() + " is still there");
+    IpParameters p = IpParameters.toStop(call);
+    IpTool ip = new IpTool(call);
+    Seen<List<IpLink>> look = ip.holders(p.address());
+    if (!(look instanceof Seen.Known(List<IpLink> holders))) {
+      return look.problem();
+    }
+    announcer.end(p.address());
+    if (holders.isEmpty()) {
+      return AgentResult.OK;
+    }
+    for (IpLink link : holders) {
+      for (IpRoute route : p.routes()) {
+        // One that is gone already is as good as removed; the address is what counts.
+        ip.change(route.words("del", p.address(), link.called()));
+      }
+      AgentResult removed = ip.change(removal(p, link));
+      if (!(removed instanceof Ok)) {
+        return removed;
+      }
+    }
+    return switch (look(call, p)) {
+      case NotRunning gone -> AgentResult.OK;
+      case Ok there -> AgentResult.failed(p.address().getHostAddress() + " is still there");
+      case AgentResult other -> other;
+    };
   }
 
   private static List<String> removal(IpParameters p, IpLink link) {
@@ -305,9 +272,6 @@ public final class IpAgent implements ResourceAgent {
 
   @Override
   public AgentResult validate(AgentCall call) throws InterruptedException {
-    return switch (IpPlace.of(IpParameters.of(call), new IpTool(call))) {
-      case Answer.None<IpPlace> none -> none.why();
-      case Answer.Known<IpPlace> known -> AgentResult.OK;
-    };
+    return IpPlace.of(IpParameters.of(call), new IpTool(call)).problem();
   }
 }

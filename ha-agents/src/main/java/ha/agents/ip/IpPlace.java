@@ -1,8 +1,7 @@
 package ha.agents.ip;
 
-import ha.agents.AgentResult.Failed;
-import ha.agents.AgentResult.Kind;
-import ha.agents.ip.IpTool.Answer;
+import ha.agents.AgentResult;
+import ha.agents.Seen;
 import java.net.Inet4Address;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,17 +10,14 @@ import java.util.Optional;
 /** Where an address goes: the interface, and how much of the address is its network. */
 record IpPlace(IpLink link, int prefix) {
   /** As the parameters say, or as the networks say that the interfaces are in. */
-  static Answer<IpPlace> of(IpParameters p, IpTool ip) throws InterruptedException {
+  static Seen<IpPlace> of(IpParameters p, IpTool ip) throws InterruptedException {
     if (p.link().isPresent() && p.prefix().isPresent()) {
       return on(ip, p.link().get(), p.prefix().get());
     }
-    return switch (ip.network(p.address())) {
-      case Answer.None<Optional<IpTool.Route>> none -> new Answer.None<>(none.why());
-      case Answer.Known<Optional<IpTool.Route>> known -> guessed(p, ip, known.value());
-    };
+    return ip.network(p.address()).flatMap(network -> guessed(p, ip, network));
   }
 
-  private static Answer<IpPlace> guessed(IpParameters p, IpTool ip, Optional<IpTool.Route> network)
+  private static Seen<IpPlace> guessed(IpParameters p, IpTool ip, Optional<IpTool.Route> network)
       throws InterruptedException {
     int whole = p.address() instanceof Inet4Address ? 32 : 128;
     Optional<Integer> ofNetwork =
@@ -30,9 +26,8 @@ record IpPlace(IpLink link, int prefix) {
             .flatMap(IpTool.Route::length);
     Optional<String> name = p.link().or(() -> network.map(IpTool.Route::device));
     if (name.isEmpty()) {
-      return new Answer.None<>(
-          new Failed(
-              Kind.INVALID_PARAMETER,
+      return new Seen.Unclear<>(
+          AgentResult.invalid(
               "no interface of this node is in the network of "
                   + p.address().getHostAddress()
                   + "; give the parameter 'interface'"));
@@ -40,19 +35,13 @@ record IpPlace(IpLink link, int prefix) {
     return on(ip, name.get(), p.prefix().or(() -> ofNetwork).orElse(whole));
   }
 
-  private static Answer<IpPlace> on(IpTool ip, String name, int prefix)
-      throws InterruptedException {
-    return switch (ip.link(name)) {
-      case Answer.None<Optional<IpLink>> none -> new Answer.None<>(none.why());
-      case Answer.Known<Optional<IpLink>> known ->
-          known
-              .value()
-              .<Answer<IpPlace>>map(link -> new Answer.Known<>(new IpPlace(link, prefix)))
-              .orElseGet(() ->
-                  new Answer.None<>(
-                      new Failed(
-                          Kind.INVALID_PARAMETER, "this node has no interface '" + name + "'")));
-    };
+  private static Seen<IpPlace> on(IpTool ip, String name, int prefix) throws InterruptedException {
+    return ip.link(name)
+        .flatMap(link ->
+            link.isPresent()
+                ? new Seen.Known<>(new IpPlace(link.get(), prefix))
+                : new Seen.Unclear<>(
+                    AgentResult.invalid("this node has no interface '" + name + "'")));
   }
 
   /** The words of ip(8) that add the address. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Unknown;
+import ha.agents.Seen;
 import ha.agents.Tools;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
@@ -11,6 +12,7 @@ import ha.model.json.Json;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -39,45 +41,25 @@ record IpTool(AgentCall call) {
     }
   }
 
-  /** An answer, or why there is none. */
-  sealed interface Answer<T> {
-    record Known<T>(T value) implements Answer<T> {}
-
-    record None<T>(AgentResult why) implements Answer<T> {}
-  }
-
   /** Interfaces that have the address now. */
-  Answer<List<IpLink>> holders(InetAddress address) throws InterruptedException {
-    Answer<List<IpLink>> all =
-        ask(
-            IpLink.class,
-            IpParameters.family(address),
-            "address",
-            "show",
-            "to",
-            IpParameters.alone(address));
-    return switch (all) {
-      case Answer.None<List<IpLink>> none -> none;
-      case Answer.Known<List<IpLink>> known ->
-          new Answer.Known<>(known.value().stream().filter(l -> l.first().isPresent()).toList());
-    };
+  Seen<List<IpLink>> holders(InetAddress address) throws InterruptedException {
+    String family = IpParameters.family(address);
+    return ask(IpLink.class, family, "address", "show", "to", IpParameters.alone(address))
+        .map(links -> links.stream().filter(l -> l.first().isPresent()).toList());
   }
 
   /** The interface of that name; empty if there is none. */
-  Answer<Optional<IpLink>> link(String name) throws InterruptedException {
+  Seen<Optional<IpLink>> link(String name) throws InterruptedException {
     Command command = command("-json", "link", "show", "dev", name);
     CommandOutcome outcome = call.run(command);
     if (outcome instanceof CommandOutcome.Exited exited
         && exited.code() == 1
         && exited.output().contains("does not exist")) {
-      return new Answer.Known<>(Optional.empty());
+      return new Seen.Known<>(Optional.empty());
     }
-    return switch (read(IpLink.class, command, outcome)) {
-      case Answer.None<List<IpLink>> none -> new Answer.None<>(none.why());
-      case Answer.Known<List<IpLink>> known ->
-          new Answer.Known<>(
-              known.value().stream().filter(l -> l.called().equals(plain(name))).findFirst());
-    };
+    return Tools.output(call, command, outcome)
+        .flatMap(json -> read(IpLink.class, json))
+        .map(links -> links.stream().filter(l -> l.called().equals(plain(name))).findFirst());
   }
 
   private static String plain(String name) {
@@ -86,23 +68,11 @@ record IpTool(AgentCall call) {
   }
 
   /** The narrowest network with the address that an interface is in. */
-  Answer<Optional<Route>> network(InetAddress address) throws InterruptedException {
-    Answer<List<Route>> all =
-        ask(
-            Route.class,
-            IpParameters.family(address),
-            "route",
-            "show",
-            "match",
-            address.getHostAddress());
-    return switch (all) {
-      case Answer.None<List<Route>> none -> new Answer.None<>(none.why());
-      case Answer.Known<List<Route>> known ->
-          new Answer.Known<>(
-              known.value().stream()
-                  .filter(Route::attached)
-                  .max(java.util.Comparator.comparing(r -> r.length().orElse(0))));
-    };
+  Seen<Optional<Route>> network(InetAddress address) throws InterruptedException {
+    String family = IpParameters.family(address);
+    Comparator<Route> narrower = Comparator.comparing(route -> route.length().orElse(0));
+    return ask(Route.class, family, "route", "show", "match", address.getHostAddress())
+        .map(routes -> routes.stream().filter(Route::attached).max(narrower));
   }
 
   /** Changes something. */
@@ -111,22 +81,18 @@ record IpTool(AgentCall call) {
     return Tools.result(call, command, call.run(command));
   }
 
-  private <T> Answer<List<T>> ask(Class<T> type, String... words) throws InterruptedException {
+  private <T> Seen<List<T>> ask(Class<T> type, String... words) throws InterruptedException {
     List<String> all = new ArrayList<>(List.of("-json"));
     all.addAll(List.of(words));
-    Command command = command(all.toArray(String[]::new));
-    return read(type, command, call.run(command));
+    return Tools.output(call, command(all.toArray(String[]::new)))
+        .flatMap(json -> read(type, json));
   }
 
-  private <T> Answer<List<T>> read(Class<T> type, Command command, CommandOutcome outcome) {
-    if (!(outcome instanceof CommandOutcome.Exited exited) || exited.code() != 0) {
-      return new Answer.None<>(Tools.unfinished(call, command, outcome));
-    }
+  private static <T> Seen<List<T>> read(Class<T> type, String json) {
     try {
-      return new Answer.Known<>(
-          Json.readList(exited.output().getBytes(StandardCharsets.UTF_8), type));
+      return new Seen.Known<>(Json.readList(json.getBytes(StandardCharsets.UTF_8), type));
     } catch (IllegalArgumentException e) {
-      return new Answer.None<>(new Unknown("ip(8) wrote what is " + e.getMessage()));
+      return new Seen.Unclear<>(new Unknown("ip(8) wrote what is " + e.getMessage()));
     }
   }
 

@@ -4,8 +4,6 @@ import ha.agents.AgentCall;
 import ha.agents.AgentDescription;
 import ha.agents.AgentMetadata;
 import ha.agents.AgentResult;
-import ha.agents.AgentResult.Failed;
-import ha.agents.AgentResult.Kind;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentResult.Unknown;
 import ha.agents.AgentSettings;
@@ -13,6 +11,7 @@ import ha.agents.OcfCodes;
 import ha.agents.Operation;
 import ha.agents.ResourceAgent;
 import ha.agents.SecretParameters;
+import ha.agents.Seen;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.model.definition.AgentRef;
@@ -62,9 +61,8 @@ final class OcfAgent implements ResourceAgent {
   @Override
   public AgentDescription describe() {
     return switch (scripts.find(ref)) {
-      case OcfScripts.Script.Missing missing -> new AgentDescription.Unavailable(missing.reason());
-      case OcfScripts.Script.Refused refused -> new AgentDescription.Unavailable(refused.reason());
-      case OcfScripts.Script.Found found -> describeOnce(found.path());
+      case Seen.Known(Path script) -> describeOnce(script);
+      case Seen.Unclear(AgentResult why) -> new AgentDescription.Unavailable(why.reason());
     };
   }
 
@@ -164,12 +162,7 @@ final class OcfAgent implements ResourceAgent {
               + unusable.get()
               + "' cannot be given to an OCF agent; allowed are letters, digits and _");
     }
-    return switch (scripts.find(ref)) {
-      case OcfScripts.Script.Missing missing -> new Failed(Kind.NOT_INSTALLED, missing.reason());
-      case OcfScripts.Script.Refused refused ->
-          new Failed(Kind.INSUFFICIENT_PRIVILEGE, refused.reason());
-      case OcfScripts.Script.Found found -> run(call, found.path());
-    };
+    return scripts.find(ref).then(script -> run(call, script));
   }
 
   private AgentResult run(AgentCall call, Path script) throws InterruptedException {

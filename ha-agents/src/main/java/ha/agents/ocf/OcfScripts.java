@@ -1,5 +1,8 @@
 package ha.agents.ocf;
 
+import ha.agents.AgentResult.Failed;
+import ha.agents.AgentResult.Kind;
+import ha.agents.Seen;
 import ha.agents.TrustedFile;
 import ha.model.definition.AgentRef;
 import java.io.IOException;
@@ -17,43 +20,36 @@ import java.util.regex.Pattern;
  * The scripts on this node: {@code ROOT/resource.d/PROVIDER/TYPE}. A name leads to a file of
  * exactly that place, which nobody but its owner and root can change.
  */
-final class OcfScripts {
+record OcfScripts(Path root) {
   static final String STANDARD = "ocf";
   private static final Pattern PART = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._+-]*");
 
-  private final Path root;
-
-  OcfScripts(Path root) {
-    this.root = root;
-  }
-
   /** A script, or why it must not or cannot be run. */
-  sealed interface Script {
-    record Found(Path path) implements Script {}
-
-    record Missing(String reason) implements Script {}
-
-    record Refused(String reason) implements Script {}
-  }
-
-  Script find(AgentRef ref) {
+  Seen<Path> find(AgentRef ref) {
     String provider = ref.provider().orElse("");
     if (!PART.matcher(provider).matches() || !PART.matcher(ref.type()).matches()) {
-      return new Script.Refused("'" + ref + "' is no name of an OCF agent");
+      return refused("'" + ref + "' is no name of an OCF agent");
     }
     Path directory = root.resolve("resource.d").resolve(provider);
     Path path = directory.resolve(ref.type());
     try {
       if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-        return new Script.Missing("agent '" + ref + "' is not on this node: there is no " + path);
+        return new Seen.Unclear<>(
+            new Failed(
+                Kind.NOT_INSTALLED,
+                "agent '" + ref + "' is not on this node: there is no " + path));
       }
       Optional<String> wrong = wrong(directory).or(() -> wrongFile(path));
       return wrong.isPresent()
-          ? new Script.Refused(wrong.get())
-          : new Script.Found(directory.toRealPath().resolve(ref.type()));
+          ? refused(wrong.get())
+          : new Seen.Known<>(directory.toRealPath().resolve(ref.type()));
     } catch (IOException e) {
-      return new Script.Refused(path + " cannot be examined: " + e.getMessage());
+      return refused(path + " cannot be examined: " + e.getMessage());
     }
+  }
+
+  private static Seen<Path> refused(String reason) {
+    return new Seen.Unclear<>(new Failed(Kind.INSUFFICIENT_PRIVILEGE, reason));
   }
 
   /** Neither the provider's directory nor the one above may be a link to elsewhere. */
@@ -81,7 +77,7 @@ final class OcfScripts {
                 STANDARD,
                 Optional.of(provider.getFileName().toString()),
                 script.getFileName().toString());
-        if (find(ref) instanceof Script.Found) {
+        if (find(ref) instanceof Seen.Known) {
           found.add(ref);
         }
       }

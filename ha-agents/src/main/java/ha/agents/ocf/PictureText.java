@@ -8,12 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A picture of the cluster in the forms that the programs for scripts read and print. */
-final class PictureText {
-  private final ClusterPicture picture;
-
-  PictureText(ClusterPicture picture) {
-    this.picture = picture;
-  }
+record PictureText(ClusterPicture picture) {
 
   /** Lines for the programs: what they search is at the beginning, the rest is the value. */
   String lines() {

@@ -11,6 +11,7 @@ import ha.agents.AgentResult.Ok;
 import ha.agents.AgentSettings;
 import ha.agents.Operation;
 import ha.agents.ResourceAgent;
+import ha.agents.RunAs;
 import ha.agents.Settling;
 import ha.agents.Tools;
 import ha.agents.WrongParameter;
@@ -48,14 +49,14 @@ public final class ExecAgent implements ResourceAgent {
 
   /** Noted first: from then on something may run, whatever becomes of the commands. */
   private AgentResult begin(AgentCall call, ExecParameters p) throws InterruptedException {
-    AgentResult usable = usable(p);
-    AgentResult noted = usable instanceof Ok ? note(call, p) : usable;
-    return noted instanceof Ok ? run(call, p, p.start(), Operation.START) : noted;
+    return AgentResult.inOrder(
+        () -> usable(p), () -> note(call, p), () -> run(call, p, p.start(), Operation.START));
   }
 
   /** With the user's numbers: a stop must not fail because nobody can say who that is. */
   private AgentResult note(AgentCall call, ExecParameters p) throws InterruptedException {
-    Optional<String> user = p.user().isEmpty() ? Optional.empty() : p.user().get().numbers(call);
+    Optional<RunAs> runAs = p.context().user();
+    Optional<String> user = runAs.isEmpty() ? Optional.empty() : runAs.get().numbers(call);
     return user.map(numbers -> mark.set(call, numbers)).orElseGet(() -> mark.set(call));
   }
 
@@ -113,8 +114,8 @@ public final class ExecAgent implements ResourceAgent {
         "program '"
             + command.getFirst()
             + "' or its working directory "
-            + p.directory().map(d -> d + " ").orElse("")
-            + "is not there, or it cannot be executed");
+            + p.context().directory()
+            + " is not there, or it cannot be executed");
   }
 
   private static AgentResult run(

@@ -6,18 +6,15 @@ import ha.agents.AgentTable;
 import ha.agents.Operation;
 import ha.agents.ParameterValues;
 import ha.agents.RunAs;
-import ha.agents.Tools;
 import ha.agents.Words;
 import ha.agents.WrongParameter;
 import ha.agents.command.Command;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -30,9 +27,7 @@ record ExecParameters(
     List<String> stop,
     List<String> monitor,
     Optional<List<String>> reload,
-    Optional<RunAs> user,
-    Optional<Path> directory,
-    SortedMap<String, String> environment,
+    ProgramContext context,
     Set<Integer> stoppedExits) {
   static final AgentMetadata METADATA = AgentTable.of("exec");
 
@@ -49,10 +44,7 @@ record ExecParameters(
         words("stop", values.need("stop")),
         words("monitor", values.need("monitor")),
         values.text("reload").map(text -> words("reload", text)),
-        RunAs.of(call, noted),
-        values.path("directory"),
-        ParameterValues.read(
-            "environment", () -> Words.variables(values.text("environment").orElse(""))),
+        ProgramContext.of(RunAs.of(call, noted), values),
         exits(values.need("stopped-exit")));
   }
 
@@ -78,27 +70,19 @@ record ExecParameters(
 
   /** The file of a command's program, if that and the directory to run it in are there. */
   Optional<Path> program(List<String> command) {
-    Path here = directory.orElse(Path.of("/"));
-    String name = command.getFirst();
-    String file = name.contains("/") ? here.resolve(name).toString() : name;
-    return Files.isDirectory(here)
-        ? Tools.find(file, environment.getOrDefault("PATH", Tools.PATH))
-        : Optional.empty();
+    return Files.isDirectory(context.directory()) ? context.program(command) : Optional.empty();
   }
 
   /** What is run for {@code call}; {@code program} is the file of the command's program. */
   Command command(List<String> command, Path program, AgentCall call, Operation operation) {
-    SortedMap<String, String> variables = new TreeMap<>();
-    variables.put("PATH", Tools.PATH);
-    variables.put("LANG", "C.UTF-8");
-    user.ifPresent(u -> variables.putAll(u.environment()));
-    variables.putAll(environment);
-    variables.put("HA_RESOURCE", call.resource().value());
-    variables.put("HA_OPERATION", operation.wireName());
-    variables.put("HA_NODE", call.node().value());
-    List<String> arguments = new ArrayList<>(command);
-    arguments.set(0, program.toString());
-    return new Command(
-        user.map(u -> u.arguments(arguments)).orElse(arguments), variables, directory, true);
+    Map<String, String> ours =
+        Map.of(
+            "HA_RESOURCE",
+            call.resource().value(),
+            "HA_OPERATION",
+            operation.wireName(),
+            "HA_NODE",
+            call.node().value());
+    return context.command(command, program, ours);
   }
 }

@@ -28,12 +28,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -49,7 +46,7 @@ public final class ProcessAgent implements ResourceAgent {
 
   private final AgentSettings settings;
   private final Launcher launcher = Launcher.system();
-  private final RunRecords records;
+
   private final Programs programs;
   private final ProcFs processes;
 
@@ -60,8 +57,7 @@ public final class ProcessAgent implements ResourceAgent {
     this.settings = settings;
     this.processes = processes;
 
-    this.records = new RunRecords(settings.runDirectory().resolve("process"));
-    this.programs = new Programs(records, processes);
+    this.programs = new Programs(settings.runDirectory().resolve("process"), processes);
   }
 
   @Override
@@ -92,12 +88,12 @@ public final class ProcessAgent implements ResourceAgent {
       RunRecord intended =
           new RunRecord(
               UUID.randomUUID().toString(), processes.bootId(), 0, 0, parameters.stopSignal());
-      records.write(call.resource(), intended);
+      programs.note(call.resource(), intended);
       Process child = spawn(call, parameters, program.get(), intended);
       children.put(call.resource(), child);
       if (processes.find(child.pid()) instanceof ProcFs.Found.There there) {
         RunRecord running = intended.running(child.pid(), there.view().startTicks());
-        records.write(call.resource(), running);
+        programs.note(call.resource(), running);
         return awaitReady(call, parameters, running);
       }
       return ended(call, "the program has ended");
@@ -109,20 +105,12 @@ public final class ProcessAgent implements ResourceAgent {
   private Process spawn(
       AgentCall call, ProcessParameters parameters, Path program, RunRecord intended)
       throws IOException {
-    SortedMap<String, String> environment = new TreeMap<>();
-    environment.put("PATH", Tools.PATH);
-    environment.put("LANG", "C.UTF-8");
-    parameters.user().ifPresent(user -> environment.putAll(user.environment()));
-    environment.putAll(parameters.environment());
-    environment.put("HA_RESOURCE", call.resource().value());
-    environment.put(RunRecord.MARK, intended.mark());
-    List<String> words = new ArrayList<>(parameters.command());
-    words.set(0, program.toString());
-    List<String> arguments = parameters.user().map(user -> user.arguments(words)).orElse(words);
-    Path directory = parameters.directory().orElse(Path.of("/"));
+    Map<String, String> ours =
+        Map.of("HA_RESOURCE", call.resource().value(), RunRecord.MARK, intended.mark());
+    Command command = parameters.context().command(parameters.command(), program, ours);
     Path log = log(call, parameters);
     return launcher.start(
-        new Command(arguments, environment, Optional.of(directory), true),
+        command,
         builder ->
             builder
                 .redirectErrorStream(true)
@@ -269,7 +257,7 @@ public final class ProcessAgent implements ResourceAgent {
   private AgentResult forget(ResourceId resource) {
     children.remove(resource);
     try {
-      records.delete(resource);
+      programs.forget(resource);
       return AgentResult.OK;
     } catch (IOException e) {
       return AgentResult.failed("stopped, but its record cannot be removed: " + e.getMessage());
@@ -310,10 +298,10 @@ public final class ProcessAgent implements ResourceAgent {
   @Override
   public AgentResult validate(AgentCall call) {
     ProcessParameters parameters = ProcessParameters.of(call);
-    Optional<Path> missing = parameters.directory().filter(d -> !Files.isDirectory(d));
-    if (missing.isPresent()) {
+    Path directory = parameters.context().directory();
+    if (!Files.isDirectory(directory)) {
       return AgentResult.invalid(
-          "parameter 'directory': there is no directory " + missing.get() + " on this node");
+          "parameter 'directory': there is no directory " + directory + " on this node");
     }
     return parameters.program().isPresent()
         ? AgentResult.OK
@@ -324,16 +312,10 @@ public final class ProcessAgent implements ResourceAgent {
 
   @Override
   public Watch watch(AgentCall call, Observer observer) {
-    return switch (programs.look(call.resource())) {
-      case Standing.Running running ->
-          DeathWatch.begin(
-              running.record(),
-              processes,
-              Optional.ofNullable(children.get(call.resource())),
-              () -> observer.ended(monitor(call)));
-      case Standing.Stopped stopped -> Watch.NONE;
-      case Standing.Remains remains -> Watch.NONE;
-      case Standing.Unclear unclear -> Watch.NONE;
-    };
+    if (!(programs.look(call.resource()) instanceof Standing.Running(RunRecord record))) {
+      return Watch.NONE;
+    }
+    Optional<Process> child = Optional.ofNullable(children.get(call.resource()));
+    return DeathWatch.begin(record, processes, child, () -> observer.ended(monitor(call)));
   }
 }

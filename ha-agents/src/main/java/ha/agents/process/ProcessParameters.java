@@ -5,7 +5,6 @@ import ha.agents.AgentMetadata;
 import ha.agents.AgentTable;
 import ha.agents.ParameterValues;
 import ha.agents.RunAs;
-import ha.agents.Tools;
 import ha.agents.Words;
 import ha.agents.WrongParameter;
 import ha.agents.command.Signals;
@@ -13,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 
 /**
  * The parameters of a {@code process}, read.
@@ -23,9 +21,7 @@ import java.util.SortedMap;
  */
 record ProcessParameters(
     List<String> command,
-    Optional<RunAs> user,
-    Optional<Path> directory,
-    SortedMap<String, String> environment,
+    ProgramContext context,
     Optional<Path> log,
     Optional<Readiness> ready,
     int stopSignal,
@@ -45,10 +41,7 @@ record ProcessParameters(
     }
     return new ProcessParameters(
         command,
-        RunAs.of(call),
-        call.parameter("directory").map(Path::of),
-        ParameterValues.read(
-            "environment", () -> Words.variables(values.text("environment").orElse(""))),
+        ProgramContext.of(RunAs.of(call), values),
         values.path("log"),
         ready(call),
         signal(values.need("stop-signal")),
@@ -62,10 +55,7 @@ record ProcessParameters(
 
   /** The program's file, if there is one that can be run. */
   Optional<Path> program() {
-    String name = command.getFirst();
-    String file =
-        name.contains("/") ? directory.orElse(Path.of("/")).resolve(name).toString() : name;
-    return Tools.find(file, environment.getOrDefault("PATH", Tools.PATH));
+    return context.program(command);
   }
 
   private static int signal(String name) {

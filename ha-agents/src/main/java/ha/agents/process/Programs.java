@@ -5,19 +5,20 @@ import ha.agents.command.ProcessSession;
 import ha.agents.command.ProcessView;
 import ha.agents.command.Signals;
 import ha.model.ResourceId;
+import ha.model.system.PrivateFiles;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells whether a program runs, and finds everything that belongs to it. */
-final class Programs {
-  private final RunRecords records;
-  private final ProcFs processes;
-
-  Programs(RunRecords records, ProcFs processes) {
-    this.records = records;
-    this.processes = processes;
-  }
+/**
+ * Tells whether a program runs, and finds everything that belongs to it.
+ *
+ * @param directory of their records, one file each, valid at every moment
+ */
+record Programs(Path directory, ProcFs processes) {
 
   /** How a program stands. */
   sealed interface Standing {
@@ -40,17 +41,35 @@ final class Programs {
   }
 
   Standing look(ResourceId resource) {
-    return switch (records.read(resource)) {
-      case RunRecords.Found.None none -> new Standing.Stopped("");
-      case RunRecords.Found.Damaged damaged -> new Standing.Unclear(damaged.reason());
-      case RunRecords.Found.There there -> {
-        try {
-          yield look(resource, there.record());
-        } catch (IOException e) {
-          yield new Standing.Unclear("the processes of this machine cannot be seen: " + e);
-        }
-      }
-    };
+    RunRecord record;
+    try {
+      record = RunRecord.parse(Files.readString(file(resource)));
+    } catch (NoSuchFileException e) {
+      return new Standing.Stopped("");
+    } catch (IOException | IllegalArgumentException e) {
+      return new Standing.Unclear(
+          file(resource)
+              + " cannot be read: "
+              + e.getMessage()
+              + "; make sure that the program does not run, then remove that file");
+    }
+    try {
+      return look(resource, record);
+    } catch (IOException e) {
+      return new Standing.Unclear("the processes of this machine cannot be seen: " + e);
+    }
+  }
+
+  void note(ResourceId resource, RunRecord record) throws IOException {
+    PrivateFiles.replace(file(resource), record.text());
+  }
+
+  void forget(ResourceId resource) throws IOException {
+    Files.deleteIfExists(file(resource));
+  }
+
+  private Path file(ResourceId resource) {
+    return directory.resolve("r-" + resource.value() + ".run");
   }
 
   private Standing look(ResourceId resource, RunRecord record) throws IOException {
@@ -83,7 +102,7 @@ final class Programs {
     for (ProcessView p : marked) {
       if (p.session() == p.pid()) {
         RunRecord found = record.running(p.pid(), p.startTicks());
-        records.write(resource, found);
+        note(resource, found);
         return new Standing.Running(found);
       }
     }

@@ -3,14 +3,14 @@ package ha.agents.service;
 import ha.agents.AgentCall;
 import ha.agents.AgentDescription;
 import ha.agents.AgentMetadata;
-import ha.agents.AgentMetadata.Action;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Failed;
 import ha.agents.AgentResult.Kind;
 import ha.agents.AgentResult.NotRunning;
 import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.Unknown;
-import ha.agents.Operation;
+import ha.agents.AgentTable;
+import ha.agents.OcfCodes;
 import ha.agents.ResourceAgent;
 import ha.agents.Settling;
 import ha.agents.Tools;
@@ -23,7 +23,6 @@ import ha.model.system.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -35,34 +34,19 @@ import java.util.stream.IntStream;
  * One init script. Exit codes are those of the Linux Standard Base 5.0, "Init Script Actions"; what
  * {@code status} says is what counts.
  */
-final class LsbAgent implements ResourceAgent {
-  private final AgentRef ref;
-  private final Path script;
-
-  LsbAgent(AgentRef ref, Path script) {
-    this.ref = ref;
-    this.script = script;
-  }
+record LsbAgent(AgentRef ref, Path script) implements ResourceAgent {
 
   @Override
   public AgentDescription describe() {
-    Optional<String> problem = problem();
-    return problem.isPresent()
-        ? new AgentDescription.Unavailable(problem.get())
+    return usable() instanceof Failed failed
+        ? new AgentDescription.Unavailable(failed.reason())
         : new AgentMetadata(
             ref.type(),
             "",
             summary(),
             "An init script; it takes no parameters.",
             List.of(),
-            List.of(
-                Action.of(Operation.START, Duration.ofSeconds(60)),
-                Action.of(Operation.STOP, Duration.ofSeconds(60)),
-                new Action(
-                    Operation.MONITOR,
-                    Duration.ofSeconds(20),
-                    Duration.ofSeconds(15),
-                    Optional.empty())),
+            AgentTable.actions("start 60s, stop 60s, monitor 20s every 15s"),
             List.of());
   }
 
@@ -81,6 +65,12 @@ final class LsbAgent implements ResourceAgent {
     }
   }
 
+  private AgentResult usable() {
+    return problem()
+        .<AgentResult>map(p -> new Failed(Kind.NOT_INSTALLED, p))
+        .orElse(AgentResult.OK);
+  }
+
   private Optional<String> problem() {
     if (!Files.exists(script)) {
       return Optional.of("agent '" + ref + "' is not on this node: there is no " + script);
@@ -94,18 +84,14 @@ final class LsbAgent implements ResourceAgent {
 
   @Override
   public AgentResult start(AgentCall call) throws InterruptedException {
-    Optional<String> problem = problem();
-    return problem.isPresent()
-        ? new Failed(Kind.NOT_INSTALLED, problem.get())
-        : Settling.start(call, this::monitor, c -> act(c, "start"));
+    return AgentResult.inOrder(
+        this::usable, () -> Settling.start(call, this::monitor, c -> act(c, "start")));
   }
 
   @Override
   public AgentResult stop(AgentCall call) throws InterruptedException {
-    Optional<String> problem = problem();
-    return problem.isPresent()
-        ? new Failed(Kind.NOT_INSTALLED, problem.get())
-        : Settling.stop(call, this::monitor, c -> act(c, "stop"));
+    return AgentResult.inOrder(
+        this::usable, () -> Settling.stop(call, this::monitor, c -> act(c, "stop")));
   }
 
   private AgentResult act(AgentCall call, String word) throws InterruptedException {
@@ -118,20 +104,16 @@ final class LsbAgent implements ResourceAgent {
     String reason = said + Tools.said(exited.output());
     return switch (exited.code()) {
       case 0 -> AgentResult.OK;
-      case 2 -> new Failed(Kind.INVALID_PARAMETER, reason);
-      case 3 -> new Failed(Kind.UNIMPLEMENTED, reason);
-      case 4 -> new Failed(Kind.INSUFFICIENT_PRIVILEGE, reason);
-      case 5 -> new Failed(Kind.NOT_INSTALLED, reason);
-      case 6 -> new Failed(Kind.NOT_CONFIGURED, reason);
+      // The OCF standard has taken these over.
+      case 2, 3, 4, 5, 6 -> OcfCodes.result(exited.code(), reason);
       default -> AgentResult.failed(reason);
     };
   }
 
   @Override
   public AgentResult monitor(AgentCall call) throws InterruptedException {
-    Optional<String> problem = problem();
-    if (problem.isPresent()) {
-      return new Failed(Kind.NOT_INSTALLED, problem.get());
+    if (usable() instanceof Failed failed) {
+      return failed;
     }
     Command command = Tools.command(script.toString(), "status");
     CommandOutcome outcome = call.run(command);
@@ -151,9 +133,8 @@ final class LsbAgent implements ResourceAgent {
 
   @Override
   public AgentResult validate(AgentCall call) {
-    return problem()
-        .<AgentResult>map(p -> new Failed(Kind.NOT_INSTALLED, p))
-        .orElseGet(() -> startedAtBoot() ? startedTwice() : AgentResult.OK);
+    AgentResult usable = usable();
+    return usable instanceof Ok && startedAtBoot() ? startedTwice() : usable;
   }
 
   private AgentResult startedTwice() {

@@ -3,7 +3,6 @@ package ha.agents.service;
 import ha.agents.AgentCall;
 import ha.agents.AgentDescription;
 import ha.agents.AgentMetadata;
-import ha.agents.AgentMetadata.Action;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Failed;
 import ha.agents.AgentResult.Kind;
@@ -11,8 +10,9 @@ import ha.agents.AgentResult.NotRunning;
 import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentResult.Unknown;
-import ha.agents.Operation;
+import ha.agents.AgentTable;
 import ha.agents.ResourceAgent;
+import ha.agents.Seen;
 import ha.agents.Settling;
 import ha.agents.Tools;
 import ha.agents.command.Command;
@@ -22,7 +22,6 @@ import ha.model.Durations;
 import ha.model.Shell;
 import ha.model.definition.AgentRef;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,70 +62,42 @@ final class SystemdAgent implements ResourceAgent {
         "A unit of systemd; it takes no parameters. While the cluster runs it, systemd does not"
             + " restart it by itself.",
         List.of(),
-        List.of(
-            Action.of(Operation.START, Duration.ofSeconds(100)),
-            Action.of(Operation.STOP, Duration.ofSeconds(100)),
-            new Action(
-                Operation.MONITOR,
-                Duration.ofSeconds(100),
-                Duration.ofSeconds(60),
-                Optional.empty()),
-            Action.of(Operation.RELOAD, Duration.ofSeconds(60)),
-            Action.of(Operation.VALIDATE, Duration.ofSeconds(10))),
+        AgentTable.actions(
+            "start 100s, stop 100s, monitor 100s every 60s, reload 60s, validate-all 10s"),
         List.of());
   }
 
-  /** What systemd says of the unit, or why that is not known. */
-  private sealed interface Seen {
-    record State(UnitState state) implements Seen {}
-
-    record Nothing(AgentResult why) implements Seen {}
+  /** What systemd says of a unit. */
+  private Seen<UnitState> see(AgentCall call, String name) throws InterruptedException {
+    return Tools.output(call, systemctl.show(name)).flatMap(output -> state(name, output));
   }
 
-  private Seen see(AgentCall call) throws InterruptedException {
-    return see(call, unit);
-  }
-
-  private Seen see(AgentCall call, String name) throws InterruptedException {
-    Command command = systemctl.show(name);
-    CommandOutcome outcome = call.run(command);
-    if (outcome instanceof CommandOutcome.Exited exited && exited.code() == 0) {
-      return UnitState.parse(exited.output())
-          .<Seen>map(Seen.State::new)
-          .orElseGet(() ->
-              new Seen.Nothing(
-                  new Unknown(
-                      "systemctl show says nothing of " + name + Tools.said(exited.output()))));
-    }
-    return new Seen.Nothing(Tools.unfinished(call, command, outcome));
+  private static Seen<UnitState> state(String name, String output) {
+    Optional<UnitState> state = UnitState.parse(output);
+    return state.isPresent()
+        ? new Seen.Known<>(state.get())
+        : new Seen.Unclear<>(
+            new Unknown("systemctl show says nothing of " + name + Tools.said(output)));
   }
 
   @Override
   public AgentResult monitor(AgentCall call) throws InterruptedException {
     Pause pause = new Pause();
     while (true) {
-      switch (see(call)) {
-        case Seen.Nothing nothing -> {
-          return nothing.why();
-        }
-        case Seen.State seen -> {
-          UnitState state = seen.state();
-          if (state.dying()) {
-            return AgentResult.failed(
-                unit + " has ended by itself and is " + state.words() + lastWords(call, state));
-          }
-          if (!state.changing()) {
-            return result(call, state);
-          }
-          if (!call.remaining().isPositive()) {
-            return new TimedOut(
-                unit
-                    + " is still "
-                    + state.words()
-                    + " after "
-                    + Durations.rounded(call.timeout()));
-          }
-        }
+      Seen<UnitState> look = see(call, unit);
+      if (!(look instanceof Seen.Known(UnitState state))) {
+        return look.problem();
+      }
+      if (state.dying()) {
+        return AgentResult.failed(
+            unit + " has ended by itself and is " + state.words() + lastWords(call, state));
+      }
+      if (!state.changing()) {
+        return result(call, state);
+      }
+      if (!call.remaining().isPositive()) {
+        return new TimedOut(
+            unit + " is still " + state.words() + " after " + Durations.rounded(call.timeout()));
       }
       pause.rest(call.remaining());
     }
@@ -134,10 +105,7 @@ final class SystemdAgent implements ResourceAgent {
 
   /** As it is at this moment: a unit that is about to start is stopped, not waited for. */
   private AgentResult look(AgentCall call) throws InterruptedException {
-    return switch (see(call)) {
-      case Seen.Nothing nothing -> nothing.why();
-      case Seen.State seen -> result(call, seen.state());
-    };
+    return see(call, unit).then(state -> result(call, state));
   }
 
   private AgentResult result(AgentCall call, UnitState state) throws InterruptedException {
@@ -157,42 +125,34 @@ final class SystemdAgent implements ResourceAgent {
 
   /** What systemctl says of a failure is where to read on; the cause is in the unit's own lines. */
   private String lastWords(AgentCall call, UnitState state) throws InterruptedException {
-    return !state.invocation().isEmpty()
-            && call.run(systemctl.lastLines(state.invocation()))
-                instanceof CommandOutcome.Exited exited
-            && exited.code() == 0
-        ? Tools.lastWrote(exited.output())
-        : "";
+    return state.invocation().isEmpty()
+        ? ""
+        : Tools.lastWrote(
+            Tools.output(call, systemctl.lastLines(state.invocation())).known().orElse(""));
   }
 
   @Override
   public AgentResult start(AgentCall call) throws InterruptedException {
-    return switch (see(call)) {
-      case Seen.Nothing nothing -> nothing.why();
-      case Seen.State seen -> {
-        Optional<AgentResult> refusal = refusal(seen.state());
-        yield refusal.isPresent() ? refusal.get() : bringUp(call, seen.state().outdated());
-      }
-    };
+    return startable(call).then(state -> bringUp(call, state.outdated()));
   }
 
-  private Optional<AgentResult> refusal(UnitState state) {
-    if (state.up()) {
-      return Optional.empty();
-    }
+  /** The unit, unless systemd cannot start it. */
+  private Seen<UnitState> startable(AgentCall call) throws InterruptedException {
+    return see(call, unit).flatMap(state -> state.up() ? new Seen.Known<>(state) : loaded(state));
+  }
+
+  private Seen<UnitState> loaded(UnitState state) {
     return switch (state.load()) {
-      case "not-found" -> Optional.of(new Failed(Kind.NOT_INSTALLED, "there is no unit " + unit));
+      case "not-found" ->
+          new Seen.Unclear<>(new Failed(Kind.NOT_INSTALLED, "there is no unit " + unit));
       case "masked" ->
-          Optional.of(
-              new Failed(
-                  Kind.INVALID_PARAMETER,
-                  unit + " is masked; run systemctl unmask " + Shell.word(unit)));
+          new Seen.Unclear<>(
+              AgentResult.invalid(unit + " is masked; run systemctl unmask " + Shell.word(unit)));
       case "error", "bad-setting" ->
-          Optional.of(
-              new Failed(
-                  Kind.INVALID_PARAMETER,
+          new Seen.Unclear<>(
+              AgentResult.invalid(
                   "systemd cannot load " + unit + " (" + state.load() + "); see systemctl status"));
-      default -> Optional.empty();
+      default -> new Seen.Known<>(state);
     };
   }
 
@@ -230,7 +190,7 @@ final class SystemdAgent implements ResourceAgent {
    */
   private AgentResult end(AgentCall call) throws InterruptedException {
     boolean waits =
-        see(call, DAEMON) instanceof Seen.State daemon && daemon.state().endsBefore(unit);
+        see(call, DAEMON) instanceof Seen.Known(UnitState daemon) && daemon.endsBefore(unit);
     Command command = waits ? systemctl.stopAtOnce(unit) : systemctl.act("stop", unit);
     return order(call, command);
   }
@@ -251,13 +211,7 @@ final class SystemdAgent implements ResourceAgent {
 
   @Override
   public AgentResult validate(AgentCall call) throws InterruptedException {
-    return switch (see(call)) {
-      case Seen.Nothing nothing -> nothing.why();
-      case Seen.State seen -> {
-        Optional<AgentResult> refusal = refusal(seen.state());
-        yield refusal.isPresent() ? refusal.get() : startedTwice(call, seen.state());
-      }
-    };
+    return startable(call).then(state -> startedTwice(call, state));
   }
 
   private AgentResult startedTwice(AgentCall call, UnitState state) throws InterruptedException {
@@ -266,7 +220,7 @@ final class SystemdAgent implements ResourceAgent {
       by.add(unit);
     }
     for (String service : state.startedBy()) {
-      if (see(call, service) instanceof Seen.State other && other.state().enabled()) {
+      if (see(call, service) instanceof Seen.Known(UnitState other) && other.enabled()) {
         by.add(service);
       }
     }

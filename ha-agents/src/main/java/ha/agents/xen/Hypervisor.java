@@ -4,6 +4,7 @@ import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Failed;
 import ha.agents.AgentResult.Unknown;
+import ha.agents.Seen;
 import ha.agents.ToolRun;
 import ha.agents.ToolRun.Answer;
 import ha.model.MonoTime;
@@ -88,53 +89,32 @@ final class Hypervisor {
         + (byShell ? "; that is ssh: try, as root, " + String.join(" ", command("true")) : "");
   }
 
-  /** What domains a host has. */
-  sealed interface Seen {
-    /** What stood against seeing them; success if nothing did. */
-    AgentResult problem();
-
-    /** All of them. */
-    record Domains(List<Domain> all) implements Seen {
-      @Override
-      public AgentResult problem() {
-        return AgentResult.OK;
+  /** What domains the host has. */
+  Seen<List<Domain>> look() throws InterruptedException {
+    return switch (ask("xl", "list", "-v")) {
+      case Answer.Lost lost when lost.result() instanceof Failed failed -> unknown(failed.reason());
+      case Answer.Lost lost -> new Seen.Unclear<>(lost.result());
+      case Answer.Exited exited when !exited.ok() -> unknown(words(exited, "xl list " + where));
+      case Answer.Exited(int _, String output) -> {
+        Optional<List<Domain>> domains = DomainList.read(output);
+        yield domains.isPresent()
+            ? new Seen.Known<>(domains.get())
+            : unknown("xl list " + where + " wrote no whole list" + DomainList.strange(output));
       }
-    }
-
-    /** It cannot be told. */
-    record Unclear(AgentResult problem) implements Seen {}
+    };
   }
 
-  Seen look() throws InterruptedException {
-    return switch (ask("xl", "list", "-v")) {
-      case Answer.Lost lost when lost.result() instanceof Failed failed ->
-          new Seen.Unclear(new Unknown(failed.reason()));
-      case Answer.Lost lost -> new Seen.Unclear(lost.result());
-      case Answer.Exited exited when !exited.ok() ->
-          new Seen.Unclear(new Unknown(words(exited, "xl list " + where)));
-      case Answer.Exited exited ->
-          DomainList.read(exited.output())
-              .<Seen>map(Seen.Domains::new)
-              .orElseGet(() ->
-                  new Seen.Unclear(
-                      new Unknown(
-                          "xl list "
-                              + where
-                              + " wrote no whole list"
-                              + DomainList.strange(exited.output()))));
-    };
+  private static Seen<List<Domain>> unknown(String reason) {
+    return new Seen.Unclear<>(new Unknown(reason));
   }
 
   /** {@code xl info}; empty if it cannot be had. */
   Map<String, String> info() throws InterruptedException {
     Map<String, String> info = new TreeMap<>();
-    Answer answer = ask("xl", "info");
-    if (answer instanceof Answer.Exited exited && exited.ok()) {
-      for (String line : exited.output().lines().toList()) {
-        int colon = line.indexOf(':');
-        if (colon > 0) {
-          info.put(line.substring(0, colon).strip(), line.substring(colon + 1).strip());
-        }
+    for (String line : ask("xl", "info").written().orElse("").lines().toList()) {
+      int colon = line.indexOf(':');
+      if (colon > 0) {
+        info.put(line.substring(0, colon).strip(), line.substring(colon + 1).strip());
       }
     }
     return info;
@@ -150,19 +130,18 @@ final class Hypervisor {
         : Optional.empty();
   }
 
-  /** Changes something by {@code xl}; empty if it succeeded. */
-  Optional<AgentResult> change(String... arguments) throws InterruptedException {
+  /** Changes something by {@code xl}. */
+  AgentResult change(String... arguments) throws InterruptedException {
     List<String> words = command("xl");
     words.addAll(List.of(arguments));
-    return tools.change(words.toArray(String[]::new)).problem("xl " + arguments[0] + " " + where);
+    return tools.change(words.toArray(String[]::new)).result("xl " + arguments[0] + " " + where);
   }
 
-  /** Sends a domain to another host; empty if {@code xl} says that it has arrived. */
-  Optional<AgentResult> migrate(int id, String host, MonoTime deadline)
-      throws InterruptedException {
+  /** Sends a domain to another host; success is what {@code xl} says. */
+  AgentResult migrate(int id, String host, MonoTime deadline) throws InterruptedException {
     List<String> words =
         List.of("xl", "migrate", "-s", String.join(" ", ssh(connect)), Integer.toString(id), host);
-    return tools.changeBy(deadline, words).problem("xl migrate");
+    return tools.changeBy(deadline, words).result("xl migrate");
   }
 
   private List<String> command(String... words) {

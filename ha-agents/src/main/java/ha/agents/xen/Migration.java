@@ -2,8 +2,10 @@ package ha.agents.xen;
 
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
+import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentResult.Unknown;
+import ha.agents.Seen;
 import ha.agents.ToolRun;
 import ha.agents.xen.Domain.State;
 import ha.model.MonoTime;
@@ -53,23 +55,23 @@ final class Migration {
     Duration share = call.timeout().dividedBy(RESERVED_SHARE);
     Duration reserved = share.compareTo(MOST_RESERVED) < 0 ? share : MOST_RESERVED;
     Duration forIt = call.remaining().minus(reserved);
-    Optional<AgentResult> said = here.migrate(domain.id(), host, call.clock().now().plus(forIt));
-    return settle(said.map(AgentResult::reason).orElse(""));
+    AgentResult said = here.migrate(domain.id(), host, call.clock().now().plus(forIt));
+    return settle(said.reason());
   }
 
   /** What became of it; {@code words} are those of a failed {@code xl}. */
   private AgentResult settle(String words) throws InterruptedException {
-    if (!(here.look() instanceof Hypervisor.Seen.Domains ours)) {
+    if (!(here.look() instanceof Seen.Known(List<Domain> ours))) {
       return new Unknown("the domains here cannot be seen after the migration; xl said: " + words);
     }
-    Optional<Domain> stayed = identity.in(ours.all());
-    List<Domain> sent = identity.halves(ours.all());
+    Optional<Domain> stayed = identity.in(ours);
+    List<Domain> sent = identity.halves(ours);
     boolean told = !sent.isEmpty();
     return switch (decided(told)) {
-      case Hypervisor.Seen.Unclear unclear -> targetUnclear(stayed, words, unclear.problem());
-      case Hypervisor.Seen.Domains theirs -> {
-        Optional<Domain> arrived = identity.in(theirs.all());
-        List<Domain> waiting = identity.halves(theirs.all());
+      case Seen.Unclear(AgentResult why) -> targetUnclear(stayed, words, why);
+      case Seen.Known(List<Domain> theirs) -> {
+        Optional<Domain> arrived = identity.in(theirs);
+        List<Domain> waiting = identity.halves(theirs);
         if (arrived.isPresent()) {
           yield arrived(arrived.get(), stayed, sent);
         }
@@ -87,13 +89,13 @@ final class Migration {
    *
    * @param told whether that was so
    */
-  private Hypervisor.Seen decided(boolean told) throws InterruptedException {
+  private Seen<List<Domain>> decided(boolean told) throws InterruptedException {
     ToolRun tools = new ToolRun(call);
     MonoTime end = call.clock().now().plus(DECIDING);
     while (true) {
-      Hypervisor.Seen look = there.look();
+      Seen<List<Domain>> look = there.look();
       boolean half =
-          look instanceof Hypervisor.Seen.Domains seen && !identity.halves(seen.all()).isEmpty();
+          look instanceof Seen.Known(List<Domain> domains) && !identity.halves(domains).isEmpty();
       if (!told || !half || !call.clock().now().before(end) || !tools.pause(POLL)) {
         return look;
       }
@@ -141,12 +143,12 @@ final class Migration {
   /** The target has none. */
   private AgentResult stayed(Optional<Domain> stayed, List<Domain> sent, String words)
       throws InterruptedException {
-    Optional<AgentResult> left = new Clearing(call, there, identity, all -> List.of()).run();
+    AgentResult left = new Clearing(call, there, identity, all -> List.of()).run();
     if (stayed.filter(Domain::mayRun).isPresent()) {
       return AgentResult.failed("migration failed, and the domain goes on here: " + words);
     }
-    if (left.isPresent()) {
-      return targetUnclear(stayed, words, left.get());
+    if (!(left instanceof Ok)) {
+      return targetUnclear(stayed, words, left);
     }
     Optional<Domain> kept = stayed.or(() -> sent.stream().findFirst());
     if (kept.isEmpty()) {
@@ -165,27 +167,26 @@ final class Migration {
 
   private AgentResult resumed(Domain kept, String words) throws InterruptedException {
     String id = Integer.toString(kept.id());
-    Optional<AgentResult> failed =
-        kept.isHalf() ? here.change("rename", id, identity.name()) : Optional.empty();
-    if (failed.isEmpty()) {
+    AgentResult said = kept.isHalf() ? here.change("rename", id, identity.name()) : AgentResult.OK;
+    if (said instanceof Ok) {
       // Xen has it since 4.20; unpausing does nothing to what is suspended.
-      failed = here.change(kept.resumable() ? "resume" : "unpause", id);
+      said = here.change(kept.resumable() ? "resume" : "unpause", id);
     }
     ToolRun tools = new ToolRun(call);
     // xl says that it succeeded, whatever came of it.
-    while (failed.isEmpty()) {
-      if (here.look() instanceof Hypervisor.Seen.Domains ours
-          && identity.in(ours.all()).filter(Domain::mayRun).isPresent()) {
+    while (said instanceof Ok) {
+      if (here.look() instanceof Seen.Known(List<Domain> ours)
+          && identity.in(ours).filter(Domain::mayRun).isPresent()) {
         return AgentResult.failed("migration failed, and the domain was resumed here: " + words);
       }
       if (!tools.pause(POLL)) {
-        failed = Optional.of(new TimedOut("it does not run"));
+        said = new TimedOut("it does not run");
       }
     }
     return new TimedOut(
         "migration failed ("
             + words
             + "), and resuming here, too, so it has to be started afresh: "
-            + failed.get().reason());
+            + said.reason());
   }
 }

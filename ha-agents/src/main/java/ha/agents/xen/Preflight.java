@@ -1,5 +1,6 @@
 package ha.agents.xen;
 
+import ha.agents.Seen;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,25 +10,16 @@ import java.util.Optional;
  * Whether a host can take a domain, asked before the domain is touched: nothing there has its name
  * or UUID, there is memory for it, its disks are there, and the hypervisor is not an older one.
  */
-final class Preflight {
-  private final Hypervisor source;
-  private final Hypervisor target;
-  private final String host;
-
-  Preflight(Hypervisor source, Hypervisor target, String host) {
-    this.source = source;
-    this.target = target;
-    this.host = host;
-  }
+record Preflight(Hypervisor source, Hypervisor target, String host) {
 
   /** Everything that stands against it; empty if nothing does. */
   List<String> problems(Domain domain, Identity identity, List<String> disks, boolean checkMemory)
       throws InterruptedException {
-    Hypervisor.Seen look = target.look();
-    if (!(look instanceof Hypervisor.Seen.Domains there)) {
+    Seen<List<Domain>> look = target.look();
+    if (!(look instanceof Seen.Known(List<Domain> there))) {
       return List.of(host + " cannot be asked: " + look.problem().reason());
     }
-    List<String> problems = new ArrayList<>(clashes(domain, identity, there.all()));
+    List<String> problems = new ArrayList<>(clashes(domain, identity, there));
     Map<String, String> info = target.info();
     if (checkMemory) {
       memory(domain, info).ifPresent(problems::add);

@@ -11,10 +11,10 @@ import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentSettings;
 import ha.agents.ResourceAgent;
 import ha.agents.ResourceNotes;
+import ha.agents.Seen;
 import ha.agents.ToolRun;
 import ha.agents.WrongParameter;
 import ha.agents.xen.Domain.State;
-import ha.agents.xen.Hypervisor.Seen;
 import ha.model.NodeName;
 import ha.model.system.PrivateFiles;
 import ha.model.system.TextFile;
@@ -84,22 +84,22 @@ public final class XenAgent implements ResourceAgent {
     ToolRun tools = new ToolRun(call);
     var end = call.clock().now().plus(PASSING);
     while (true) {
-      Seen look = look(call, xen, identity.get());
-      if (!(look instanceof Seen.Domains seen)) {
+      Seen<List<Domain>> look = look(call, xen, identity.get());
+      if (!(look instanceof Seen.Known(List<Domain> domains))) {
         return look.problem();
       }
-      meet(call, identity.get(), seen.all());
+      meet(call, identity.get(), domains);
       Optional<Domain> domain =
-          identity.get().in(seen.all()).or(() -> half(call, identity.get(), seen.all()));
+          identity.get().in(domains).or(() -> half(call, identity.get(), domains));
       if (domain.isEmpty()) {
-        return absent(call, identity.get(), seen.all());
+        return absent(call, identity.get(), domains);
       }
       switch (domain.get().isHalf() ? State.SHUT_DOWN : domain.get().state()) {
         case RUNNING -> {
           memory.runs(call, domain.get());
           return identity
               .get()
-              .copy(seen.all())
+              .copy(domains)
               .<AgentResult>map(clash -> new Ok(true, clash))
               .orElse(AgentResult.OK);
         }
@@ -130,20 +130,21 @@ public final class XenAgent implements ResourceAgent {
   }
 
   /** What domains there are once ours, if its system reboots, is there again. */
-  private Seen look(AgentCall call, Hypervisor xen, Identity identity) throws InterruptedException {
+  private Seen<List<Domain>> look(AgentCall call, Hypervisor xen, Identity identity)
+      throws InterruptedException {
     Helpers helpers = new Helpers(system, identity.name());
     ToolRun tools = new ToolRun(call);
     while (true) {
-      Seen look = xen.look();
-      if (!(look instanceof Seen.Domains seen) || identity.in(seen.all()).isPresent()) {
+      Seen<List<Domain>> look = xen.look();
+      if (!(look instanceof Seen.Known(List<Domain> domains)) || identity.in(domains).isPresent()) {
         return look;
       }
-      List<Helpers.Helper> left = helpers.left(seen.all());
+      List<Helpers.Helper> left = helpers.left(domains);
       if (left.isEmpty()) {
         return look;
       }
       if (!tools.pause(POLL)) {
-        return new Seen.Unclear(new TimedOut(left.getFirst().why()));
+        return new Seen.Unclear<>(new TimedOut(left.getFirst().why()));
       }
     }
   }
@@ -191,31 +192,27 @@ public final class XenAgent implements ResourceAgent {
   // ---- start ---------------------------------------------------------------------------------
 
   @Override
-  public AgentResult validate(AgentCall call) {
+  public AgentResult validate(AgentCall call) throws InterruptedException {
     WrongParameter.refuse(XenParameters.problem(call));
-    return switch (configuration(call)) {
-      case Configuration.Missing missing -> new Failed(Kind.NOT_INSTALLED, missing.reason());
-      case Configuration.Read read -> misnamed(call, read.config()).orElse(AgentResult.OK);
-    };
+    return configuration(call).then(read -> wellNamed(call, read.config()));
   }
 
-  private static Optional<AgentResult> misnamed(AgentCall call, DomainConfig config) {
+  private static AgentResult wellNamed(AgentCall call, DomainConfig config) {
     String name = XenParameters.name(call).orElse("");
     return config.name().filter(n -> n.equals(name)).isPresent()
-        ? Optional.empty()
-        : Optional.of(
-            AgentResult.invalid(
-                "the configuration names the domain '"
-                    + config.name().orElse("")
-                    + "', and the cluster looks for '"
-                    + name
-                    + "'; make them agree, or say so with the parameter 'name'"));
+        ? AgentResult.OK
+        : AgentResult.invalid(
+            "the configuration names the domain '"
+                + config.name().orElse("")
+                + "', and the cluster looks for '"
+                + name
+                + "'; make them agree, or say so with the parameter 'name'");
   }
 
   @Override
   public AgentResult start(AgentCall call) throws InterruptedException {
     AgentResult valid = validate(call);
-    if (!(valid instanceof Ok) || !(configuration(call) instanceof Configuration.Read read)) {
+    if (!(valid instanceof Ok) || !(configuration(call) instanceof Seen.Known(ConfigFile read))) {
       return valid;
     }
     Identity identity =
@@ -225,17 +222,17 @@ public final class XenAgent implements ResourceAgent {
                 new Identity(XenParameters.name(call).orElseThrow(), read.config().uuid(), known))
             .orElseThrow();
     Hypervisor xen = Hypervisor.here(call);
-    Seen look = xen.look();
-    if (!(look instanceof Seen.Domains seen)) {
+    Seen<List<Domain>> look = xen.look();
+    if (!(look instanceof Seen.Known(List<Domain> domains))) {
       return look.problem();
     }
-    Optional<String> clash = identity.clash(seen.all());
+    Optional<String> clash = identity.clash(domains);
     if (clash.isPresent()) {
       return AgentResult.failed("not created: " + clash.get());
     }
-    Optional<Domain> domain = identity.in(seen.all());
+    Optional<Domain> domain = identity.in(domains);
     if (domain.isPresent() && domain.get().mayRun()) {
-      meet(call, identity, seen.all());
+      meet(call, identity, domains);
       return remember(call, identity);
     }
     if (domain.filter(d -> d.state() == State.PAUSED).isPresent()) {
@@ -243,20 +240,16 @@ public final class XenAgent implements ResourceAgent {
           domain.get().sentence()
               + ": it is not known why, so it is not unpaused; xl unpause or xl destroy it");
     }
-    Optional<AgentResult> left = clear(call, xen, meet(call, identity, seen.all()));
-    if (left.isPresent()) {
-      return left.get();
-    }
-    AgentResult noted = remember(call, identity);
-    return noted instanceof Ok ? create(call, xen, identity, read) : noted;
+    return AgentResult.inOrder(
+        () -> clear(call, xen, meet(call, identity, domains)),
+        () -> remember(call, identity),
+        () -> create(call, xen, identity, read));
   }
 
-  private AgentResult create(
-      AgentCall call, Hypervisor xen, Identity identity, Configuration.Read read)
+  private AgentResult create(AgentCall call, Hypervisor xen, Identity identity, ConfigFile read)
       throws InterruptedException {
-    Path file = read.file();
-    Optional<AgentResult> failed = xen.change("create", file.toString());
-    if (failed.isPresent()) {
+    AgentResult said = xen.change("create", read.file().toString());
+    if (!(said instanceof Ok)) {
       String free =
           Optional.ofNullable(xen.info().get("free_memory"))
               .map(left ->
@@ -265,18 +258,16 @@ public final class XenAgent implements ResourceAgent {
                       + " MiB of memory are free"
                       + read.config().memoryMib().map(m -> ", it needs " + m + " MiB").orElse(""))
               .orElse("");
-      return failed.get() instanceof Failed f
-          ? new Failed(f.kind(), f.reason() + free)
-          : failed.get();
+      return said instanceof Failed f ? new Failed(f.kind(), f.reason() + free) : said;
     }
     ToolRun tools = new ToolRun(call);
     while (true) {
-      Seen look = xen.look();
-      if (!(look instanceof Seen.Domains seen)) {
+      Seen<List<Domain>> look = xen.look();
+      if (!(look instanceof Seen.Known(List<Domain> domains))) {
         return look.problem();
       }
-      meet(call, identity, seen.all());
-      Optional<Domain> domain = identity.in(seen.all());
+      meet(call, identity, domains);
+      Optional<Domain> domain = identity.in(domains);
       if (domain.isPresent() && domain.get().mayRun()) {
         return AgentResult.OK;
       }
@@ -306,51 +297,48 @@ public final class XenAgent implements ResourceAgent {
       return forget(call);
     }
     Hypervisor xen = Hypervisor.here(call);
-    Seen look = xen.look();
-    if (!(look instanceof Seen.Domains seen)) {
+    Seen<List<Domain>> look = xen.look();
+    if (!(look instanceof Seen.Known(List<Domain> domains))) {
       return look.problem();
     }
-    Identity known = meet(call, identity.get(), seen.all());
-    Optional<AgentResult> left = shutDown(call, xen, known);
-    if (left.isEmpty()) {
-      left = clear(call, xen, known);
-    }
-    return left.isPresent() ? left.get() : forget(call);
+    Identity known = meet(call, identity.get(), domains);
+    return AgentResult.inOrder(
+        () -> shutDown(call, xen, known), () -> clear(call, xen, known), () -> forget(call));
   }
 
   /**
    * Asks the domain to shut down and waits for it as long as enough time is left to destroy it.
    * Ends with it gone, not running any more, or out of time.
    */
-  private Optional<AgentResult> shutDown(AgentCall call, Hypervisor xen, Identity identity)
+  private AgentResult shutDown(AgentCall call, Hypervisor xen, Identity identity)
       throws InterruptedException {
     Duration share = call.timeout().dividedBy(DESTROY_SHARE);
     Duration reserved = share.compareTo(MOST_FOR_DESTROY) < 0 ? share : MOST_FOR_DESTROY;
     ToolRun tools = new ToolRun(call);
     int asked = -1;
     while (call.remaining().compareTo(reserved) > 0) {
-      Seen look = xen.look();
-      if (!(look instanceof Seen.Domains seen)) {
-        return Optional.of(look.problem());
+      Seen<List<Domain>> look = xen.look();
+      if (!(look instanceof Seen.Known(List<Domain> domains))) {
+        return look.problem();
       }
-      Optional<Domain> domain = identity.in(seen.all()).filter(Domain::mayRun);
+      Optional<Domain> domain = identity.in(domains).filter(Domain::mayRun);
       if (domain.isEmpty()) {
-        return Optional.empty();
+        return AgentResult.OK;
       }
       // A domain that was told to restart instead comes back with another number.
       if (domain.get().id() != asked) {
         asked = domain.get().id();
-        if (xen.change("shutdown", "-F", Integer.toString(asked)).isPresent()) {
-          return Optional.empty();
+        if (!(xen.change("shutdown", "-F", Integer.toString(asked)) instanceof Ok)) {
+          return AgentResult.OK;
         }
       }
       tools.pause(POLL);
     }
-    return Optional.empty();
+    return AgentResult.OK;
   }
 
-  /** Destroys what is there of our domain; empty if nothing is left. */
-  private Optional<AgentResult> clear(AgentCall call, Hypervisor xen, Identity identity)
+  /** Destroys what is there of our domain; success if nothing is left. */
+  private AgentResult clear(AgentCall call, Hypervisor xen, Identity identity)
       throws InterruptedException {
     return new Clearing(call, xen, identity, new Helpers(system, identity.name())::left).run();
   }
@@ -378,11 +366,11 @@ public final class XenAgent implements ResourceAgent {
       return AgentResult.invalid("no name of the domain, or no address of the target");
     }
     Hypervisor xen = Hypervisor.here(call);
-    Seen look = look(call, xen, identity.get());
-    if (!(look instanceof Seen.Domains seen)) {
+    Seen<List<Domain>> look = look(call, xen, identity.get());
+    if (!(look instanceof Seen.Known(List<Domain> domains))) {
       return look.problem();
     }
-    Optional<Domain> domain = identity.get().in(seen.all());
+    Optional<Domain> domain = identity.get().in(domains);
     if (domain.isEmpty()) {
       return new NotRunning("there is no such domain here to migrate");
     }
@@ -395,9 +383,7 @@ public final class XenAgent implements ResourceAgent {
   }
 
   private List<String> disks(AgentCall call) {
-    return configuration(call) instanceof Configuration.Read read
-        ? read.config().disks()
-        : List.of();
+    return configuration(call).known().map(read -> read.config().disks()).orElse(List.of());
   }
 
   @Override
@@ -409,17 +395,17 @@ public final class XenAgent implements ResourceAgent {
     Hypervisor xen = Hypervisor.here(call);
     ToolRun tools = new ToolRun(call);
     while (true) {
-      Seen look = xen.look();
-      if (!(look instanceof Seen.Domains seen)) {
+      Seen<List<Domain>> look = xen.look();
+      if (!(look instanceof Seen.Known(List<Domain> domains))) {
         return look.problem();
       }
-      Optional<Domain> domain = identity.get().in(seen.all());
+      Optional<Domain> domain = identity.get().in(domains);
       if (domain.isPresent() && domain.get().mayRun()) {
-        meet(call, identity.get(), seen.all());
+        meet(call, identity.get(), domains);
         return remember(call, identity.get());
       }
       boolean coming =
-          !identity.get().halves(seen.all()).isEmpty()
+          !identity.get().halves(domains).isEmpty()
               || domain.filter(d -> d.state() == State.PAUSED).isPresent();
       if (!coming || !tools.pause(POLL)) {
         return AgentResult.failed(
@@ -431,38 +417,32 @@ public final class XenAgent implements ResourceAgent {
 
   // ---- configuration -------------------------------------------------------------------------
 
-  /** A domain's configuration. */
-  private sealed interface Configuration {
-    /** It is in a file. */
-    record Read(Path file, DomainConfig config) implements Configuration {}
-
-    /** It is not to be had on this node. */
-    record Missing(String reason) implements Configuration {}
-  }
+  /** A domain's configuration, and the file that it is in. */
+  private record ConfigFile(Path file, DomainConfig config) {}
 
   private Path definitionFile(AgentCall call) {
     return written.resolve(call.resource() + ".cfg");
   }
 
-  private Configuration configuration(AgentCall call) {
-    Configuration configuration = read(call);
-    if (configuration instanceof Configuration.Read read) {
-      memory.configured(call, read.config());
-    }
+  private Seen<ConfigFile> configuration(AgentCall call) {
+    Seen<ConfigFile> configuration = read(call);
+    configuration.known().ifPresent(read -> memory.configured(call, read.config()));
     return configuration;
   }
 
-  private Configuration read(AgentCall call) {
+  private Seen<ConfigFile> read(AgentCall call) {
     Optional<String> text = call.parameter(XenParameters.DEFINITION);
     try {
       if (text.isPresent()) {
         PrivateFiles.replace(definitionFile(call), text.get() + "\n");
-        return new Configuration.Read(definitionFile(call), DomainConfig.read(text.get()));
+        return new Seen.Known<>(
+            new ConfigFile(definitionFile(call), DomainConfig.read(text.get())));
       }
       Path file = Path.of(call.parameter(XenParameters.CONFIG).orElse(""));
-      return new Configuration.Read(file, DomainConfig.read(TextFile.readAny(file)));
+      return new Seen.Known<>(new ConfigFile(file, DomainConfig.read(TextFile.readAny(file))));
     } catch (IOException | java.nio.file.InvalidPathException e) {
-      return new Configuration.Missing("the domain's configuration cannot be read: " + e);
+      return new Seen.Unclear<>(
+          new Failed(Kind.NOT_INSTALLED, "the domain's configuration cannot be read: " + e));
     }
   }
 
@@ -482,7 +462,7 @@ public final class XenAgent implements ResourceAgent {
         call.parameter(XenParameters.CONFIG).isPresent()
             || call.parameter(XenParameters.DEFINITION).isPresent();
     Optional<String> uuid =
-        described && configuration(call) instanceof Configuration.Read read
+        described && configuration(call) instanceof Seen.Known(ConfigFile read)
             ? read.config().uuid()
             : Optional.empty();
     return XenParameters.name(call).map(name -> new Identity(name, uuid, Set.of()));

@@ -441,15 +441,15 @@ class DrbdAgentTest extends AgentContract {
         """;
     assertThat(Events2.read("r0", events))
         .isInstanceOfSatisfying(
-            Events2.Reading.Configured.class, c -> assertThat(c.state().isPrimary()).isTrue());
+            Drbd.Found.There.class, c -> assertThat(c.state().isPrimary()).isTrue());
   }
 
   @Test
   void halfAnAnswerIsUnknown() throws Exception {
     assertThat(Events2.read("r0", "exists resource name:r0 role:Primary\n"))
-        .isInstanceOf(Events2.Reading.Incomplete.class);
+        .isInstanceOf(Drbd.Found.Unclear.class);
     assertThat(Events2.read("r0", "exists device name:r0 volume:0 minor:x disk:UpToDate\nexists -"))
-        .isInstanceOf(Events2.Reading.Incomplete.class);
+        .isInstanceOf(Drbd.Found.Unclear.class);
     drbd.configured = true;
     drbd.role = "Primary";
     calls.running((command, deadline) ->

@@ -1,5 +1,6 @@
 package ha.agents.drbd;
 
+import ha.agents.AgentResult;
 import ha.agents.recorded.Recording;
 import ha.model.NodeName;
 import java.io.IOException;
@@ -25,9 +26,9 @@ class RecordedDrbdTest {
 
   private static String sentence(String output) {
     return switch (Events2.read("r0", output)) {
-      case Events2.Reading.Absent() -> "not known to the kernel";
-      case Events2.Reading.Incomplete(String reason) -> "unclear: " + reason;
-      case Events2.Reading.Configured(DrbdState state) ->
+      case Drbd.Found.Absent() -> "not known to the kernel";
+      case Drbd.Found.Unclear(AgentResult why) -> "unclear: " + why.reason();
+      case Drbd.Found.There(DrbdState state) ->
           state.role()
               + " "
               + state.disks()

@@ -55,7 +55,7 @@ class ThirdPeerTest {
         "exists resource name:r0 role:Secondary suspended:no\n"
             + String.join("", peers)
             + "exists device name:r0 volume:0 minor:0 disk:UpToDate client:no\nexists -\n";
-    return ((Events2.Reading.Configured) Events2.read("r0", text)).state();
+    return ((Drbd.Found.There) Events2.read("r0", text)).state();
   }
 
   @Test
