@@ -4,6 +4,7 @@ import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
+import ha.agents.command.Pause;
 import ha.model.FixedMap;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -59,6 +60,21 @@ public record AgentCall(
   public Duration remaining() {
     Duration left = deadline.since(clock.now());
     return left.isNegative() ? Duration.ZERO : left;
+  }
+
+  /** One of so many equal parts of the whole time, but no more than {@code most}. */
+  public Duration share(int parts, Duration most) {
+    Duration share = timeout.dividedBy(parts);
+    return share.compareTo(most) < 0 ? share : most;
+  }
+
+  /** Waits a moment before something is looked at again; false once no time is left for that. */
+  public boolean pause(Duration moment) throws InterruptedException {
+    if (remaining().compareTo(moment) <= 0) {
+      return false;
+    }
+    Pause.of(moment);
+    return true;
   }
 
   /** Runs a program until this call's deadline. */

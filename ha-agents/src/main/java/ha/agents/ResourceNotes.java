@@ -11,13 +11,7 @@ import java.util.Optional;
  * What has to be known of a resource as long as it runs on this node, whatever becomes of its
  * definition: a line for each. Forgotten with a reboot, like what it is about.
  */
-public final class ResourceNotes {
-  private final Path directory;
-
-  public ResourceNotes(Path directory) {
-    this.directory = directory;
-  }
-
+public record ResourceNotes(Path directory) {
   /** What was remembered of a resource. */
   public Optional<String> of(ResourceId resource) {
     try {

@@ -6,7 +6,6 @@ import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentResult.Unknown;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
-import ha.agents.command.Pause;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.List;
@@ -16,15 +15,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Runs tools for one call of an agent. */
-public final class ToolRun {
+public record ToolRun(AgentCall call) {
   private static final SortedMap<String, String> ENVIRONMENT =
       new TreeMap<>(Map.of("PATH", Tools.PATH, "LC_ALL", "C", "HOME", "/root"));
-
-  private final AgentCall call;
-
-  public ToolRun(AgentCall call) {
-    this.call = call;
-  }
 
   /** What became of a tool. */
   public sealed interface Answer {
@@ -101,14 +94,5 @@ public final class ToolRun {
                   Kind.NOT_INSTALLED,
                   failed.reason() + "; install the package that holds " + tool));
     };
-  }
-
-  /** Waits a moment before something is looked at again; false once no time is left for that. */
-  public boolean pause(Duration moment) throws InterruptedException {
-    if (call.remaining().compareTo(moment) <= 0) {
-      return false;
-    }
-    Pause.of(moment);
-    return true;
   }
 }

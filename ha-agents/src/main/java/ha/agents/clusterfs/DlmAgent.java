@@ -135,16 +135,16 @@ public final class DlmAgent implements ResourceAgent {
                     "mount of configfs",
                     tools.change("mount", "-t", "configfs", "configfs", "/sys/kernel/config")),
         () -> result("dlm_controld", tools.changeBy(call.deadline(), command(call))),
-        () -> awaitQuorum(call, tools));
+        () -> awaitQuorum(call));
   }
 
-  private AgentResult awaitQuorum(AgentCall call, ToolRun tools) throws InterruptedException {
+  private AgentResult awaitQuorum(AgentCall call) throws InterruptedException {
     while (true) {
       AgentResult seen = monitor(call);
       if (seen.equals(AgentResult.OK)) {
         return seen;
       }
-      if (!tools.pause(POLL)) {
+      if (!call.pause(POLL)) {
         return new TimedOut(
             seen instanceof Ok ? seen.reason() : "dlm_controld does not answer: " + seen.reason());
       }
@@ -185,7 +185,6 @@ public final class DlmAgent implements ResourceAgent {
 
   @Override
   public AgentResult stop(AgentCall call) throws InterruptedException {
-    ToolRun tools = new ToolRun(call);
     try {
       List<String> used = machine.lockspaces();
       if (!used.isEmpty()) {
@@ -201,7 +200,7 @@ public final class DlmAgent implements ResourceAgent {
         }
         List<String> words = new ArrayList<>(List.of("kill", "-TERM"));
         daemons.forEach(pid -> words.add(Long.toString(pid)));
-        Answer killed = tools.changeBy(call.deadline(), words);
+        Answer killed = new ToolRun(call).changeBy(call.deadline(), words);
         if (killed instanceof Answer.Lost lost) {
           return lost.result();
         }
@@ -210,7 +209,7 @@ public final class DlmAgent implements ResourceAgent {
             && machine.daemons().containsAll(daemons)) {
           return AgentResult.failed(exited.words("kill"));
         }
-        if (!machine.daemons().isEmpty() && !tools.pause(POLL)) {
+        if (!machine.daemons().isEmpty() && !call.pause(POLL)) {
           return new TimedOut("dlm_controld was asked to end and does not: process " + daemons);
         }
       }

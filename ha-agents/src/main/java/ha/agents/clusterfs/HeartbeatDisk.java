@@ -15,26 +15,17 @@ import java.util.List;
 /**
  * The blocks of one region on its disk, read and written past the cache, as the kernel does. By a
  * program, because a disk may hang, and then the program is left behind.
+ *
+ * @param scratch a directory for the block on its way
  */
-final class HeartbeatDisk {
-  private final AgentCall call;
-  private final O2cbKernel.Region region;
-  private final Path device;
-  private final Path file;
-
-  HeartbeatDisk(AgentCall call, O2cbKernel.Region region, Path device, Path scratch) {
-    this.call = call;
-    this.region = region;
-    this.device = device;
-    this.file = scratch.resolve("beat-" + region.name());
-  }
-
+record HeartbeatDisk(AgentCall call, O2cbKernel.Region region, Path device, Path scratch) {
   /**
    * The block of a node.
    *
    * @throws IOException if it cannot be read, or not in time
    */
   HeartbeatBlock read(int node) throws IOException, InterruptedException {
+    Path file = file();
     PrivateFiles.replace(file, new byte[0]);
     try {
       copy(
@@ -60,12 +51,17 @@ final class HeartbeatDisk {
    * @throws IOException if it cannot be written, or not in time
    */
   void write(int node, byte[] block, MonoTime deadline) throws IOException, InterruptedException {
+    Path file = file();
     PrivateFiles.replace(file, block);
     try {
       copy(file, device, "seek=" + (region.firstBlock() + node), "oflag=direct", deadline);
     } finally {
       Files.deleteIfExists(file);
     }
+  }
+
+  private Path file() {
+    return scratch.resolve("beat-" + region.name());
   }
 
   private void copy(Path from, Path to, String place, String flag, MonoTime deadline)

@@ -22,7 +22,6 @@ import java.util.Optional;
 
 /** Registers the cluster with O2CB. What is active is read from the kernel, not from a tool. */
 public final class O2cbAgent implements ResourceAgent {
-
   private final AgentSettings settings;
   private final O2cbKernel kernel;
 

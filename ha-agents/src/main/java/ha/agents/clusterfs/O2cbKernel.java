@@ -36,7 +36,6 @@ public record O2cbKernel(Path system) {
    */
   public Optional<String> missing(String stack, Optional<String> cluster, NodeName self)
       throws IOException {
-
     String running = stack();
     if (running.isEmpty()) {
       return Optional.of("the cluster stack of OCFS2 is not loaded; " + WAY_OUT);

@@ -44,6 +44,11 @@ final class Drbd {
     /** It cannot be told. */
     record Unclear(AgentResult result) implements Found {}
 
+    /** The result of an operation that needs it to be there, where it is not. */
+    default AgentResult otherwise(AgentResult absent) {
+      return this instanceof Unclear(AgentResult result) ? result : absent;
+    }
+
     static Found unknown(String reason) {
       return new Unclear(new Unknown(reason));
     }
@@ -143,9 +148,5 @@ final class Drbd {
             && exited.output().contains("not defined in your config")
         ? AgentResult.invalid(exited.words(what))
         : answer.result(what);
-  }
-
-  ToolRun tools() {
-    return tools;
   }
 }

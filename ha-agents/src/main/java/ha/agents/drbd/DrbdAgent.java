@@ -145,25 +145,19 @@ public final class DrbdAgent implements ResourceAgent {
   private AgentResult started(AgentCall call, Drbd drbd) throws InterruptedException {
     var end = call.clock().now().plus(DrbdParameters.patience(call));
     while (true) {
-      switch (drbd.look()) {
-        case Found.Unclear unclear -> {
-          return unclear.result();
-        }
-        case Found.Absent absent -> {
-          return AgentResult.failed("drbdadm succeeded, but the kernel does not know the resource");
-        }
-        case Found.There there -> {
-          boolean wait =
-              !there.state().isConnected()
-                  && !there.state().isGivenUp()
-                  && expected(call, drbd, there.state())
-                  && call.clock().now().before(end);
-          if (!wait || !drbd.tools().pause(POLL)) {
-            new Report(call, drbd, settings.cluster().facts()).publish(there.state());
-            boolean whole = there.state().isInSync();
-            return new Ok(!whole, whole ? "" : there.state().ailments());
-          }
-        }
+      Found found = drbd.look();
+      if (!(found instanceof Found.There(DrbdState state))) {
+        return found.otherwise(
+            AgentResult.failed("drbdadm succeeded, but the kernel does not know the resource"));
+      }
+      boolean wait =
+          !state.isConnected()
+              && !state.isGivenUp()
+              && expected(call, drbd, state)
+              && call.clock().now().before(end);
+      if (!wait || !call.pause(POLL)) {
+        new Report(call, drbd, settings.cluster().facts()).publish(state);
+        return state.isInSync() ? AgentResult.OK : new Ok(true, state.ailments());
       }
     }
   }
@@ -192,7 +186,7 @@ public final class DrbdAgent implements ResourceAgent {
           return AgentResult.OK;
         }
         case Found.There there -> {
-          if (!problem.isEmpty() && !drbd.tools().pause(POLL)) {
+          if (!problem.isEmpty() && !call.pause(POLL)) {
             return new TimedOut(problem + new DeviceHolders(system).sentence(there.state()));
           }
         }
@@ -215,40 +209,31 @@ public final class DrbdAgent implements ResourceAgent {
     LeftBehind left = new LeftBehind(settings.cluster(), resource.get(), call.clock());
     var end = call.clock().now().plus(DrbdParameters.patience(call));
     String refusal = "";
-    while (refusal.isEmpty() || (call.clock().now().before(end) && drbd.tools().pause(POLL))) {
-      switch (drbd.look()) {
-        case Found.Unclear unclear -> {
-          return unclear.result();
-        }
-        case Found.Absent absent -> {
-          return AgentResult.NOT_RUNNING;
-        }
-        case Found.There there when there.state().isPrimary() -> {
-          monitor(call);
-          return AgentResult.OK;
-        }
-        case Found.There there -> {
-          DrbdPeers peers = peers(call, drbd, there.state());
-          Optional<String> rule =
-              PromotionRule.refusal(there.state(), peers)
-                  .or(() -> left.refusal(peers.idle(there.state())));
-          if (rule.isEmpty()) {
-            AgentResult said = drbd.admin("primary");
-            if (isUnanswered(said)) {
-              return said;
-            }
-            // However late it is by now: drbdadm waits for the fence-peer handler.
-            if (said instanceof Ok
-                && drbd.look() instanceof Found.There after
-                && after.state().isPrimary()) {
-              monitor(call);
-              return AgentResult.OK;
-            }
-            rule = said instanceof Ok ? Optional.empty() : Optional.of(said.reason());
-          }
-          refusal = rule.orElse("drbdadm primary succeeded, but the role has not changed");
-        }
+    while (refusal.isEmpty() || (call.clock().now().before(end) && call.pause(POLL))) {
+      Found found = drbd.look();
+      if (!(found instanceof Found.There(DrbdState state))) {
+        return found.otherwise(AgentResult.NOT_RUNNING);
       }
+      if (state.isPrimary()) {
+        return done(call);
+      }
+      DrbdPeers peers = peers(call, drbd, state);
+      Optional<String> rule =
+          PromotionRule.refusal(state, peers).or(() -> left.refusal(peers.idle(state)));
+      if (rule.isEmpty()) {
+        AgentResult said = drbd.admin("primary");
+        if (isUnanswered(said)) {
+          return said;
+        }
+        // However late it is by now: drbdadm waits for the fence-peer handler.
+        if (said instanceof Ok
+            && drbd.look() instanceof Found.There(DrbdState after)
+            && after.isPrimary()) {
+          return done(call);
+        }
+        rule = said instanceof Ok ? Optional.empty() : Optional.of(said.reason());
+      }
+      refusal = rule.orElse("drbdadm primary succeeded, but the role has not changed");
     }
     monitor(call);
     return AgentResult.failed("not promoted: " + refusal);
@@ -263,35 +248,32 @@ public final class DrbdAgent implements ResourceAgent {
     Drbd drbd = drbd(call, resource.get());
     String problem = "";
     while (true) {
-      switch (drbd.look()) {
-        case Found.Unclear unclear -> {
-          return unclear.result();
-        }
-        case Found.Absent absent -> {
-          return AgentResult.NOT_RUNNING;
-        }
-        case Found.There there when !there.state().isPrimary() -> {
-          monitor(call);
-          return AgentResult.OK;
-        }
-        case Found.There there -> {
-          if (!problem.isEmpty() && !drbd.tools().pause(POLL)) {
-            return new TimedOut(
-                "not demoted: " + problem + new DeviceHolders(system).sentence(there.state()));
-          }
-          AgentResult said = drbd.secondary(there.state());
-          if (isUnanswered(said)) {
-            return said;
-          }
-          problem = said instanceof Ok ? "the role has not changed" : said.reason();
-        }
+      Found found = drbd.look();
+      if (!(found instanceof Found.There(DrbdState state))) {
+        return found.otherwise(AgentResult.NOT_RUNNING);
       }
+      if (!state.isPrimary()) {
+        return done(call);
+      }
+      if (!problem.isEmpty() && !call.pause(POLL)) {
+        return new TimedOut("not demoted: " + problem + new DeviceHolders(system).sentence(state));
+      }
+      AgentResult said = drbd.secondary(state);
+      if (isUnanswered(said)) {
+        return said;
+      }
+      problem = said instanceof Ok ? "the role has not changed" : said.reason();
     }
   }
 
   /** Something happened to the other replicas: how suitable this one is may be another matter. */
   @Override
   public AgentResult notify(AgentCall call) throws InterruptedException {
+    return done(call);
+  }
+
+  /** Success, once the cluster was told how the replica is now. */
+  private AgentResult done(AgentCall call) throws InterruptedException {
     monitor(call);
     return AgentResult.OK;
   }

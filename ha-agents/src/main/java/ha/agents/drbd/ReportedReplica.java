@@ -19,7 +19,6 @@ import java.util.Optional;
  */
 public record ReportedReplica(ResourceAgent agent, AgentSettings settings, Path system)
     implements ResourceAgent {
-
   /** {@code agent} itself, unless it is the one for DRBD. */
   public static ResourceAgent of(AgentRef ref, ResourceAgent agent, AgentSettings settings) {
     return ref.provider().equals(Optional.of("linbit")) && ref.type().equals("drbd")

@@ -50,9 +50,7 @@ record Umount(AgentCall call, Path directory) {
   }
 
   private MonoTime endOfTry() {
-    Duration share = call.timeout().dividedBy(TRY_SHARE);
-    Duration own = share.compareTo(LONGEST_TRY) < 0 ? share : LONGEST_TRY;
-    return call.clock().now().plus(own).min(call.deadline());
+    return call.clock().now().plus(call.share(TRY_SHARE, LONGEST_TRY)).min(call.deadline());
   }
 
   /**

@@ -13,48 +13,31 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes one directory's mounts away, and first, step by step, what keeps them busy. */
-final class Unmounting {
+/**
+ * Takes one directory's mounts away, and first, step by step, what keeps them busy.
+ *
+ * @param endUsers whether who keeps it busy is ended
+ * @param force whether also what others have mounted on it is unmounted, and their processes are
+ *     ended
+ */
+record Unmounting(
+    AgentCall call,
+    Path system,
+    Leftovers leftovers,
+    Path directory,
+    boolean endUsers,
+    boolean force) {
   /** Part of the time after which whoever was asked to end is killed. */
   private static final int KILL_SHARE = 3;
 
   private static final Duration MOST_PATIENCE = Duration.ofSeconds(10);
-
-  private final AgentCall call;
-  private final Path proc;
-  private final Path directory;
-  private final boolean endUsers;
-  private final boolean force;
-  private final Leftovers leftovers;
-  private final Borrowers borrowers;
-
-  /**
-   * @param endUsers whether who keeps it busy is ended
-   * @param force whether also what others have mounted on it is unmounted, and their processes are
-   *     ended
-   */
-  Unmounting(
-      AgentCall call,
-      Path system,
-      Leftovers leftovers,
-      Path directory,
-      boolean endUsers,
-      boolean force) {
-    this.call = call;
-    this.proc = system.resolve("proc");
-    this.directory = directory;
-    this.endUsers = endUsers;
-    this.force = force;
-    this.leftovers = leftovers;
-    this.borrowers = new Borrowers(call, system);
-  }
 
   AgentResult run() throws InterruptedException {
     Pause pause = new Pause();
     String busy = "";
     while (true) {
       try {
-        Mounts mounts = Mounts.seenBy(proc.resolve("self"));
+        Mounts mounts = Mounts.seenBy(system.resolve("proc/self"));
         Optional<Mount> mount = mounts.at(directory);
         mount.ifPresent(leftovers::saw);
         Optional<String> left = mount.isPresent() ? Optional.empty() : leftovers.find(mounts);
@@ -98,8 +81,7 @@ final class Unmounting {
 
   /** Whether there is time to wait for those who were asked to end. */
   private boolean patient() {
-    Duration share = call.timeout().dividedBy(KILL_SHARE);
-    Duration asking = share.compareTo(MOST_PATIENCE) < 0 ? share : MOST_PATIENCE;
+    Duration asking = call.share(KILL_SHARE, MOST_PATIENCE);
     return call.timeout().minus(call.remaining()).compareTo(asking) < 0;
   }
 
@@ -120,7 +102,7 @@ final class Unmounting {
   /** What lies on a mount, or on a file in it, has to go first. */
   private Mount last(Mounts mounts, Mount mount) {
     Mount leaf = mounts.leaf(mount);
-    return borrowers.mounted(mounts, leaf).map(m -> last(mounts, m)).orElse(leaf);
+    return new Borrowers(call, system).mounted(mounts, leaf).map(m -> last(mounts, m)).orElse(leaf);
   }
 
   /** By force only where a server that is gone could be waited for without end. */
@@ -142,7 +124,7 @@ final class Unmounting {
   }
 
   private List<Users.User> users(Mounts mounts, Mount mount) throws IOException {
-    return new Users(proc, mounts, mount).find(call.resource(), force);
+    return new Users(system.resolve("proc"), mounts, mount).find(call.resource(), force);
   }
 
   /** Asks those that may be ended to end, and soon does not ask any more. */
@@ -157,7 +139,7 @@ final class Unmounting {
   private String busyWith(Mounts mounts, Mount mount, Attempt.Busy attempt)
       throws IOException, InterruptedException {
     if (force) {
-      borrowers.end(mounts, mount);
+      new Borrowers(call, system).end(mounts, mount);
     }
     List<Mount> below = mounts.below(mount.point());
     List<Users.User> users = users(mounts, mount);

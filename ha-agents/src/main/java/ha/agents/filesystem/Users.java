@@ -17,30 +17,15 @@ import java.util.stream.Stream;
 /**
  * Who keeps a mount busy. Open files are told by the mount's number, which no other mount has;
  * directories and programs by their paths, since asking the file system itself could hang.
+ *
+ * @param devices numbers of the file system's device
+ * @param seen whether the mount is among those that this process sees
  */
-final class Users {
+record Users(Path proc, Mounts mounts, long mount, Set<String> devices, boolean seen) {
   /** Variables by which processes of resources are recognised; the first two are of our agents. */
   private static final List<String> OWNERS = List.of("HA_RESOURCE=", "OCF_RESOURCE_INSTANCE=");
 
   private static final List<String> PLACES = List.of("cwd", "root", "exe");
-
-  private final Path proc;
-  private final Mounts mounts;
-  private final long mount;
-
-  /** Numbers of the file system's device. */
-  private final Set<String> devices;
-
-  /** Whether the mount is among those that this process sees. */
-  private final boolean seen;
-
-  private Users(Path proc, Mounts mounts, long mount, Set<String> devices, boolean seen) {
-    this.proc = proc;
-    this.mounts = mounts;
-    this.mount = mount;
-    this.devices = devices;
-    this.seen = seen;
-  }
 
   Users(Path proc, Mounts mounts, Mount mount) {
     this(proc, mounts, mount.id(), Set.of(mount.device()), true);

@@ -9,7 +9,6 @@ import java.util.Map;
 
 /** A picture of the cluster in the forms that the programs for scripts read and print. */
 record PictureText(ClusterPicture picture) {
-
   /** Lines for the programs: what they search is at the beginning, the rest is the value. */
   String lines() {
     StringBuilder text = new StringBuilder();

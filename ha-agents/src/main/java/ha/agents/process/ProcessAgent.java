@@ -230,8 +230,7 @@ public final class ProcessAgent implements ResourceAgent {
   }
 
   private AgentResult end(AgentCall call, RunRecord record) throws InterruptedException {
-    Duration share = call.timeout().dividedBy(KILL_SHARE);
-    Duration forKill = share.compareTo(MOST_FOR_KILL) < 0 ? share : MOST_FOR_KILL;
+    Duration forKill = call.share(KILL_SHARE, MOST_FOR_KILL);
     Duration poll = FIRST_POLL;
     try {
       programs.signal(record, record.stopSignal());

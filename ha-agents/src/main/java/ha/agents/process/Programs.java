@@ -19,7 +19,6 @@ import java.util.List;
  * @param directory of their records, one file each, valid at every moment
  */
 record Programs(Path directory, ProcFs processes) {
-
   /** How a program stands. */
   sealed interface Standing {
     record Running(RunRecord record) implements Standing {}

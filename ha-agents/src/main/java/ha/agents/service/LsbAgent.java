@@ -35,7 +35,6 @@ import java.util.stream.IntStream;
  * {@code status} says is what counts.
  */
 record LsbAgent(AgentRef ref, Path script) implements ResourceAgent {
-
   @Override
   public AgentDescription describe() {
     return usable() instanceof Failed failed

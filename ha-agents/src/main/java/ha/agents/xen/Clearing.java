@@ -5,7 +5,6 @@ import ha.agents.AgentResult;
 import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.Seen;
-import ha.agents.ToolRun;
 import ha.agents.xen.Domain.State;
 import ha.agents.xen.Helpers.Helper;
 import java.time.Duration;
@@ -30,7 +29,6 @@ record Clearing(
 
   /** Success, or what is left of it when the time is over. */
   AgentResult run() throws InterruptedException {
-    ToolRun tools = new ToolRun(call);
     String problem = "";
     while (true) {
       Seen<List<Domain>> look = xen.look();
@@ -44,12 +42,12 @@ record Clearing(
           return AgentResult.OK;
         }
         helping.forEach(this::end);
-        if (!tools.pause(POLL)) {
+        if (!call.pause(POLL)) {
           return new TimedOut(helping.getFirst().why());
         }
         continue;
       }
-      if (!problem.isEmpty() && !tools.pause(POLL)) {
+      if (!problem.isEmpty() && !call.pause(POLL)) {
         return new TimedOut(left.getFirst().sentence() + " is still there: " + problem);
       }
       problem = "destroyed, but it does not end";

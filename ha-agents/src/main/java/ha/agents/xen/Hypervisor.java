@@ -52,9 +52,8 @@ final class Hypervisor {
   }
 
   private static Duration connectTimeout(AgentCall call) {
-    Duration share = call.timeout().dividedBy(CONNECT_SHARE);
-    Duration enough = share.compareTo(LEAST_CONNECT) < 0 ? LEAST_CONNECT : share;
-    return enough.compareTo(MOST_CONNECT) < 0 ? enough : MOST_CONNECT;
+    Duration share = call.share(CONNECT_SHARE, MOST_CONNECT);
+    return share.compareTo(LEAST_CONNECT) < 0 ? LEAST_CONNECT : share;
   }
 
   /**

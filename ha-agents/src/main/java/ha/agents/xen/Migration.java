@@ -6,7 +6,6 @@ import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentResult.Unknown;
 import ha.agents.Seen;
-import ha.agents.ToolRun;
 import ha.agents.xen.Domain.State;
 import ha.model.MonoTime;
 import java.time.Duration;
@@ -52,8 +51,7 @@ final class Migration {
               + there.steps()
               + ")");
     }
-    Duration share = call.timeout().dividedBy(RESERVED_SHARE);
-    Duration reserved = share.compareTo(MOST_RESERVED) < 0 ? share : MOST_RESERVED;
+    Duration reserved = call.share(RESERVED_SHARE, MOST_RESERVED);
     Duration forIt = call.remaining().minus(reserved);
     AgentResult said = here.migrate(domain.id(), host, call.clock().now().plus(forIt));
     return settle(said.reason());
@@ -90,13 +88,12 @@ final class Migration {
    * @param told whether that was so
    */
   private Seen<List<Domain>> decided(boolean told) throws InterruptedException {
-    ToolRun tools = new ToolRun(call);
     MonoTime end = call.clock().now().plus(DECIDING);
     while (true) {
       Seen<List<Domain>> look = there.look();
       boolean half =
           look instanceof Seen.Known(List<Domain> domains) && !identity.halves(domains).isEmpty();
-      if (!told || !half || !call.clock().now().before(end) || !tools.pause(POLL)) {
+      if (!told || !half || !call.clock().now().before(end) || !call.pause(POLL)) {
         return look;
       }
     }
@@ -172,14 +169,13 @@ final class Migration {
       // Xen has it since 4.20; unpausing does nothing to what is suspended.
       said = here.change(kept.resumable() ? "resume" : "unpause", id);
     }
-    ToolRun tools = new ToolRun(call);
     // xl says that it succeeded, whatever came of it.
     while (said instanceof Ok) {
       if (here.look() instanceof Seen.Known(List<Domain> ours)
           && identity.in(ours).filter(Domain::mayRun).isPresent()) {
         return AgentResult.failed("migration failed, and the domain was resumed here: " + words);
       }
-      if (!tools.pause(POLL)) {
+      if (!call.pause(POLL)) {
         said = new TimedOut("it does not run");
       }
     }

@@ -11,7 +11,6 @@ import java.util.Optional;
  * or UUID, there is memory for it, its disks are there, and the hypervisor is not an older one.
  */
 record Preflight(Hypervisor source, Hypervisor target, String host) {
-
   /** Everything that stands against it; empty if nothing does. */
   List<String> problems(Domain domain, Identity identity, List<String> disks, boolean checkMemory)
       throws InterruptedException {

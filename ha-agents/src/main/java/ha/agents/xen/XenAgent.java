@@ -12,7 +12,6 @@ import ha.agents.AgentSettings;
 import ha.agents.ResourceAgent;
 import ha.agents.ResourceNotes;
 import ha.agents.Seen;
-import ha.agents.ToolRun;
 import ha.agents.WrongParameter;
 import ha.agents.xen.Domain.State;
 import ha.model.NodeName;
@@ -81,7 +80,6 @@ public final class XenAgent implements ResourceAgent {
       return AgentResult.invalid(XenParameters.problem(call).orElse("parameter 'name'"));
     }
     Hypervisor xen = Hypervisor.here(call);
-    ToolRun tools = new ToolRun(call);
     var end = call.clock().now().plus(PASSING);
     while (true) {
       Seen<List<Domain>> look = look(call, xen, identity.get());
@@ -110,7 +108,7 @@ public final class XenAgent implements ResourceAgent {
           return AgentResult.failed(domain.get().sentence());
         }
         case SHUT_DOWN, DYING -> {
-          if (!call.clock().now().before(end) || !tools.pause(POLL)) {
+          if (!call.clock().now().before(end) || !call.pause(POLL)) {
             return AgentResult.failed(domain.get().sentence() + ", and it stays so");
           }
         }
@@ -133,7 +131,6 @@ public final class XenAgent implements ResourceAgent {
   private Seen<List<Domain>> look(AgentCall call, Hypervisor xen, Identity identity)
       throws InterruptedException {
     Helpers helpers = new Helpers(system, identity.name());
-    ToolRun tools = new ToolRun(call);
     while (true) {
       Seen<List<Domain>> look = xen.look();
       if (!(look instanceof Seen.Known(List<Domain> domains)) || identity.in(domains).isPresent()) {
@@ -143,7 +140,7 @@ public final class XenAgent implements ResourceAgent {
       if (left.isEmpty()) {
         return look;
       }
-      if (!tools.pause(POLL)) {
+      if (!call.pause(POLL)) {
         return new Seen.Unclear<>(new TimedOut(left.getFirst().why()));
       }
     }
@@ -260,7 +257,6 @@ public final class XenAgent implements ResourceAgent {
               .orElse("");
       return said instanceof Failed f ? new Failed(f.kind(), f.reason() + free) : said;
     }
-    ToolRun tools = new ToolRun(call);
     while (true) {
       Seen<List<Domain>> look = xen.look();
       if (!(look instanceof Seen.Known(List<Domain> domains))) {
@@ -273,7 +269,7 @@ public final class XenAgent implements ResourceAgent {
       }
       String now = domain.map(Domain::sentence).orElse("there is no such domain");
       boolean over = domain.filter(d -> d.state() == State.PAUSED).isEmpty();
-      if (over || !tools.pause(POLL)) {
+      if (over || !call.pause(POLL)) {
         return AgentResult.failed("created, but it does not run: " + now);
       }
     }
@@ -312,9 +308,7 @@ public final class XenAgent implements ResourceAgent {
    */
   private AgentResult shutDown(AgentCall call, Hypervisor xen, Identity identity)
       throws InterruptedException {
-    Duration share = call.timeout().dividedBy(DESTROY_SHARE);
-    Duration reserved = share.compareTo(MOST_FOR_DESTROY) < 0 ? share : MOST_FOR_DESTROY;
-    ToolRun tools = new ToolRun(call);
+    Duration reserved = call.share(DESTROY_SHARE, MOST_FOR_DESTROY);
     int asked = -1;
     while (call.remaining().compareTo(reserved) > 0) {
       Seen<List<Domain>> look = xen.look();
@@ -332,7 +326,7 @@ public final class XenAgent implements ResourceAgent {
           return AgentResult.OK;
         }
       }
-      tools.pause(POLL);
+      call.pause(POLL);
     }
     return AgentResult.OK;
   }
@@ -393,7 +387,6 @@ public final class XenAgent implements ResourceAgent {
       return AgentResult.invalid(XenParameters.problem(call).orElse("parameter 'name'"));
     }
     Hypervisor xen = Hypervisor.here(call);
-    ToolRun tools = new ToolRun(call);
     while (true) {
       Seen<List<Domain>> look = xen.look();
       if (!(look instanceof Seen.Known(List<Domain> domains))) {
@@ -407,7 +400,7 @@ public final class XenAgent implements ResourceAgent {
       boolean coming =
           !identity.get().halves(domains).isEmpty()
               || domain.filter(d -> d.state() == State.PAUSED).isPresent();
-      if (!coming || !tools.pause(POLL)) {
+      if (!coming || !call.pause(POLL)) {
         return AgentResult.failed(
             "it has not arrived: "
                 + domain.map(Domain::sentence).orElse("there is no such domain here"));

@@ -108,7 +108,7 @@ public final class AgentPrograms {
     try {
       byte[] input = "action=metadata\n".getBytes(StandardCharsets.US_ASCII);
       AgentRun run = AgentProcess.run(program, input, Deadline.after(METADATA_LIMIT));
-      return run.exited(0) ? MetadataReader.read(run.output()) : Optional.empty();
+      return run.exited(0) ? FenceAgentMetadata.read(run.output()) : Optional.empty();
     } finally {
       turns.release();
     }

@@ -1,8 +1,14 @@
 package ha.fencing.agent;
 
+import java.io.StringReader;
 import java.util.Collections;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
 
 /**
  * What a fence agent says of itself, as far as it is needed here.
@@ -21,5 +27,58 @@ public record FenceAgentMetadata(
     parameters = Collections.unmodifiableNavigableSet(new TreeSet<>(parameters));
     deprecated = Collections.unmodifiableNavigableSet(new TreeSet<>(deprecated));
     actions = Collections.unmodifiableNavigableSet(new TreeSet<>(actions));
+  }
+
+  /**
+   * The metadata in a text; empty if it is none. Document types and external entities are not read.
+   */
+  static Optional<FenceAgentMetadata> read(String xml) {
+    int start = xml.indexOf('<'); // Some agents print warnings first.
+    if (start < 0) {
+      return Optional.empty();
+    }
+    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+    try {
+      return read(factory.createXMLStreamReader(new StringReader(xml.substring(start))));
+    } catch (XMLStreamException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<FenceAgentMetadata> read(XMLStreamReader in) throws XMLStreamException {
+    NavigableSet<String> parameters = new TreeSet<>();
+    NavigableSet<String> deprecated = new TreeSet<>();
+    NavigableSet<String> actions = new TreeSet<>();
+    boolean ofAgent = false;
+    boolean onAtJoin = false;
+    while (in.hasNext()) {
+      // All elements that count here have a name.
+      String name = in.next() == XMLStreamConstants.START_ELEMENT ? attribute(in, "name") : "";
+      switch (name.isEmpty() ? "" : in.getLocalName()) {
+        case "resource-agent" -> ofAgent = true;
+        case "parameter" -> {
+          parameters.add(name);
+          if (attribute(in, "deprecated").equals("1")) {
+            deprecated.add(name);
+          }
+        }
+        case "action" -> {
+          actions.add(name);
+          onAtJoin |= name.equals("on") && attribute(in, "automatic").equals("1");
+        }
+        default -> {}
+      }
+    }
+    return ofAgent
+        ? Optional.of(new FenceAgentMetadata(parameters, deprecated, actions, onAtJoin))
+        : Optional.empty();
+  }
+
+  private static String attribute(XMLStreamReader in, String name) {
+    return Optional.ofNullable(in.getAttributeValue("", name))
+        .or(() -> Optional.ofNullable(in.getAttributeValue(null, name)))
+        .orElse("");
   }
 }

@@ -13,22 +13,12 @@ import java.util.Optional;
 
 /**
  * Builds devices of agent {@code disk}: message slots on a shared disk, for nodes with a watchdog.
+ *
+ * @param first the life with which this node's daemon began
+ * @param lease how long a node may act without being heard of; no margin may be shorter
  */
-public final class DiskDeviceFactory implements DeviceFactory {
-  private final NodeName self;
-  private final Incarnation first;
-  private final Duration lease;
-
-  /**
-   * @param first the life with which this node's daemon began
-   * @param lease how long a node may act without being heard of; no margin may be shorter
-   */
-  public DiskDeviceFactory(NodeName self, Incarnation first, Duration lease) {
-    this.self = self;
-    this.first = first;
-    this.lease = lease;
-  }
-
+public record DiskDeviceFactory(NodeName self, Incarnation first, Duration lease)
+    implements DeviceFactory {
   @Override
   public String agents() {
     return "disk";

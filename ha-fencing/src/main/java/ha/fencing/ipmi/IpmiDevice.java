@@ -50,18 +50,20 @@ public final class IpmiDevice implements FenceDevice {
 
   @Override
   public FenceResult off(Target target, Deadline deadline, BooleanSupplier wanted) {
-    return run(deadline, settings.connectTimeout(), operation -> operation.off(wanted));
+    return run(settings, deadline, operation -> operation.off(wanted));
   }
 
   @Override
   public FenceResult on(Target target, Deadline deadline) {
     // There is no other device to turn to: it has all the time.
-    return run(deadline, deadline.remaining(), IpmiOperation::on);
+    IpmiSettings patient =
+        settings.withTimes(deadline.remaining(), settings.timeout(), settings.settle());
+    return run(patient, deadline, IpmiOperation::on);
   }
 
   @Override
   public FenceResult status(Target target, Deadline deadline) {
-    return run(deadline, settings.connectTimeout(), IpmiOperation::status);
+    return run(settings, deadline, IpmiOperation::status);
   }
 
   @Override
@@ -70,8 +72,7 @@ public final class IpmiDevice implements FenceDevice {
       return FenceResult.failed(
           Cause.PRIVILEGE, "privilege user can read but not switch; set 'privilege: operator'");
     }
-    return run(
-        deadline, settings.connectTimeout(), operation -> operation.check(settings.privilege()));
+    return run(settings, deadline, operation -> operation.check(settings.privilege()));
   }
 
   @Override
@@ -84,7 +85,6 @@ public final class IpmiDevice implements FenceDevice {
       return run(
           settings.with(Privilege.ADMINISTRATOR),
           deadline,
-          settings.connectTimeout(),
           session -> {
             FenceResult taken = session.changePassword(settings.user(), password);
             FenceResult login = taken.success() ? login(fresh, deadline) : taken;
@@ -104,10 +104,7 @@ public final class IpmiDevice implements FenceDevice {
       while (true) {
         FenceResult result =
             entered(
-                settings.with(fresh),
-                deadline,
-                settings.connectTimeout(),
-                operation -> operation.check(settings.privilege()));
+                settings.with(fresh), deadline, operation -> operation.check(settings.privilege()));
         if (result.cause() != Cause.BAD_PASSWORD || soon.passed()) {
           return result;
         }
@@ -128,11 +125,6 @@ public final class IpmiDevice implements FenceDevice {
             Cause.FAILED, what + ", nor could it be given the former one: " + back.detail());
   }
 
-  private FenceResult run(
-      Deadline deadline, Duration connect, Function<IpmiOperation, FenceResult> operation) {
-    return run(settings, deadline, connect, operation);
-  }
-
   /**
    * The number of the machine that the BMC is in, as it tells it: in which order its bytes come
    * differs between makers. Empty if it tells none in time.
@@ -141,8 +133,8 @@ public final class IpmiDevice implements FenceDevice {
     AtomicReference<Optional<byte[]>> told = new AtomicReference<>(Optional.empty());
     FenceResult asked =
         run(
+            settings,
             deadline,
-            settings.connectTimeout(),
             operation -> {
               told.set(operation.systemGuid());
               return FenceResult.read(PowerState.UNKNOWN, "asked for its machine's number");
@@ -153,20 +145,16 @@ public final class IpmiDevice implements FenceDevice {
   /**
    * Runs an operation when it is its turn.
    *
-   * @param as how to log in
-   * @param connect how long a BMC is asked that does not answer at all
+   * @param as how to log in, and how long a BMC is asked that does not answer at all
    */
   private FenceResult run(
-      IpmiSettings as,
-      Deadline deadline,
-      Duration connect,
-      Function<IpmiOperation, FenceResult> operation) {
+      IpmiSettings as, Deadline deadline, Function<IpmiOperation, FenceResult> operation) {
     try {
       if (!bmc.enter(deadline)) {
         return FenceResult.failed(Cause.BUSY, "another operation on this BMC did not end in time");
       }
       try {
-        return entered(as, deadline, connect, operation);
+        return entered(as, deadline, operation);
       } finally {
         bmc.leave();
       }
@@ -177,10 +165,7 @@ public final class IpmiDevice implements FenceDevice {
   }
 
   private FenceResult entered(
-      IpmiSettings as,
-      Deadline deadline,
-      Duration connect,
-      Function<IpmiOperation, FenceResult> operation)
+      IpmiSettings as, Deadline deadline, Function<IpmiOperation, FenceResult> operation)
       throws InterruptedException {
     try (Secret password = Secret.read(as.passwordFile());
         Secret kg = kg()) {
@@ -192,7 +177,7 @@ public final class IpmiDevice implements FenceDevice {
         return FenceResult.failed(
             Cause.UNREACHABLE, "host name '" + settings.host() + "' could not be resolved");
       }
-      try (BmcLink link = new BmcLink(address.get(), deadline, connect);
+      try (BmcLink link = new BmcLink(address.get(), deadline, as.connectTimeout());
           IpmiOperation current =
               new IpmiOperation(link, new Login(link, bmc, as, password, kg), settings.settle())) {
         return operation.apply(current);

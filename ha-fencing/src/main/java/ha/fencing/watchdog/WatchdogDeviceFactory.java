@@ -11,19 +11,10 @@ import java.util.List;
 /**
  * Builds devices of agent {@code watchdog}: the node's own watchdog, which needs neither a BMC nor
  * a network.
+ *
+ * @param lease how long a node may act without being heard of; no margin may be shorter
  */
-public final class WatchdogDeviceFactory implements DeviceFactory {
-  private final WatchdogBook book;
-  private final Duration lease;
-
-  /**
-   * @param lease how long a node may act without being heard of; no margin may be shorter
-   */
-  public WatchdogDeviceFactory(WatchdogBook book, Duration lease) {
-    this.book = book;
-    this.lease = lease;
-  }
-
+public record WatchdogDeviceFactory(WatchdogBook book, Duration lease) implements DeviceFactory {
   @Override
   public String agents() {
     return "watchdog";

@@ -391,10 +391,10 @@ class AgentDeviceTest {
 
   @Test
   void hostileMetadataIsHarmless() {
-    assertThat(MetadataReader.read("")).isEmpty();
-    assertThat(MetadataReader.read("<resource-agent name='x'>")).isEmpty();
+    assertThat(FenceAgentMetadata.read("")).isEmpty();
+    assertThat(FenceAgentMetadata.read("<resource-agent name='x'>")).isEmpty();
     assertThat(
-            MetadataReader.read(
+            FenceAgentMetadata.read(
                 "<!DOCTYPE x [<!ENTITY e SYSTEM 'file:///etc/passwd'>]>"
                     + "<resource-agent name='x' shortdesc='&e;'/>"))
         .isEmpty();
