@@ -17,21 +17,21 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * One fence of one node, for all {@link Requests} that were merged in it; its way is that of {@link
- * FenceStage}.
+ * One fence of one node, for all {@link MergedRequests} that were merged in it; its way is that of
+ * {@link FenceStage}.
  */
 final class Fence {
   /** A device ends by its own time-out. */
   private static final Duration ITS_OWN = Duration.ofDays(1);
 
   private final FenceRequest request;
-  private final Requests requests;
+  private final MergedRequests requests;
   private final FencerSettings settings;
-  private final OffBudget budget;
+  private final PowerOffLimit budget;
   private final Optional<Fence> former;
   private final FenceCalls calls;
   private final Consumer<FenceEffect> effects;
-  private final GivenOrders orders;
+  private final PowerOffOrders orders;
   private final FenceReport report;
   private FenceStage stage = FenceStage.BEHIND;
   private Optional<FenceOutcome> confirmed = Optional.empty();
@@ -59,19 +59,19 @@ final class Fence {
   Fence(
       FenceEvent.Requested first,
       FencerSettings settings,
-      OffBudget budget,
+      PowerOffLimit budget,
       Optional<Fence> former,
       LongSupplier numbers,
       Consumer<FenceEffect> effects,
       MonoTime now) {
     this.request = first.request();
-    this.requests = new Requests(first, now);
+    this.requests = new MergedRequests(first, now);
     this.settings = settings;
     this.budget = budget;
     this.former = former;
     this.calls = new FenceCalls(request.target(), numbers, effects);
     this.effects = effects;
-    this.orders = new GivenOrders(now);
+    this.orders = new PowerOffOrders(now);
     this.report = new FenceReport(request, requests, orders, now);
     this.life = request.incarnation();
     this.levels = request.levels();

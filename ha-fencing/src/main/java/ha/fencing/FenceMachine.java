@@ -34,11 +34,11 @@ public final class FenceMachine {
 
   /** What is remembered of a node. */
   private static final class Node {
-    final OffBudget budget;
+    final PowerOffLimit budget;
     Incarnation newest = Incarnation.UNKNOWN;
     Optional<Fence> latest = Optional.empty();
 
-    Node(OffBudget budget) {
+    Node(PowerOffLimit budget) {
       this.budget = budget;
     }
   }
@@ -74,7 +74,7 @@ public final class FenceMachine {
     Node node =
         nodes.computeIfAbsent(
             request.node(),
-            name -> new Node(new OffBudget(settings.offsPerWindow(), settings.window())));
+            name -> new Node(new PowerOffLimit(settings.offsPerWindow(), settings.window())));
     if (node.newest.newerThan(request.incarnation())) {
       refuse(requested, node.newest);
       return;

@@ -23,13 +23,14 @@ final class FenceReport {
   private static final int LONGEST = 200;
 
   private final FenceRequest request;
-  private final Requests requests;
-  private final GivenOrders orders;
+  private final MergedRequests requests;
+  private final PowerOffOrders orders;
   private final MonoTime began;
   private final List<FenceAttempt> attempts = new ArrayList<>();
   private Optional<Duration> limitedFor = Optional.empty();
 
-  FenceReport(FenceRequest request, Requests requests, GivenOrders orders, MonoTime began) {
+  FenceReport(
+      FenceRequest request, MergedRequests requests, PowerOffOrders orders, MonoTime began) {
     this.request = request;
     this.requests = requests;
     this.orders = orders;

@@ -182,15 +182,15 @@ public final class O2cbAgent implements ResourceAgent {
     if (cluster.isEmpty()) {
       return Watch.NONE;
     }
-    Departures departures =
-        new Departures(
+    DepartureWatch departures =
+        new DepartureWatch(
             call,
             cluster.get(),
             kernel,
             settings.cluster(),
             scratch,
-            Departures.SILENCE,
-            Departures.FRESH);
+            DepartureWatch.SILENCE,
+            DepartureWatch.FRESH);
     departures.catchUp();
     return departures;
   }

@@ -68,7 +68,7 @@ public final class CommandRunner implements Commands {
 
   @Override
   public Following follow(Command command, Consumer<String> lines) {
-    return new Follower(command, lines, launcher, processes, journal).begin();
+    return new CommandFollower(command, lines, launcher, processes, journal).begin();
   }
 
   private CommandOutcome await(Command command, Process process, MonoTime began, MonoTime deadline)

@@ -202,7 +202,7 @@ public final class ContractKit {
       names.add(List.copyOf(bench.parameters().keySet()));
     }
     for (List<String> together : names) {
-      for (String value : Hostile.values(canary)) {
+      for (String value : HostileValues.values(canary)) {
         var parameters = new TreeMap<>(bench.parameters());
         together.forEach(name -> parameters.put(name, value));
         for (Operation operation : List.of(Operation.VALIDATE, Operation.MONITOR)) {

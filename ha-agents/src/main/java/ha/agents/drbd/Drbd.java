@@ -25,7 +25,7 @@ final class Drbd {
   private final String resource;
   private final ToolRun tools;
   private final Path module;
-  private Optional<Configuration> configuration = Optional.empty();
+  private Optional<DrbdConf> configuration = Optional.empty();
 
   Drbd(AgentCall call, String resource, Path system) {
     this.resource = resource;
@@ -71,14 +71,13 @@ final class Drbd {
   }
 
   /** What {@code drbd.conf} says, which is of interest only where a connection is missing. */
-  Configuration configuration(DrbdState state) throws InterruptedException {
+  DrbdConf configuration(DrbdState state) throws InterruptedException {
     if (state.isConnected()) {
-      return Configuration.UNKNOWN;
+      return DrbdConf.UNKNOWN;
     }
     if (configuration.isEmpty()) {
       Answer answer = tools.readWithin(DUMP, List.of("drbdadm", "dump", resource, "--verbose"));
-      configuration =
-          Optional.of(answer.written().map(Configuration::read).orElse(Configuration.UNKNOWN));
+      configuration = Optional.of(answer.written().map(DrbdConf::read).orElse(DrbdConf.UNKNOWN));
     }
     return configuration.get();
   }

@@ -33,12 +33,12 @@ public final class DrbdAgent implements ResourceAgent {
 
   private final AgentSettings settings;
   private final Path system;
-  private final WritingAlone writingAlone;
+  private final DisconnectedPrimary writingAlone;
 
   public DrbdAgent(AgentSettings settings, Path system) {
     this.settings = settings;
     this.system = system;
-    this.writingAlone = new WritingAlone(settings.cluster());
+    this.writingAlone = new DisconnectedPrimary(settings.cluster());
   }
 
   @Override
@@ -54,7 +54,7 @@ public final class DrbdAgent implements ResourceAgent {
 
   @Override
   public void forecast(AgentCall call) {
-    call.attributes().promotionScore(call.resource(), Optional.of(Suitability.IN_SYNC));
+    call.attributes().promotionScore(call.resource(), Optional.of(ReplicaScore.IN_SYNC));
   }
 
   @Override
@@ -74,11 +74,11 @@ public final class DrbdAgent implements ResourceAgent {
     return switch (drbd.look()) {
       case Found.Unclear unclear -> unclear.result();
       case Found.Absent absent -> {
-        Report.gone(call);
+        ReplicaAttributes.gone(call);
         yield AgentResult.NOT_RUNNING;
       }
       case Found.There there -> {
-        new Report(call, drbd, facts).publish(there.state());
+        new ReplicaAttributes(call, drbd, facts).publish(there.state());
         writingAlone.see(call, drbd, facts, there.state());
         yield role(there.state());
       }
@@ -99,7 +99,7 @@ public final class DrbdAgent implements ResourceAgent {
     if (resource.isEmpty()) {
       return Watch.NONE;
     }
-    Changes changes = new Changes(resource.get());
+    EventFilter changes = new EventFilter(resource.get());
     Following stream =
         call.commands()
             .follow(
@@ -156,7 +156,7 @@ public final class DrbdAgent implements ResourceAgent {
               && expected(call, drbd, state)
               && call.clock().now().before(end);
       if (!wait || !call.pause(POLL)) {
-        new Report(call, drbd, settings.cluster().facts()).publish(state);
+        new ReplicaAttributes(call, drbd, settings.cluster().facts()).publish(state);
         return state.isInSync() ? AgentResult.OK : new Ok(true, state.ailments());
       }
     }
@@ -182,7 +182,7 @@ public final class DrbdAgent implements ResourceAgent {
           return unclear.result();
         }
         case Found.Absent absent -> {
-          Report.gone(call);
+          ReplicaAttributes.gone(call);
           return AgentResult.OK;
         }
         case Found.There there -> {
@@ -206,7 +206,7 @@ public final class DrbdAgent implements ResourceAgent {
       return AgentResult.NOT_RUNNING;
     }
     Drbd drbd = drbd(call, resource.get());
-    LeftBehind left = new LeftBehind(settings.cluster(), resource.get(), call.clock());
+    OutdatedPeers left = new OutdatedPeers(settings.cluster(), resource.get(), call.clock());
     var end = call.clock().now().plus(DrbdParameters.patience(call));
     String refusal = "";
     while (refusal.isEmpty() || (call.clock().now().before(end) && call.pause(POLL))) {

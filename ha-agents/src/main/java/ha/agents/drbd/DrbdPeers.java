@@ -26,8 +26,8 @@ record DrbdPeers(
     SortedMap<NodeName, Standing> nodes,
     Set<NodeName> present,
     NodeName self,
-    Configuration configuration) {
-  static DrbdPeers of(Facts facts, AgentCall call, Configuration configuration) {
+    DrbdConf configuration) {
+  static DrbdPeers of(Facts facts, AgentCall call, DrbdConf configuration) {
     return new DrbdPeers(facts.nodes(), facts.present(call.resource()), call.node(), configuration);
   }
 

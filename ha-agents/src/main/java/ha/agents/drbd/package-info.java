@@ -4,7 +4,7 @@
  *
  * <p>What the kernel holds is read from {@code drbdsetup events2 --now}, whose words are the same
  * in both versions (drbdsetup(8)). What may be done about it is decided by pure functions: {@link
- * ha.agents.drbd.PromotionRule} and {@link ha.agents.drbd.Suitability}.
+ * ha.agents.drbd.PromotionRule} and {@link ha.agents.drbd.ReplicaScore}.
  */
 @NullMarked
 package ha.agents.drbd;

@@ -47,8 +47,8 @@ public final class FilesystemAgent implements ResourceAgent {
   /** Since when those file systems have not answered that do not. */
   private final Map<ResourceId, MonoTime> silentSince = new ConcurrentHashMap<>();
 
-  private final Survivors probing;
-  private final Survivors mounting;
+  private final UnkillableProcesses probing;
+  private final UnkillableProcesses mounting;
 
   /**
    * @param system root of the machine's file systems
@@ -58,8 +58,8 @@ public final class FilesystemAgent implements ResourceAgent {
     this.cluster = settings.cluster();
     this.system = system;
     this.proc = system.resolve("proc");
-    this.probing = new Survivors(new ProcFs(proc));
-    this.mounting = new Survivors(new ProcFs(proc));
+    this.probing = new UnkillableProcesses(new ProcFs(proc));
+    this.mounting = new UnkillableProcesses(new ProcFs(proc));
   }
 
   @Override
@@ -204,8 +204,8 @@ public final class FilesystemAgent implements ResourceAgent {
         .orElse(AgentResult.NOT_RUNNING);
   }
 
-  private Leftovers leftovers(AgentCall call) {
-    return new Leftovers(call, system, notes, mounting);
+  private MountRemains leftovers(AgentCall call) {
+    return new MountRemains(call, system, notes, mounting);
   }
 
   private static Path directory(AgentCall call) {
@@ -255,7 +255,7 @@ public final class FilesystemAgent implements ResourceAgent {
               + " no node has it mounted");
     }
     MonoTime began = call.clock().now();
-    AgentResult probed = new Probe(call, p, probing).run(mount);
+    AgentResult probed = new IoProbe(call, p, probing).run(mount);
     if (probed.equals(AgentResult.OK)) {
       silentSince.remove(call.resource());
     }
@@ -329,7 +329,7 @@ public final class FilesystemAgent implements ResourceAgent {
       if (call.parameter("probe").filter("write"::equals).isPresent()) {
         call.commands()
             .run(
-                Tools.command("rm", "-f", "--", Probe.trace(directory, call).toString()),
+                Tools.command("rm", "-f", "--", IoProbe.trace(directory, call).toString()),
                 call.clock().now().plus(TIDY_TIME));
       }
       AgentResult result =

@@ -26,24 +26,24 @@ record Umount(AgentCall call, Path directory) {
   private static final List<String> BLINDLY = List.of("--no-canonicalize", "--internal-only");
 
   /** As usual. */
-  Attempt plainly() throws InterruptedException {
+  UmountResult plainly() throws InterruptedException {
     return run(List.of(), call.deadline(), false);
   }
 
   /** As usual, for one try's time. */
-  Attempt overNetwork() throws InterruptedException {
+  UmountResult overNetwork() throws InterruptedException {
     return run(List.of(), endOfTry(), true);
   }
 
   /** Ends what waits for the server; what was not written there yet is lost. */
-  Attempt byForce() throws InterruptedException {
+  UmountResult byForce() throws InterruptedException {
     List<String> options = new ArrayList<>(BLINDLY);
     options.add("--force");
     return run(options, endOfTry(), true);
   }
 
   /** Takes it out of sight; the kernel lets go of it when nobody uses it any more. */
-  Attempt outOfSight() throws InterruptedException {
+  UmountResult outOfSight() throws InterruptedException {
     List<String> options = new ArrayList<>(BLINDLY);
     options.addAll(List.of("--force", "--lazy"));
     return run(options, endOfTry(), true);
@@ -58,22 +58,24 @@ record Umount(AgentCall call, Path directory) {
    *
    * @param oneOfMany whether another way may lead on where this one does not
    */
-  private Attempt run(List<String> options, MonoTime until, boolean oneOfMany)
+  private UmountResult run(List<String> options, MonoTime until, boolean oneOfMany)
       throws InterruptedException {
     List<String> words = new ArrayList<>(options);
     words.addAll(List.of("--", directory.toString()));
     Command command = Tools.command("umount", words.toArray(String[]::new));
     CommandOutcome outcome = call.commands().run(command, until);
     if (outcome instanceof CommandOutcome.Expired && oneOfMany) {
-      return new Attempt.Busy("umount waits, as it does for a server that does not answer");
+      return new UmountResult.Busy("umount waits, as it does for a server that does not answer");
     }
     if (!(outcome instanceof CommandOutcome.Exited exited)) {
-      return new Attempt.Failed(Tools.unfinished(call, command, outcome));
+      return new UmountResult.Failed(Tools.unfinished(call, command, outcome));
     }
     boolean busy = exited.code() == BUSY_EXIT && exited.output().contains("busy");
     boolean gone = exited.code() == BUSY_EXIT && exited.output().contains("not mounted");
     return exited.code() == 0 || gone
-        ? new Attempt.Done()
-        : busy ? new Attempt.Busy("") : new Attempt.Failed(Tools.result(call, command, exited));
+        ? new UmountResult.Done()
+        : busy
+            ? new UmountResult.Busy("")
+            : new UmountResult.Failed(Tools.result(call, command, exited));
   }
 }

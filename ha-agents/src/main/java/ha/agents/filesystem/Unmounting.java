@@ -23,7 +23,7 @@ import java.util.Optional;
 record Unmounting(
     AgentCall call,
     Path system,
-    Leftovers leftovers,
+    MountRemains leftovers,
     Path directory,
     boolean endUsers,
     boolean force) {
@@ -51,16 +51,16 @@ record Unmounting(
               : new TimedOut(
                   "still mounted after " + Durations.rounded(call.timeout()) + ": " + busy);
         } else if (next.isEmpty()) {
-          List<Users.User> users = leftovers.users(mounts).find(call.resource(), force);
+          List<MountUsers.User> users = leftovers.users(mounts).find(call.resource(), force);
           end(users);
-          busy = users.isEmpty() ? "" : "; used by " + Leftovers.words(users);
+          busy = users.isEmpty() ? "" : "; used by " + MountRemains.words(users);
         } else {
           switch (unmount(mounts, next.get())) {
-            case Attempt.Failed failed -> {
+            case UmountResult.Failed failed -> {
               return withUsers(failed.why(), busy);
             }
-            case Attempt.Busy b -> busy = busyWith(mounts, next.get(), b);
-            case Attempt.Done done -> busy = "";
+            case UmountResult.Busy b -> busy = busyWith(mounts, next.get(), b);
+            case UmountResult.Done done -> busy = "";
           }
         }
       } catch (IOException e) {
@@ -102,11 +102,15 @@ record Unmounting(
   /** What lies on a mount, or on a file in it, has to go first. */
   private Mount last(Mounts mounts, Mount mount) {
     Mount leaf = mounts.leaf(mount);
-    return new Borrowers(call, system).mounted(mounts, leaf).map(m -> last(mounts, m)).orElse(leaf);
+    return new LoopsAndSwaps(call, system)
+        .mounted(mounts, leaf)
+        .map(m -> last(mounts, m))
+        .orElse(leaf);
   }
 
   /** By force only where a server that is gone could be waited for without end. */
-  private Attempt unmount(Mounts mounts, Mount mount) throws IOException, InterruptedException {
+  private UmountResult unmount(Mounts mounts, Mount mount)
+      throws IOException, InterruptedException {
     Umount umount = new Umount(call, mount.point());
     if (!mount.isNfs()) {
       return umount.plainly();
@@ -123,12 +127,12 @@ record Unmounting(
     return umount.byForce();
   }
 
-  private List<Users.User> users(Mounts mounts, Mount mount) throws IOException {
-    return new Users(system.resolve("proc"), mounts, mount).find(call.resource(), force);
+  private List<MountUsers.User> users(Mounts mounts, Mount mount) throws IOException {
+    return new MountUsers(system.resolve("proc"), mounts, mount).find(call.resource(), force);
   }
 
   /** Asks those that may be ended to end, and soon does not ask any more. */
-  private void end(List<Users.User> users) {
+  private void end(List<MountUsers.User> users) {
     int signal = patient() ? Signals.TERM : Signals.KILL;
     users.stream()
         .filter(user -> endUsers && user.sparedBecause().isEmpty())
@@ -136,19 +140,19 @@ record Unmounting(
   }
 
   /** Signals those that may be ended; what keeps it busy, for people. */
-  private String busyWith(Mounts mounts, Mount mount, Attempt.Busy attempt)
+  private String busyWith(Mounts mounts, Mount mount, UmountResult.Busy attempt)
       throws IOException, InterruptedException {
     if (force) {
-      new Borrowers(call, system).end(mounts, mount);
+      new LoopsAndSwaps(call, system).end(mounts, mount);
     }
     List<Mount> below = mounts.below(mount.point());
-    List<Users.User> users = users(mounts, mount);
+    List<MountUsers.User> users = users(mounts, mount);
     end(users);
     if (!below.isEmpty()) {
-      return "other file systems are mounted below it: " + Leftovers.words(below);
+      return "other file systems are mounted below it: " + MountRemains.words(below);
     }
     if (!users.isEmpty()) {
-      return "used by " + Leftovers.words(users);
+      return "used by " + MountRemains.words(users);
     }
     return attempt.why().isEmpty()
         ? "the kernel says that it is busy, and no process uses it: an NFS export, a loop device or"

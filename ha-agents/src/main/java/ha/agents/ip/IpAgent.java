@@ -27,14 +27,14 @@ import org.slf4j.LoggerFactory;
 public final class IpAgent implements ResourceAgent {
   private static final Logger LOG = LoggerFactory.getLogger(IpAgent.class);
 
-  private final DuplicateProbe probe;
+  private final ConflictDetection probe;
   private final Announcer announcer = new Announcer();
 
   /** In which term each address was announced last: after a merge neighbours may know better. */
   private final Map<ResourceId, Term> announced = new ConcurrentHashMap<>();
 
   public IpAgent(MonoClock clock) {
-    this.probe = new DuplicateProbe(clock);
+    this.probe = new ConflictDetection(clock);
   }
 
   @Override

@@ -17,8 +17,8 @@ import java.util.UUID;
 
 /**
  * Programs by which scripts set attributes and promotion scores and ask for the cluster, as they do
- * under Pacemaker. They note what they were told in a file for each call; {@link ScriptLink} is at
- * its other end.
+ * under Pacemaker. They note what they were told in a file for each call; {@link ScriptChannel} is
+ * at its other end.
  */
 final class AttributeHelpers {
   private static final List<String> NAMES =
@@ -75,11 +75,11 @@ final class AttributeHelpers {
   }
 
   /** Where what one call's script says goes, with the variables that lead there. */
-  ScriptLink open(SortedMap<String, String> variables, AgentCall call) throws IOException {
+  ScriptChannel open(SortedMap<String, String> variables, AgentCall call) throws IOException {
     install();
     Path journal = journals.resolve(UUID.randomUUID().toString());
     variables.put("HA_ATTRIBUTE_JOURNAL", journal.toString());
     variables.put("HA_ATTRIBUTE_STORE", store.toString());
-    return new ScriptLink(journal, call, cluster).begin();
+    return new ScriptChannel(journal, call, cluster).begin();
   }
 }

@@ -175,7 +175,7 @@ final class OcfAgent implements ResourceAgent {
     CommandOutcome outcome;
     try {
       SortedMap<String, String> variables = OcfEnvironment.of(call, settings, helpers.programs());
-      ScriptLink link = helpers.open(variables, call);
+      ScriptChannel link = helpers.open(variables, call);
       Command command =
           new Command(
               List.of(script.toString(), action(call.operation())),

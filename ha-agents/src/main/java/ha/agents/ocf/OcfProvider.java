@@ -3,7 +3,7 @@ package ha.agents.ocf;
 import ha.agents.AgentProvider;
 import ha.agents.AgentSettings;
 import ha.agents.ResourceAgent;
-import ha.agents.drbd.ReportedReplica;
+import ha.agents.drbd.LinbitAgent;
 import ha.model.definition.AgentRef;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,8 +19,7 @@ public final class OcfProvider implements AgentProvider {
   @Override
   public Optional<ResourceAgent> agent(AgentRef ref, AgentSettings settings) {
     return ref.standard().equals(OcfScripts.STANDARD) && ref.provider().isPresent()
-        ? Optional.of(
-            ReportedReplica.of(ref, new OcfAgent(ref, settings, helpers(settings)), settings))
+        ? Optional.of(LinbitAgent.of(ref, new OcfAgent(ref, settings, helpers(settings)), settings))
         : Optional.empty();
   }
 

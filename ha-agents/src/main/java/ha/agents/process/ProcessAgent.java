@@ -18,7 +18,7 @@ import ha.agents.command.Launcher;
 import ha.agents.command.ProcFs;
 import ha.agents.command.ProcessView;
 import ha.agents.command.Signals;
-import ha.agents.process.Programs.Standing;
+import ha.agents.process.Programs.State;
 import ha.model.Durations;
 import ha.model.ResourceId;
 import ha.model.system.PrivateFiles;
@@ -69,10 +69,10 @@ public final class ProcessAgent implements ResourceAgent {
   public AgentResult start(AgentCall call) throws InterruptedException {
     ProcessParameters parameters = ProcessParameters.of(call);
     return switch (programs.look(call.resource())) {
-      case Standing.Running running -> awaitReady(call, parameters, running.record());
-      case Standing.Stopped stopped -> launch(call, parameters);
-      case Standing.Remains remains -> AgentResult.failed(remains.sentence() + "; stop it first");
-      case Standing.Unclear unclear -> new Unknown(unclear.reason());
+      case State.Running running -> awaitReady(call, parameters, running.record());
+      case State.Stopped stopped -> launch(call, parameters);
+      case State.Remains remains -> AgentResult.failed(remains.sentence() + "; stop it first");
+      case State.Unclear unclear -> new Unknown(unclear.reason());
     };
   }
 
@@ -134,16 +134,16 @@ public final class ProcessAgent implements ResourceAgent {
     Duration poll = FIRST_POLL;
     while (call.remaining().isPositive()) {
       switch (programs.look(call.resource())) {
-        case Standing.Stopped stopped -> {
+        case State.Stopped stopped -> {
           return ended(call, stopped.reason());
         }
-        case Standing.Remains remains -> {
+        case State.Remains remains -> {
           return AgentResult.failed(remains.sentence());
         }
-        case Standing.Unclear unclear -> {
+        case State.Unclear unclear -> {
           return new Unknown(unclear.reason());
         }
-        case Standing.Running running -> {
+        case State.Running running -> {
           problem = parameters.ready().flatMap(r -> r.problem(call.remaining())).orElse("");
         }
       }
@@ -222,10 +222,10 @@ public final class ProcessAgent implements ResourceAgent {
   @Override
   public AgentResult stop(AgentCall call) throws InterruptedException {
     return switch (programs.look(call.resource())) {
-      case Standing.Stopped stopped -> forget(call.resource());
-      case Standing.Unclear unclear -> new Unknown(unclear.reason());
-      case Standing.Running running -> end(call, running.record());
-      case Standing.Remains remains -> end(call, remains.record());
+      case State.Stopped stopped -> forget(call.resource());
+      case State.Unclear unclear -> new Unknown(unclear.reason());
+      case State.Running running -> end(call, running.record());
+      case State.Remains remains -> end(call, remains.record());
     };
   }
 
@@ -271,10 +271,10 @@ public final class ProcessAgent implements ResourceAgent {
   @Override
   public AgentResult monitor(AgentCall call) {
     return switch (programs.look(call.resource())) {
-      case Standing.Stopped stopped -> new NotRunning(died(call, stopped.reason()));
-      case Standing.Unclear unclear -> new Unknown(unclear.reason());
-      case Standing.Remains remains -> AgentResult.failed(remains.sentence());
-      case Standing.Running running -> health(call);
+      case State.Stopped stopped -> new NotRunning(died(call, stopped.reason()));
+      case State.Unclear unclear -> new Unknown(unclear.reason());
+      case State.Remains remains -> AgentResult.failed(remains.sentence());
+      case State.Running running -> health(call);
     };
   }
 
@@ -311,10 +311,10 @@ public final class ProcessAgent implements ResourceAgent {
 
   @Override
   public Watch watch(AgentCall call, Observer observer) {
-    if (!(programs.look(call.resource()) instanceof Standing.Running(RunRecord record))) {
+    if (!(programs.look(call.resource()) instanceof State.Running(RunRecord record))) {
       return Watch.NONE;
     }
     Optional<Process> child = Optional.ofNullable(children.get(call.resource()));
-    return DeathWatch.begin(record, processes, child, () -> observer.ended(monitor(call)));
+    return ExitWatch.begin(record, processes, child, () -> observer.ended(monitor(call)));
   }
 }

@@ -20,13 +20,13 @@ import java.util.List;
  */
 record Programs(Path directory, ProcFs processes) {
   /** How a program stands. */
-  sealed interface Standing {
-    record Running(RunRecord record) implements Standing {}
+  sealed interface State {
+    record Running(RunRecord record) implements State {}
 
-    record Stopped(String reason) implements Standing {}
+    record Stopped(String reason) implements State {}
 
     /** The program itself has ended, but not what it started. */
-    record Remains(RunRecord record, List<ProcessView> left) implements Standing {
+    record Remains(RunRecord record, List<ProcessView> left) implements State {
       String sentence() {
         return "the program has ended, but "
             + left.size()
@@ -36,17 +36,17 @@ record Programs(Path directory, ProcFs processes) {
     }
 
     /** It cannot be told. */
-    record Unclear(String reason) implements Standing {}
+    record Unclear(String reason) implements State {}
   }
 
-  Standing look(ResourceId resource) {
+  State look(ResourceId resource) {
     RunRecord record;
     try {
       record = RunRecord.parse(Files.readString(file(resource)));
     } catch (NoSuchFileException e) {
-      return new Standing.Stopped("");
+      return new State.Stopped("");
     } catch (IOException | IllegalArgumentException e) {
-      return new Standing.Unclear(
+      return new State.Unclear(
           file(resource)
               + " cannot be read: "
               + e.getMessage()
@@ -55,7 +55,7 @@ record Programs(Path directory, ProcFs processes) {
     try {
       return look(resource, record);
     } catch (IOException e) {
-      return new Standing.Unclear("the processes of this machine cannot be seen: " + e);
+      return new State.Unclear("the processes of this machine cannot be seen: " + e);
     }
   }
 
@@ -71,43 +71,43 @@ record Programs(Path directory, ProcFs processes) {
     return directory.resolve("r-" + resource.value() + ".run");
   }
 
-  private Standing look(ResourceId resource, RunRecord record) throws IOException {
+  private State look(ResourceId resource, RunRecord record) throws IOException {
     if (!processes.bootId().equals(record.bootId())) {
-      return new Standing.Stopped("the machine was booted since");
+      return new State.Stopped("the machine was booted since");
     }
     if (record.pid() == 0) {
       return adopt(resource, record);
     }
     return switch (processes.find(record.pid())) {
-      case ProcFs.Found.Unreadable unreadable -> new Standing.Unclear(unreadable.reason());
+      case ProcFs.Found.Unreadable unreadable -> new State.Unclear(unreadable.reason());
       case ProcFs.Found.Gone gone -> ended(record);
       case ProcFs.Found.There there ->
           there.view().startTicks() == record.startTicks() && there.view().alive()
-              ? new Standing.Running(record)
+              ? new State.Running(record)
               : ended(record);
     };
   }
 
-  private Standing ended(RunRecord record) throws IOException {
+  private State ended(RunRecord record) throws IOException {
     List<ProcessView> left = members(record);
     return left.isEmpty()
-        ? new Standing.Stopped("the program has ended")
-        : new Standing.Remains(record, left);
+        ? new State.Stopped("the program has ended")
+        : new State.Remains(record, left);
   }
 
   /** The daemon died between its intention to start and its note of the process. */
-  private Standing adopt(ResourceId resource, RunRecord record) throws IOException {
+  private State adopt(ResourceId resource, RunRecord record) throws IOException {
     List<ProcessView> marked = marked(record);
     for (ProcessView p : marked) {
       if (p.session() == p.pid()) {
         RunRecord found = record.running(p.pid(), p.startTicks());
         note(resource, found);
-        return new Standing.Running(found);
+        return new State.Running(found);
       }
     }
     return marked.isEmpty()
-        ? new Standing.Stopped("it was never started")
-        : new Standing.Remains(record, marked);
+        ? new State.Stopped("it was never started")
+        : new State.Remains(record, marked);
   }
 
   /**

@@ -26,12 +26,12 @@ final class Migration {
   private static final Duration POLL = Duration.ofMillis(500);
 
   private final AgentCall call;
-  private final Identity identity;
+  private final DomainIdentity identity;
   private final String host;
   private final Hypervisor here;
   private final Hypervisor there;
 
-  Migration(AgentCall call, Identity identity, String host) {
+  Migration(AgentCall call, DomainIdentity identity, String host) {
     this.call = call;
     this.identity = identity;
     this.host = host;
@@ -41,7 +41,7 @@ final class Migration {
 
   AgentResult run(Domain domain, List<String> disks) throws InterruptedException {
     List<String> problems =
-        new Preflight(here, there, host)
+        new MigrationPrecheck(here, there, host)
             .problems(domain, identity, disks, XenParameters.checksMemory(call));
     if (!problems.isEmpty()) {
       return AgentResult.failed(
@@ -140,7 +140,7 @@ final class Migration {
   /** The target has none. */
   private AgentResult stayed(Optional<Domain> stayed, List<Domain> sent, String words)
       throws InterruptedException {
-    AgentResult left = new Clearing(call, there, identity, all -> List.of()).run();
+    AgentResult left = new DomainDestroyer(call, there, identity, all -> List.of()).run();
     if (stayed.filter(Domain::mayRun).isPresent()) {
       return AgentResult.failed("migration failed, and the domain goes on here: " + words);
     }

@@ -48,14 +48,14 @@ public final class XenAgent implements ResourceAgent {
   /** UUIDs of the domains that were ours, while the hypervisor has them. */
   private final ResourceNotes met;
 
-  private final MemoryNeed memory;
+  private final MemoryUtilization memory;
 
   public XenAgent(AgentSettings settings, Path system) {
     this.system = system;
     this.written = settings.runDirectory().resolve("xen-definitions");
     this.remembered = new ResourceNotes(settings.runDirectory().resolve("xen"));
     this.met = new ResourceNotes(settings.runDirectory().resolve("xen-met"));
-    this.memory = new MemoryNeed(settings.runDirectory().resolve("xen-memory"));
+    this.memory = new MemoryUtilization(settings.runDirectory().resolve("xen-memory"));
   }
 
   @Override
@@ -75,7 +75,7 @@ public final class XenAgent implements ResourceAgent {
     if (!isXen()) {
       return new NotRunning("this machine does not run under Xen");
     }
-    Optional<Identity> identity = identity(call);
+    Optional<DomainIdentity> identity = identity(call);
     if (identity.isEmpty()) {
       return AgentResult.invalid(XenParameters.problem(call).orElse("parameter 'name'"));
     }
@@ -121,22 +121,23 @@ public final class XenAgent implements ResourceAgent {
    * recurring monitor does not count it, since until a machine has arrived, it is not expected
    * here.
    */
-  private static Optional<Domain> half(AgentCall call, Identity identity, List<Domain> domains) {
+  private static Optional<Domain> half(
+      AgentCall call, DomainIdentity identity, List<Domain> domains) {
     return domains.stream()
         .filter(d -> call.interval().isZero() && d.isHalf() && identity.isOurs(d))
         .findFirst();
   }
 
   /** What domains there are once ours, if its system reboots, is there again. */
-  private Seen<List<Domain>> look(AgentCall call, Hypervisor xen, Identity identity)
+  private Seen<List<Domain>> look(AgentCall call, Hypervisor xen, DomainIdentity identity)
       throws InterruptedException {
-    Helpers helpers = new Helpers(system, identity.name());
+    DomainProcesses helpers = new DomainProcesses(system, identity.name());
     while (true) {
       Seen<List<Domain>> look = xen.look();
       if (!(look instanceof Seen.Known(List<Domain> domains)) || identity.in(domains).isPresent()) {
         return look;
       }
-      List<Helpers.Helper> left = helpers.left(domains);
+      List<DomainProcesses.Helper> left = helpers.left(domains);
       if (left.isEmpty()) {
         return look;
       }
@@ -147,8 +148,8 @@ public final class XenAgent implements ResourceAgent {
   }
 
   /** Notes which domains are ours, while they can be told by their name. */
-  private Identity meet(AgentCall call, Identity identity, List<Domain> domains) {
-    Identity now = identity.meeting(domains);
+  private DomainIdentity meet(AgentCall call, DomainIdentity identity, List<Domain> domains) {
+    DomainIdentity now = identity.meeting(domains);
     try {
       if (now.met().isEmpty()) {
         met.forget(call.resource());
@@ -163,7 +164,7 @@ public final class XenAgent implements ResourceAgent {
   }
 
   /** Where somebody else has its name it cannot be started: a probe says so before it is tried. */
-  private static AgentResult absent(AgentCall call, Identity identity, List<Domain> domains) {
+  private static AgentResult absent(AgentCall call, DomainIdentity identity, List<Domain> domains) {
     Optional<String> clash = identity.clash(domains);
     return clash.isPresent() && call.interval().isZero()
         ? new Failed(Kind.NOT_INSTALLED, clash.get())
@@ -212,11 +213,12 @@ public final class XenAgent implements ResourceAgent {
     if (!(valid instanceof Ok) || !(configuration(call) instanceof Seen.Known(ConfigFile read))) {
       return valid;
     }
-    Identity identity =
+    DomainIdentity identity =
         identity(call)
-            .map(Identity::met)
+            .map(DomainIdentity::met)
             .map(known ->
-                new Identity(XenParameters.name(call).orElseThrow(), read.config().uuid(), known))
+                new DomainIdentity(
+                    XenParameters.name(call).orElseThrow(), read.config().uuid(), known))
             .orElseThrow();
     Hypervisor xen = Hypervisor.here(call);
     Seen<List<Domain>> look = xen.look();
@@ -243,7 +245,8 @@ public final class XenAgent implements ResourceAgent {
         () -> create(call, xen, identity, read));
   }
 
-  private AgentResult create(AgentCall call, Hypervisor xen, Identity identity, ConfigFile read)
+  private AgentResult create(
+      AgentCall call, Hypervisor xen, DomainIdentity identity, ConfigFile read)
       throws InterruptedException {
     AgentResult said = xen.change("create", read.file().toString());
     if (!(said instanceof Ok)) {
@@ -275,7 +278,7 @@ public final class XenAgent implements ResourceAgent {
     }
   }
 
-  private AgentResult remember(AgentCall call, Identity identity) {
+  private AgentResult remember(AgentCall call, DomainIdentity identity) {
     try {
       remembered.put(call.resource(), identity.line());
       return AgentResult.OK;
@@ -288,7 +291,7 @@ public final class XenAgent implements ResourceAgent {
 
   @Override
   public AgentResult stop(AgentCall call) throws InterruptedException {
-    Optional<Identity> identity = identity(call);
+    Optional<DomainIdentity> identity = identity(call);
     if (!isXen() || identity.isEmpty()) {
       return forget(call);
     }
@@ -297,7 +300,7 @@ public final class XenAgent implements ResourceAgent {
     if (!(look instanceof Seen.Known(List<Domain> domains))) {
       return look.problem();
     }
-    Identity known = meet(call, identity.get(), domains);
+    DomainIdentity known = meet(call, identity.get(), domains);
     return AgentResult.inOrder(
         () -> shutDown(call, xen, known), () -> clear(call, xen, known), () -> forget(call));
   }
@@ -306,7 +309,7 @@ public final class XenAgent implements ResourceAgent {
    * Asks the domain to shut down and waits for it as long as enough time is left to destroy it.
    * Ends with it gone, not running any more, or out of time.
    */
-  private AgentResult shutDown(AgentCall call, Hypervisor xen, Identity identity)
+  private AgentResult shutDown(AgentCall call, Hypervisor xen, DomainIdentity identity)
       throws InterruptedException {
     Duration reserved = call.share(DESTROY_SHARE, MOST_FOR_DESTROY);
     int asked = -1;
@@ -332,9 +335,11 @@ public final class XenAgent implements ResourceAgent {
   }
 
   /** Destroys what is there of our domain; success if nothing is left. */
-  private AgentResult clear(AgentCall call, Hypervisor xen, Identity identity)
+  private AgentResult clear(AgentCall call, Hypervisor xen, DomainIdentity identity)
       throws InterruptedException {
-    return new Clearing(call, xen, identity, new Helpers(system, identity.name())::left).run();
+    return new DomainDestroyer(
+            call, xen, identity, new DomainProcesses(system, identity.name())::left)
+        .run();
   }
 
   private AgentResult forget(AgentCall call) {
@@ -353,7 +358,7 @@ public final class XenAgent implements ResourceAgent {
 
   @Override
   public AgentResult migrateTo(AgentCall call) throws InterruptedException {
-    Optional<Identity> identity = identity(call);
+    Optional<DomainIdentity> identity = identity(call);
     Optional<NodeName> target = call.migrationTarget();
     Optional<String> host = target.flatMap(t -> XenParameters.host(call, t));
     if (identity.isEmpty() || host.isEmpty()) {
@@ -382,7 +387,7 @@ public final class XenAgent implements ResourceAgent {
 
   @Override
   public AgentResult migrateFrom(AgentCall call) throws InterruptedException {
-    Optional<Identity> identity = identity(call);
+    Optional<DomainIdentity> identity = identity(call);
     if (identity.isEmpty()) {
       return AgentResult.invalid(XenParameters.problem(call).orElse("parameter 'name'"));
     }
@@ -439,15 +444,15 @@ public final class XenAgent implements ResourceAgent {
     }
   }
 
-  private Optional<Identity> identity(AgentCall call) {
+  private Optional<DomainIdentity> identity(AgentCall call) {
     Set<String> known =
         met.of(call.resource()).map(line -> Set.of(line.split(" "))).orElse(Set.of());
-    return named(call).map(i -> new Identity(i.name(), i.uuid(), known));
+    return named(call).map(i -> new DomainIdentity(i.name(), i.uuid(), known));
   }
 
   /** As it was started; else as the parameters say, with the UUID if the configuration is there. */
-  private Optional<Identity> named(AgentCall call) {
-    Optional<Identity> started = remembered.of(call.resource()).map(Identity::ofLine);
+  private Optional<DomainIdentity> named(AgentCall call) {
+    Optional<DomainIdentity> started = remembered.of(call.resource()).map(DomainIdentity::ofLine);
     if (started.isPresent()) {
       return started;
     }
@@ -458,6 +463,6 @@ public final class XenAgent implements ResourceAgent {
         described && configuration(call) instanceof Seen.Known(ConfigFile read)
             ? read.config().uuid()
             : Optional.empty();
-    return XenParameters.name(call).map(name -> new Identity(name, uuid, Set.of()));
+    return XenParameters.name(call).map(name -> new DomainIdentity(name, uuid, Set.of()));
   }
 }

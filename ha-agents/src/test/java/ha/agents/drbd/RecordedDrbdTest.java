@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** What DRBD's tools really said, through a whole life of a volume, and how it is read. */
 class RecordedDrbdTest {
   private static final DrbdPeers NOBODY_KNOWN =
-      new DrbdPeers(new TreeMap<>(), Set.of(), new NodeName("alice"), Configuration.UNKNOWN);
+      new DrbdPeers(new TreeMap<>(), Set.of(), new NodeName("alice"), DrbdConf.UNKNOWN);
 
   @Test
   void everyStateIsReadAsItWas() throws IOException {
@@ -37,7 +37,7 @@ class RecordedDrbdTest {
                   .map(c -> ", peer " + c.state() + " " + c.role() + " " + c.disks())
                   .collect(Collectors.joining())
               + (state.isInSync() ? "; in sync" : "; " + state.ailments())
-              + Suitability.of(state, NOBODY_KNOWN)
+              + ReplicaScore.of(state, NOBODY_KNOWN)
                   .map(score -> "; score " + score.value())
                   .orElse("; not to be promoted");
     };

@@ -30,7 +30,7 @@ class ThirdPeerTest {
     }
   }
 
-  private DrbdPeers peers(Configuration configuration) {
+  private DrbdPeers peers(DrbdConf configuration) {
     return new DrbdPeers(new TreeMap<>(nodes), Set.of(ALICE, BOB), ALICE, configuration);
   }
 
@@ -60,7 +60,7 @@ class ThirdPeerTest {
 
   @Test
   void commonSectionAndDisklessHostsAreRead() throws Exception {
-    Configuration configuration = Configuration.read(dump());
+    DrbdConf configuration = DrbdConf.read(dump());
     assertThat(configuration.asksCluster()).isTrue();
     assertThat(configuration.hosts()).containsExactlyInAnyOrder("alice", "bob", "carol");
     assertThat(configuration.diskless()).containsExactly("carol");
@@ -80,19 +80,19 @@ class ThirdPeerTest {
   void withoutTheTieBreakerItIsPromotedAsBefore() throws Exception {
     DrbdState state = state(peer(1, "bob", true, false), peer(2, "carol", false, false));
     for (Standing carol : Standing.values()) {
-      DrbdPeers peers = peers(Configuration.read(dump()));
+      DrbdPeers peers = peers(DrbdConf.read(dump()));
       assertThat(PromotionRule.refusal(state, peers)).as("carol is %s", carol).isEmpty();
-      assertThat(Suitability.of(state, peers)).contains(Suitability.IN_SYNC);
+      assertThat(ReplicaScore.of(state, peers)).contains(ReplicaScore.IN_SYNC);
       nodes.put(CAROL, carol);
     }
   }
 
   @Test
   void copyOutsideOfTheClusterIsNobodysConcern() {
-    Configuration configuration = new Configuration(Set.of("alice", "bob", "carol"), true);
+    DrbdConf configuration = new DrbdConf(Set.of("alice", "bob", "carol"), true);
     DrbdState state = state(peer(1, "bob", true, false), peer(2, "carol", false, false));
     assertThat(PromotionRule.refusal(state, peers(configuration))).isEmpty();
-    assertThat(Suitability.of(state, peers(configuration))).contains(Suitability.IN_SYNC);
+    assertThat(ReplicaScore.of(state, peers(configuration))).contains(ReplicaScore.IN_SYNC);
 
     nodes.put(CAROL, Standing.LOST);
     assertThat(PromotionRule.refusal(state, peers(configuration)))
@@ -103,7 +103,7 @@ class ThirdPeerTest {
   /** Whoever has no name of the cluster may be any node, unless the others are called by theirs. */
   @Test
   void nodeUnderAStrangeNameIsNoStranger() {
-    Configuration other = new Configuration(Set.of("alice", "bob.example"), true);
+    DrbdConf other = new DrbdConf(Set.of("alice", "bob.example"), true);
     DrbdState state = state(peer(1, "bob.example", false, false));
     nodes.put(BOB, Standing.LOST);
     assertThat(PromotionRule.refusal(state, peers(other)))

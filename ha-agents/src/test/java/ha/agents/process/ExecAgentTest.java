@@ -13,7 +13,7 @@ import ha.agents.AgentResult.TimedOut;
 import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.agents.Scripts;
-import ha.agents.contract.Hostile;
+import ha.agents.contract.HostileValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,7 +85,7 @@ class ExecAgentTest extends AgentContract {
   @Test
   void valuesArriveAsTheyAre() throws Exception {
     Path out = directory.resolve("out");
-    for (String value : Hostile.values(directory.resolve("canary"))) {
+    for (String value : HostileValues.values(directory.resolve("canary"))) {
       given(
           "start",
           "sh -c 'printf %s \"$1\" > \"$2\"; touch \"$3\"' sh "

@@ -23,10 +23,10 @@ public final class FenceDisk implements AutoCloseable {
   private static final Duration LONGEST_LOSS = Duration.ofMinutes(2);
 
   private final Path path;
-  private final Blocks blocks;
+  private final DiskBlocks blocks;
   private final DiskHeader header;
 
-  private FenceDisk(Path path, Blocks blocks, DiskHeader header) {
+  private FenceDisk(Path path, DiskBlocks blocks, DiskHeader header) {
     this.path = path;
     this.blocks = blocks;
     this.header = header;
@@ -41,7 +41,7 @@ public final class FenceDisk implements AutoCloseable {
     if (!Files.exists(path)) {
       throw new DiskUnusable(path + " does not exist; is the disk attached?");
     }
-    Blocks blocks = Blocks.open(path);
+    DiskBlocks blocks = DiskBlocks.open(path);
     try {
       Optional<DiskHeader> header = blocks.read(0, DiskHeader.class);
       if (header.isEmpty() || header.get().version() != DiskHeader.VERSION) {
@@ -57,7 +57,7 @@ public final class FenceDisk implements AutoCloseable {
 
   /** Whether a disk was prepared before. */
   public static boolean isPrepared(Path path) throws IOException {
-    try (Blocks blocks = Blocks.open(path)) {
+    try (DiskBlocks blocks = DiskBlocks.open(path)) {
       return blocks.read(0, DiskHeader.class).isPresent();
     }
   }
@@ -80,8 +80,9 @@ public final class FenceDisk implements AutoCloseable {
       throw new DiskUnusable("the loss timeout must be from 3s to 2min");
     }
     DiskHeader header =
-        new DiskHeader(DiskHeader.VERSION, Blocks.BYTES, cluster, POLL, lossTimeout, nodes, now);
-    try (Blocks blocks = Blocks.open(path)) {
+        new DiskHeader(
+            DiskHeader.VERSION, DiskBlocks.BYTES, cluster, POLL, lossTimeout, nodes, now);
+    try (DiskBlocks blocks = DiskBlocks.open(path)) {
       for (NodeName node : nodes) {
         int slot = nodes.indexOf(node);
         blocks.write(

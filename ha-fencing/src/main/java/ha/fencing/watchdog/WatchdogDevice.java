@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
 final class WatchdogDevice implements FenceDevice {
   private final DeviceId id;
   private final Duration margin;
-  private final WatchdogBook book;
+  private final RecordedWatchdogs book;
 
   /** When, for each life of each node, the wait is over. */
   private final Map<Target, Deadline> waits = new ConcurrentHashMap<>();
@@ -33,7 +33,7 @@ final class WatchdogDevice implements FenceDevice {
   /**
    * @param margin lease and differences between clocks
    */
-  WatchdogDevice(DeviceId id, Duration margin, WatchdogBook book) {
+  WatchdogDevice(DeviceId id, Duration margin, RecordedWatchdogs book) {
     this.id = id;
     this.margin = margin;
     this.book = book;

@@ -14,7 +14,8 @@ import java.util.List;
  *
  * @param lease how long a node may act without being heard of; no margin may be shorter
  */
-public record WatchdogDeviceFactory(WatchdogBook book, Duration lease) implements DeviceFactory {
+public record WatchdogDeviceFactory(RecordedWatchdogs book, Duration lease)
+    implements DeviceFactory {
   @Override
   public String agents() {
     return "watchdog";

@@ -1,0 +1,77 @@
+package ha.agents.drbd;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What {@code drbd.conf} says of a resource.
+ *
+ * @param hosts names of the machines that have it; empty if that cannot be told
+ * @param asksCluster whether a side that loses its peer has this cluster asked, so that whoever
+ *     missed something is on record
+ * @param diskless those of the hosts that hold no data
+ * @param numbers the hosts by their node-id, as DRBD 9 has them
+ */
+record DrbdConf(
+    Set<String> hosts, boolean asksCluster, Set<String> diskless, Map<Integer, String> numbers) {
+  static final DrbdConf UNKNOWN = new DrbdConf(Set.of(), false);
+
+  private static final Pattern HOSTS = Pattern.compile("(?m)^\\s*on\\s+([^{]+)\\{");
+  private static final Pattern NUMBER = Pattern.compile("(?m)^\\s*node-id\\s+([0-9]{1,3})\\s*;");
+  private static final Pattern DISK = Pattern.compile("(?m)^\\s*disk\\s+\"?([^\\s;{\"]+)\"?\\s*;");
+  private static final Pattern POLICY =
+      Pattern.compile("(?m)^\\s*fencing\\s+resource-(and-stonith|only)\\s*;");
+  private static final Pattern HANDLER =
+      Pattern.compile("(?m)^\\s*fence-peer\\s+[^;]*had-fence-peer");
+
+  DrbdConf {
+    hosts = Set.copyOf(hosts);
+    diskless = Set.copyOf(diskless);
+    numbers = Map.copyOf(numbers);
+  }
+
+  /** Where all hosts hold data, as far as is known. */
+  DrbdConf(Set<String> hosts, boolean asksCluster) {
+    this(hosts, asksCluster, Set.of(), Map.of());
+  }
+
+  /** Reads what {@code drbdadm dump --verbose} prints: with what stands in {@code common}. */
+  static DrbdConf read(String dump) {
+    Set<String> hosts = new HashSet<>();
+    Set<String> diskless = new HashSet<>();
+    Map<Integer, String> numbers = new TreeMap<>();
+    Matcher host = HOSTS.matcher(dump);
+    while (host.find()) {
+      List<String> names = List.of(host.group(1).replace("\"", " ").strip().split("\\s+"));
+      String section = section(dump, host.end());
+      hosts.addAll(names);
+      Matcher number = NUMBER.matcher(section);
+      if (number.find()) {
+        numbers.put(Integer.valueOf(number.group(1)), names.getFirst());
+      }
+      Set<String> disks = new HashSet<>();
+      DISK.matcher(section).results().forEach(found -> disks.add(found.group(1)));
+      if (disks.equals(Set.of("none"))) {
+        diskless.addAll(names);
+      }
+    }
+    boolean asks = POLICY.matcher(dump).find() && HANDLER.matcher(dump).find();
+    return new DrbdConf(hosts, asks, diskless, numbers);
+  }
+
+  /** From behind an opening brace to the one that closes it. */
+  private static String section(String dump, int from) {
+    int depth = 1;
+    int end = from;
+    while (end < dump.length() && depth > 0) {
+      char c = dump.charAt(end++);
+      depth += c == '{' ? 1 : c == '}' ? -1 : 0;
+    }
+    return dump.substring(from, end);
+  }
+}

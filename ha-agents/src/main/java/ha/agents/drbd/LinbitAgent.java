@@ -1,0 +1,65 @@
+package ha.agents.drbd;
+
+import ha.agents.AgentCall;
+import ha.agents.AgentDescription;
+import ha.agents.AgentResult;
+import ha.agents.AgentSettings;
+import ha.agents.ClusterView.Facts;
+import ha.agents.Operation;
+import ha.agents.ResourceAgent;
+import ha.agents.drbd.Drbd.Found;
+import ha.model.definition.AgentRef;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * A replica that the OCF agent of DRBD's makers looks after. That one gives scores, but the cluster
+ * has to know as well how the replica is, and when one that was behind has caught up; else it would
+ * never be promoted again.
+ */
+public record LinbitAgent(ResourceAgent agent, AgentSettings settings, Path system)
+    implements ResourceAgent {
+  /** {@code agent} itself, unless it is the one for DRBD. */
+  public static ResourceAgent of(AgentRef ref, ResourceAgent agent, AgentSettings settings) {
+    return ref.provider().equals(Optional.of("linbit")) && ref.type().equals("drbd")
+        ? new LinbitAgent(agent, settings, Path.of("/"))
+        : agent;
+  }
+
+  @Override
+  public AgentDescription describe() {
+    return agent.describe();
+  }
+
+  @Override
+  public AgentResult start(AgentCall call) throws InterruptedException {
+    return perform(call.asking(Operation.START));
+  }
+
+  @Override
+  public AgentResult stop(AgentCall call) throws InterruptedException {
+    return perform(call.asking(Operation.STOP));
+  }
+
+  @Override
+  public AgentResult monitor(AgentCall call) throws InterruptedException {
+    return perform(call.asking(Operation.MONITOR));
+  }
+
+  @Override
+  public AgentResult perform(AgentCall call) throws InterruptedException {
+    Facts before = settings.cluster().facts();
+    AgentResult result = agent.perform(call);
+    Optional<String> resource = call.parameter("drbd_resource");
+    if (resource.isPresent()) {
+      Drbd drbd = new Drbd(call, resource.get(), system);
+      switch (drbd.look()) {
+        case Found.There there ->
+            new ReplicaAttributes(call, drbd, before).publishState(there.state());
+        case Found.Absent absent -> ReplicaAttributes.forgetState(call);
+        case Found.Unclear unclear -> {}
+      }
+    }
+    return result;
+  }
+}

@@ -1,0 +1,81 @@
+package ha.agents.filesystem;
+
+import ha.agents.AgentCall;
+import ha.agents.ToolRun;
+import ha.model.system.TextFile;
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the kernel itself has made of files of a file system, and what keeps it busy without any
+ * process: loop devices, which may be mounted in turn wherever that is, and swap files.
+ */
+record LoopsAndSwaps(AgentCall call, Path system) {
+  private static final String DELETED = " (deleted)";
+
+  /** What is mounted of a file in {@code mount}; empty if nothing is. */
+  Optional<Mount> mounted(Mounts mounts, Mount mount) {
+    return loops(mounts, mount).stream()
+        .flatMap(loop -> mounts.ofTree(line(loop.resolve("dev"))).stream())
+        .findFirst();
+  }
+
+  /** Gives back what is not mounted. */
+  void end(Mounts mounts, Mount mount) throws InterruptedException {
+    for (Path loop : loops(mounts, mount)) {
+      new ToolRun(call).change("losetup", "--detach", "/dev/" + loop.getFileName());
+    }
+    for (String swap : swaps()) {
+      if (isOn(mounts, mount, swap)) {
+        new ToolRun(call).change("swapoff", swap);
+      }
+    }
+  }
+
+  private List<Path> loops(Mounts mounts, Mount mount) {
+    List<Path> found = new ArrayList<>();
+    try (var devices = Files.newDirectoryStream(system.resolve("sys/block"), "loop*")) {
+      for (Path device : devices) {
+        if (isOn(mounts, mount, line(device.resolve("loop/backing_file")))) {
+          found.add(device);
+        }
+      }
+    } catch (IOException | DirectoryIteratorException e) {
+      return List.of(); // A kernel without them.
+    }
+    return found;
+  }
+
+  /** The first field of each line but the first (proc_swaps(5)). */
+  private List<String> swaps() {
+    try {
+      return TextFile.readAny(system.resolve("proc/swaps"))
+          .lines()
+          .skip(1)
+          .map(line -> Mount.plain(line.split("\\s+", 2)[0]))
+          .toList();
+    } catch (IOException e) {
+      return List.of();
+    }
+  }
+
+  private static boolean isOn(Mounts mounts, Mount mount, String file) {
+    String path =
+        file.endsWith(DELETED) ? file.substring(0, file.length() - DELETED.length()) : file;
+    return path.startsWith("/")
+        && mounts.of(Path.of(path)).filter(m -> m.id() == mount.id()).isPresent();
+  }
+
+  private static String line(Path file) {
+    try {
+      return Files.readString(file).strip();
+    } catch (IOException e) {
+      return ""; // The device is free.
+    }
+  }
+}

@@ -1,0 +1,205 @@
+package ha.agents.filesystem;
+
+import ha.agents.command.ProcFs;
+import ha.agents.command.ProcessView;
+import ha.model.ResourceId;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Who keeps a mount busy. Open files are told by the mount's number, which no other mount has;
+ * directories and programs by their paths, since asking the file system itself could hang.
+ *
+ * @param devices numbers of the file system's device
+ * @param seen whether the mount is among those that this process sees
+ */
+record MountUsers(Path proc, Mounts mounts, long mount, Set<String> devices, boolean seen) {
+  /** Variables by which processes of resources are recognised; the first two are of our agents. */
+  private static final List<String> OWNERS = List.of("HA_RESOURCE=", "OCF_RESOURCE_INSTANCE=");
+
+  private static final List<String> PLACES = List.of("cwd", "root", "exe");
+
+  MountUsers(Path proc, Mounts mounts, Mount mount) {
+    this(proc, mounts, mount.id(), Set.of(mount.device()), true);
+  }
+
+  /** Of a mount that was detached while it was in use, and of whose file system there is none. */
+  static MountUsers outOfSight(Path proc, Mounts mounts, long mount, Set<String> devices) {
+    return new MountUsers(proc, mounts, mount, devices, false);
+  }
+
+  /**
+   * One of them.
+   *
+   * @param sparedBecause why it must not be ended, or empty if it may be
+   */
+  record User(ProcessView process, Optional<String> sparedBecause) {
+    @Override
+    public String toString() {
+      return process + sparedBecause.map(why -> ", " + why).orElse("");
+    }
+  }
+
+  /**
+   * All of them, as seen for {@code resource}.
+   *
+   * @param force whether the next thing to be tried is to switch this node off: then those of other
+   *     resources are not spared
+   * @throws IOException if the processes cannot be seen
+   */
+  List<User> find(ResourceId resource, boolean force) throws IOException {
+    List<User> found = new ArrayList<>();
+    for (ProcessView process : new ProcFs(proc).alive()) {
+      Path directory = proc.resolve(Long.toString(process.pid()));
+      if (uses(directory)) {
+        found.add(new User(process, spared(process, directory, resource, force)));
+      }
+    }
+    return List.copyOf(found);
+  }
+
+  private static Optional<String> spared(
+      ProcessView process, Path directory, ResourceId resource, boolean force) {
+    if (process.pid() == 1) {
+      return Optional.of("the init process");
+    }
+    if (process.pid() == ProcessHandle.current().pid()) {
+      return Optional.of("the cluster's own daemon");
+    }
+    if (isAncestor(process.pid())) {
+      return Optional.of("which has started the cluster's own daemon");
+    }
+    return owner(directory)
+        .filter(owner -> !force && !owner.equals(resource.value()))
+        .map(owner -> "of resource '" + owner + "'");
+  }
+
+  private static boolean isAncestor(long pid) {
+    return Stream.iterate(
+            ProcessHandle.current().parent(),
+            Optional::isPresent,
+            p -> p.flatMap(ProcessHandle::parent))
+        .anyMatch(p -> p.get().pid() == pid);
+  }
+
+  private static Optional<String> owner(Path directory) {
+    try {
+      String environment =
+          Files.readString(directory.resolve("environ"), StandardCharsets.ISO_8859_1);
+      for (String variable : environment.split("\0", -1)) {
+        for (String key : OWNERS) {
+          if (variable.startsWith(key)) {
+            return Optional.of(variable.substring(key.length()));
+          }
+        }
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** The same path means something else to a process with mounts of its own, as in a container. */
+  private boolean uses(Path process) {
+    if (!seen) {
+      return (hasOpen(process) && !lists(process)) || standsOnDevice(process) || hasMapped(process);
+    }
+    boolean sameMounts = link(process.resolve("ns/mnt")).equals(link(proc.resolve("self/ns/mnt")));
+    return hasOpen(process) || (sameMounts && (leadsHere(process) || hasMapped(process)));
+  }
+
+  /** The number of a mount that is gone may be given to another. */
+  private boolean lists(Path process) {
+    try {
+      return Mounts.seenBy(process).all().stream().anyMatch(m -> m.id() == mount);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /**
+   * What a path of a detached mount begins with is lost, so the file system has to be asked; but
+   * never one over the network, which may not answer.
+   */
+  private boolean standsOnDevice(Path process) {
+    return PLACES.stream()
+        .map(process::resolve)
+        .filter(l -> link(l).flatMap(mounts::of).filter(m -> m.tree().isPresent()).isPresent())
+        .anyMatch(l -> BlockDevice.under(l).filter(devices::contains).isPresent());
+  }
+
+  private boolean leadsHere(Path process) {
+    return PLACES.stream()
+        .anyMatch(name -> link(process.resolve(name)).filter(this::inside).isPresent());
+  }
+
+  private static Optional<Path> link(Path link) {
+    try {
+      return Optional.of(Files.readSymbolicLink(link));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private boolean inside(Path path) {
+    return mounts.of(path).filter(m -> m.id() == mount).isPresent();
+  }
+
+  private boolean hasOpen(Path process) {
+    try (var files = Files.newDirectoryStream(process.resolve("fdinfo"))) {
+      for (Path file : files) {
+        if (isOurs(file)) {
+          return true;
+        }
+      }
+    } catch (IOException | java.nio.file.DirectoryIteratorException e) {
+      // It ended meanwhile.
+      return false;
+    }
+    return false;
+  }
+
+  private boolean isOurs(Path file) {
+    try {
+      return Files.readString(file)
+          .lines()
+          .filter(line -> line.startsWith("mnt_id:"))
+          .map(line -> line.substring("mnt_id:".length()).strip())
+          .anyMatch(Long.toString(mount)::equals);
+    } catch (IOException e) {
+      // It was closed meanwhile; others may still be open.
+      return false;
+    }
+  }
+
+  private static String hexadecimal(String device) {
+    String[] numbers = device.split(":", 2);
+    return "%02x:%02x".formatted(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]));
+  }
+
+  /**
+   * Field 4 of a mapping is the file system's device, as hexadecimal numbers (proc_pid_maps(5)).
+   */
+  private boolean hasMapped(Path process) {
+    Set<String> shown = devices.stream().map(MountUsers::hexadecimal).collect(Collectors.toSet());
+    try (var lines = Files.lines(process.resolve("maps"), StandardCharsets.ISO_8859_1)) {
+      return lines.anyMatch(line -> {
+        String[] fields = line.split("\\s+", 6);
+        return fields.length == 6
+            && shown.contains(fields[3])
+            && fields[5].startsWith("/")
+            && (!seen || inside(Path.of(fields[5])));
+      });
+    } catch (IOException | java.io.UncheckedIOException e) {
+      return false;
+    }
+  }
+}

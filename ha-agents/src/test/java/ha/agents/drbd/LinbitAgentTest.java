@@ -1,0 +1,77 @@
+package ha.agents.drbd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.agents.AgentCall;
+import ha.agents.AgentDescription;
+import ha.agents.AgentResult;
+import ha.agents.AgentSettings;
+import ha.agents.Calls;
+import ha.agents.ClusterView.Facts;
+import ha.agents.Operation;
+import ha.agents.ResourceAgent;
+import ha.model.ResourceId;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the cluster learns of a replica that the OCF agent looks after. */
+final class LinbitAgentTest {
+  @TempDir private Path directory;
+  private final DrbdDouble drbd = new DrbdDouble();
+
+  /** Says that all is well, and tells nobody anything. */
+  private static final class Silent implements ResourceAgent {
+    @Override
+    public AgentDescription describe() {
+      return new AgentDescription.Unavailable("it is a double");
+    }
+
+    @Override
+    public AgentResult start(AgentCall call) {
+      return AgentResult.OK;
+    }
+
+    @Override
+    public AgentResult stop(AgentCall call) {
+      return AgentResult.OK;
+    }
+
+    @Override
+    public AgentResult monitor(AgentCall call) {
+      return AgentResult.OK;
+    }
+  }
+
+  @Test
+  void itsStateIsKnownAndThatItHasCaughtUp() throws Exception {
+    drbd.on(directory);
+    drbd.configured = true;
+    drbd.cut("Connecting");
+    AgentSettings settings =
+        AgentSettings.of(directory.resolve("run"), directory.resolve("log"))
+            .with(() ->
+                new Facts(
+                    new TreeMap<>(),
+                    new TreeMap<>(Map.of(new ResourceId("disk"), 42L)),
+                    new TreeMap<>()));
+    ResourceAgent agent = new LinbitAgent(new Silent(), settings, directory);
+    Calls calls =
+        new Calls("ocf:linbit:drbd", "disk:0").with(Map.of("drbd_resource", "r0")).running(drbd);
+
+    agent.perform(calls.of(Operation.MONITOR, Duration.ofSeconds(20)));
+    assertThat(calls.attributes.get("drbd-disk")).startsWith("resource=r0 role=Secondary");
+    assertThat(calls.attributes).as("it lacks something").doesNotContainKey("replica-disk");
+
+    drbd.connected("Primary", "UpToDate");
+    agent.perform(calls.of(Operation.MONITOR, Duration.ofSeconds(20)));
+    assertThat(calls.attributes).containsEntry("replica-disk", "42");
+
+    drbd.configured = false;
+    agent.perform(calls.of(Operation.STOP, Duration.ofSeconds(20)));
+    assertThat(calls.attributes).isEmpty();
+  }
+}
