@@ -157,7 +157,7 @@ public final class ActionGraph {
    * An operation that will not be done, made where there is none, so that what would wait for it is
    * known.
    */
-  public void placeholder(Resource r, String operation) {
+  void placeholder(Resource r, String operation) {
     if (action(r, operation, null) == null) {
       make(Action.Kind.OPERATION, r, operation, Duration.ZERO, null).dropped = true;
     }

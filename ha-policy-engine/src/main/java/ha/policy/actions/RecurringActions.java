@@ -132,8 +132,10 @@ public final class RecurringActions {
           cancel(active, name + " rests during maintenance", "stop");
         }
       } else if (definition.isEmpty() || !enabled(r, definition.get())) {
+        // A connection into a bundle's container belongs to a node even where it is not to run.
+        boolean placed = graph.assigned(r) != null || (r.isConnection() && r.inBundle());
         if (there
-            && (graph.assigned(r) != null || intoBundle(r))
+            && placed
             && active.node().available()
             && graph.facts.options.stopOrphanOperations()) {
           cancel(active, name + " is not defined any longer", "stop");
@@ -160,11 +162,6 @@ public final class RecurringActions {
     return node.connection.stream()
         .flatMap(connection -> connection.active.stream().limit(1))
         .allMatch(host -> host.online);
-  }
-
-  /** A connection into a bundle's container belongs to a node even where it is not to run. */
-  private boolean intoBundle(Resource r) {
-    return r.isConnection() && r.inBundle();
   }
 
   private boolean enabled(Resource r, OperationDefinition operation) {

@@ -118,7 +118,7 @@ public final class BundleParts {
   }
 
   /** How many containers run on one node at most: guests are told apart by address. */
-  public static int perHost(Bundle bundle) {
+  static int perHost(Bundle bundle) {
     boolean sharesAddress = bundle.child().isPresent() && ipAddress(bundle, 0).isEmpty();
     return sharesAddress ? 1 : bundle.container().replicasPerHost();
   }

@@ -74,7 +74,7 @@ public final class DefinedResources {
   }
 
   /** Adds an instance to a clone: one that history knows beyond those wanted. */
-  public static Resource addInstance(DecisionFacts facts, Resource clone, int number) {
+  static Resource addInstance(DecisionFacts facts, Resource clone, int number) {
     ResourceDefinition.Clone definition = (ResourceDefinition.Clone) clone.definition;
     Resource extra = new DefinedResources(facts).build(definition.child(), clone, number);
     clone.children.add(extra);

@@ -94,7 +94,7 @@ public final class Node {
   }
 
   /** Failures recorded here of resources with this name, instance numbers aside. */
-  public List<FailureCount> failuresOf(String base) {
+  List<FailureCount> failuresOf(String base) {
     return failures.isEmpty() ? List.of() : failures.getOrDefault(base, List.of());
   }
 

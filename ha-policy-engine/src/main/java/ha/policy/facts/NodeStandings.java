@@ -62,7 +62,7 @@ public final class NodeStandings {
    * What the node said of itself in an earlier life does not count: attributes that went with that,
    * and failures. That it shall rest does.
    */
-  public static void forgetFormerLife(DecisionFacts facts, Node node) {
+  static void forgetFormerLife(DecisionFacts facts, Node node) {
     node.attributes.clear();
     node.forgetFailures();
     node.shutdown = false;

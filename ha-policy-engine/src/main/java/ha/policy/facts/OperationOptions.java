@@ -162,7 +162,7 @@ public final class OperationOptions {
   }
 
   /** What a failure of the operation leads to. */
-  public static OnFail onFail(DecisionFacts facts, Resource r, String name, Duration interval) {
+  static OnFail onFail(DecisionFacts facts, Resource r, String name, Duration interval) {
     Map<String, String> options = values(facts, r, name, interval, find(r, name, interval));
     boolean stop = name.equals("stop");
     OnFail usual = usual(facts, r, name, interval);

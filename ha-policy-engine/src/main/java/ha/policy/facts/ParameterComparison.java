@@ -50,7 +50,7 @@ public final class ParameterComparison {
   }
 
   /** Whether anything is different, secrets included; false where nothing is known. */
-  public static boolean differs(
+  static boolean differs(
       DecisionFacts facts, Resource r, Node node, OperationRecord op, Optional<Node> host) {
     return Fingerprint.isKnown(op.given().parametersDigest())
         && new ParameterComparison(facts, r, node, op, host).verdict() != Verdict.SAME;

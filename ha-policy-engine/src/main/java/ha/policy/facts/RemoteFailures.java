@@ -15,8 +15,7 @@ public final class RemoteFailures {
   }
 
   /** A lost connection stays a failure until its node was fenced, however long ago it was lost. */
-  public static boolean waitsForFence(
-      DecisionFacts facts, Resource connection, OperationRecord op) {
+  static boolean waitsForFence(DecisionFacts facts, Resource connection, OperationRecord op) {
     boolean watched = op.operation().equals("monitor") && !op.interval().isZero();
     return watched
         && facts.options.fencing()

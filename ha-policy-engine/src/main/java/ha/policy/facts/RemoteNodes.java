@@ -57,8 +57,7 @@ public final class RemoteNodes {
   }
 
   /** The guest that the resource holds, if it holds one. */
-  public static Optional<NodeName> guestIn(
-      ResourceDefinition.Primitive definition, RuleContext context) {
+  static Optional<NodeName> guestIn(ResourceDefinition.Primitive definition, RuleContext context) {
     return Optional.ofNullable(
             AttributeSets.values(definition.options(), context.forAgent(definition.agent()))
                 .get(OptionNames.Resource.REMOTE_NODE))

@@ -20,13 +20,13 @@ public final class RemoteStatus {
   }
 
   /** Whether enough is known of others' histories to read the node's own. */
-  public static boolean reached(DecisionFacts facts, Node node) {
+  static boolean reached(DecisionFacts facts, Node node) {
     return node.connection.filter(c -> c.role == Role.STARTED).isPresent()
         && node.container().map(c -> c.role == Role.STARTED).orElse(true);
   }
 
   /** Whether operations can be run on the node now. */
-  public static void judge(DecisionFacts facts, Node node) {
+  static void judge(DecisionFacts facts, Node node) {
     if (node.connection.isEmpty()) {
       node.online = false;
       return;

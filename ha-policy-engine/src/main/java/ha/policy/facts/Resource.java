@@ -212,7 +212,7 @@ public final class Resource {
   }
 
   /** The connection to a remote node, not to a guest. */
-  public boolean isRemoteConnection() {
+  boolean isRemoteConnection() {
     return isConnection() && container.isEmpty();
   }
 

@@ -177,14 +177,11 @@ public final class ConstraintOrderings {
     apply(first, then, forward, someInstances);
     if (symmetrical) {
       Set<Flag> inverse = EnumSet.noneOf(Flag.class);
-      if (kind == OrderingKind.MANDATORY) {
+      if (kind == OrderingKind.MANDATORY && !someInstances) {
         if (!isDown(first.action)) { // what starts stops nobody
           inverse.add(Flag.FIRST_TOO);
         }
         inverse.add(Flag.NEEDS_FIRST_DONE);
-        if (someInstances) {
-          inverse.clear();
-        }
       }
       if (restartsAnyway) {
         inverse.add(Flag.FIRST_TOO);
@@ -227,10 +224,8 @@ public final class ConstraintOrderings {
     if (pairs) {
       interleave(first, then, flags);
       if (graph.facts.options.waitForWholeClone()) {
-        Set<Flag> whole = EnumSet.noneOf(Flag.class);
-        if (flags.contains(Flag.GIVES_WAY)) {
-          whole.add(Flag.GIVES_WAY);
-        }
+        Set<Flag> whole = EnumSet.of(Flag.GIVES_WAY);
+        whole.retainAll(flags);
         for (Action end : ends(first)) {
           begins(then).forEach(begin -> order(end, begin, whole));
         }
@@ -244,16 +239,10 @@ public final class ConstraintOrderings {
     List<Action> ends = ends(first);
     List<Action> begins = begins(then);
     Set<Flag> direct = EnumSet.copyOf(between);
-    if (first.action.equals("demote")) { // as in spreadBack
+    if (!first.resource.isPrimitive() || first.action.equals("demote")) { // as in spreadBack
       direct.remove(Flag.FIRST_TOO);
     }
-    if (!then.resource.isPrimitive()) {
-      direct.remove(Flag.THEN_TOO);
-    }
-    if (!first.resource.isPrimitive()) {
-      direct.remove(Flag.FIRST_TOO);
-    }
-    if (first.resource.isMultiple()) {
+    if (!then.resource.isPrimitive() || first.resource.isMultiple()) {
       direct.remove(Flag.THEN_TOO);
     }
     if (then.resource.isMultiple() && direct.remove(Flag.FIRST_TOO)) {
@@ -262,12 +251,11 @@ public final class ConstraintOrderings {
     for (Action end : ends) {
       begins.forEach(begin -> order(end, begin, direct));
     }
-    if (between.contains(Flag.THEN_TOO)
-        && !(first.resource.isPrimitive() && then.resource.isPrimitive())) {
+    boolean haveParts = !first.resource.isPrimitive() || !then.resource.isPrimitive();
+    if (haveParts && between.contains(Flag.THEN_TOO)) {
       spread(first, ends, then);
     }
-    if (between.contains(Flag.FIRST_TOO)
-        && !(first.resource.isPrimitive() && then.resource.isPrimitive())) {
+    if (haveParts && between.contains(Flag.FIRST_TOO)) {
       spreadBack(first, then, begins);
     }
   }

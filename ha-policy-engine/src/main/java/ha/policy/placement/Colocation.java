@@ -54,7 +54,7 @@ public record Colocation(
   }
 
   /** Whether the dependent's wishes count when the primary is placed: they may not move it. */
-  public boolean influences() {
+  boolean influences() {
     boolean cheapToMove = kind.equals(CONTAINER) && score < Scores.INFINITY;
     if (cheapToMove && !primary.failed && primary.active.size() == 1) {
       return false;

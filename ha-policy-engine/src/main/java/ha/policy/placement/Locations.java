@@ -56,7 +56,7 @@ public final class Locations {
    * Allows what needs nobody's permission: connections into containers wherever members are, since
    * they follow these, and the children of bundles in theirs.
    */
-  public static void allowParts(Placements places) {
+  private static void allowParts(Placements places) {
     for (Resource r : places.facts.all) {
       if (r.isConnection() && r.container.isPresent()) {
         places.facts.nodes.stream()

@@ -44,7 +44,10 @@ final class Place {
   Optional<Reason> neverPromoted = Optional.empty();
 
   int promotionPriority;
-  final List<Reason> promotionReasons = new ArrayList<>();
+
+  /** What was said last about that. */
+  @Nullable Reason promotionReason;
+
   final List<PromotedScore> promotedLocations = new ArrayList<>();
 
   /** A location's score for being promoted. */
@@ -63,7 +66,7 @@ final class Place {
   /** How much the instance wants to be promoted, and why so much. */
   void promote(int priority, Reason why) {
     promotionPriority = priority;
-    promotionReasons.add(why.scoring(Score.of(priority)));
+    promotionReason = why.scoring(Score.of(priority));
   }
 
   void addPriority(int score) {

@@ -132,7 +132,7 @@ public final class Placements {
   }
 
   /** The greatest role that it, or a part of it, will have. */
-  public Role plannedRole(Resource r) {
+  Role plannedRole(Resource r) {
     return r.isPrimitive()
         ? nextRole(r).orElse(Role.STOPPED)
         : r.children.stream().map(this::plannedRole).max(Role::compareTo).orElse(Role.STOPPED);

@@ -134,7 +134,7 @@ final class Promotion {
     for (Place.PromotedScore location : place.promotedLocations) {
       if (location.node() == node) {
         place.addPriority(location.score());
-        place.promotionReasons.add(location.reason());
+        place.promotionReason = location.reason();
       }
     }
     for (Colocation c : Colocations.of(places, instance)) {
@@ -231,10 +231,9 @@ final class Promotion {
       return places.of(clone).neverPromoted;
     }
     if (places.of(instance).promotionPriority < 0) {
-      return Optional.of(
-          places.of(instance).promotionReasons.isEmpty()
-              ? Reason.of("promotion", instance + " has a promotion score below zero")
-              : places.of(instance).promotionReasons.getLast());
+      return Optional.ofNullable(places.of(instance).promotionReason)
+          .or(() ->
+              Optional.of(Reason.of("promotion", instance + " has a promotion score below zero")));
     }
     if (!node.available()) {
       return node.unavailability().map(meaning -> Reason.of("node", meaning));
