@@ -34,7 +34,6 @@ public record Alert(
     String next,
     String remedy,
     SortedMap<String, String> details) {
-
   public Alert {
     details = FixedMap.copyOf(details);
   }

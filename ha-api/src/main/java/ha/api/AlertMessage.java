@@ -19,7 +19,6 @@ public record AlertMessage(
     NodeName sender,
     boolean test,
     List<Alert> alerts) {
-
   public AlertMessage {
     alerts = List.copyOf(alerts);
   }

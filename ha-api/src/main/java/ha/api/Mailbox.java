@@ -26,7 +26,6 @@ import java.util.stream.Stream;
  */
 public record Mailbox(
     List<Alert> pending, SortedMap<String, Mark> done, SortedMap<String, Said> told, long dropped) {
-
   public static final Mailbox EMPTY = new Mailbox(List.of(), new TreeMap<>(), new TreeMap<>(), 0);
 
   /** Of pending alerts; and of sources and problems that are remembered. */

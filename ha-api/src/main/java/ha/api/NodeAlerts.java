@@ -13,7 +13,6 @@ import java.util.Optional;
  * @param sends it sends for the cluster at present
  */
 public record NodeAlerts(NodeName node, Instant at, boolean sends, List<Recipient> recipients) {
-
   public NodeAlerts {
     recipients = List.copyOf(recipients);
   }

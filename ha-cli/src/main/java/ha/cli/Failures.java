@@ -22,7 +22,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The one place where failures are shown, and turned into exit codes. */
 record Failures(Context context) {
-
   /** A writer on {@code stream} in the stream's own encoding. */
   static PrintWriter writer(PrintStream stream) {
     return new PrintWriter(stream, true, stream.charset());

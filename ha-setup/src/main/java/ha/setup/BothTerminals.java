@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Tells both sides what was found, and has it looked at again until it is mended. */
 record BothTerminals(SetupQuestions questions, JoinConnection connection) {
   /** Something that is looked at. */
-  interface Look {
+  interface Check {
     List<Concern> now() throws SetupFailure;
   }
 
@@ -28,9 +28,9 @@ record BothTerminals(SetupQuestions questions, JoinConnection connection) {
    * @param well what to say if there is nothing to say
    * @throws SetupFailure if something must be mended first, and nobody does
    */
-  void check(String well, Look look) throws SetupFailure {
+  void check(String well, Check check) throws SetupFailure {
     while (true) {
-      List<Concern> concerns = look.now();
+      List<Concern> concerns = check.now();
       for (Concern concern : concerns) {
         concern(concern);
       }

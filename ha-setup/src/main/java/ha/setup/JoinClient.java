@@ -79,15 +79,15 @@ record JoinClient(Known host, JoinConnection connection) {
 
   private static SSLContext context(String fingerprint) throws GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLSv1.3");
-    context.init(null, new TrustManager[] {new OnlyThatOne(fingerprint)}, null);
+    context.init(null, new TrustManager[] {new PinnedCertificate(fingerprint)}, null);
     return context;
   }
 
   /** Trusts one certificate, whatever is written in it. */
-  private static final class OnlyThatOne extends X509ExtendedTrustManager {
+  private static final class PinnedCertificate extends X509ExtendedTrustManager {
     private final String fingerprint;
 
-    OnlyThatOne(String fingerprint) {
+    PinnedCertificate(String fingerprint) {
       this.fingerprint = fingerprint;
     }
 

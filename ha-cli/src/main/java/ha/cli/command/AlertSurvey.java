@@ -31,7 +31,6 @@ import java.util.stream.Collectors;
  */
 record AlertSurvey(
     List<NodeAlerts> nodes, SortedMap<NodeName, String> silent, List<NodeName> absent) {
-
   /** Asks all members at once; fails as this node's answer does. */
   static <Q extends Record> AlertSurvey of(
       Context context,

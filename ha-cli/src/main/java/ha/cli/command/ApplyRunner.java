@@ -93,15 +93,16 @@ final class ApplyRunner {
             .flatMap(next -> {
               Set<List<Object>> before =
                   runner.session().definitions().primitives().stream()
-                      .map(ApplyRunner::essence)
+                      .map(ApplyRunner::whatItRunsWith)
                       .collect(Collectors.toSet());
-              return next.primitives().stream().filter(one -> !before.contains(essence(one)));
+              return next.primitives().stream()
+                  .filter(one -> !before.contains(whatItRunsWith(one)));
             })
             .map(Primitive::id)
             .toList();
   }
 
-  private static List<Object> essence(Primitive one) {
+  private static List<Object> whatItRunsWith(Primitive one) {
     return List.of(one.id(), one.agent(), one.parameters(), one.options());
   }
 

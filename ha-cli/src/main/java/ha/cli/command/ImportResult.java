@@ -32,7 +32,6 @@ import java.util.function.Supplier;
  * @param json whether the report is printed as JSON
  */
 record ImportResult(Context context, boolean json) {
-
   /**
    * Imports, writes and reports.
    *

@@ -62,8 +62,8 @@ record ExplanationView(Explanation explanation, ZoneId zone, boolean everything)
     places(page, answer);
   }
 
-  private static Line mark(Assessment mood) {
-    return switch (mood) {
+  private static Line mark(Assessment assessment) {
+    return switch (assessment) {
       case FINE -> Line.of(Tone.GOOD, " ✔");
       case WAITING -> Line.of(Tone.WARNING, " …");
       case WRONG -> Line.of(Tone.BAD, " ✖");

@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 
 /** Shows situations in the format that was asked for. */
 record PlanPrinter(Context context, SimulateCommand.Format format) {
-
   void print(byte[] text) {
     context.out().writeBytes(text); // at once, not in the pieces of an encoder
   }

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param action the first, where it stands for several
  */
 record PlanStep(int number, String node, String what, String after, PlannedAction action) {
-
   /** How many actions are not shown as steps. */
   static int hidden(Plan plan, boolean everything) {
     return everything ? 0 : (int) plan.actions().stream().filter(ActionWords::isWatching).count();
@@ -31,7 +30,7 @@ record PlanStep(int number, String node, String what, String after, PlannedActio
     int[] numbers = new int[size]; // of the step that shows the action, 0 where none does
     int[] firsts = new int[size];
     int[] sizes = new int[size + 1];
-    Map<Look, Integer> looks = new HashMap<>();
+    Map<ProbeGroup, Integer> groups = new HashMap<>();
     int count = 0;
     for (int i = 0; i < size; i++) {
       PlannedAction action = graph.actions().get(i);
@@ -40,7 +39,7 @@ record PlanStep(int number, String node, String what, String after, PlannedActio
       }
       Integer joined = null;
       if (!everything && action instanceof PlannedAction.Operation op && ActionWords.isProbe(op)) {
-        joined = looks.putIfAbsent(new Look(op.node(), graph.before(i)), count + 1);
+        joined = groups.putIfAbsent(new ProbeGroup(op.node(), graph.before(i)), count + 1);
       }
       numbers[i] = joined == null ? ++count : joined;
       if (joined == null) {
@@ -65,18 +64,18 @@ record PlanStep(int number, String node, String what, String after, PlannedActio
   }
 
   /** Probes that are one step: those of one node that wait for the same. */
-  private static final class Look {
+  private static final class ProbeGroup {
     private final NodeName node;
     private final int[] before;
 
-    Look(NodeName node, int[] before) {
+    ProbeGroup(NodeName node, int[] before) {
       this.node = node;
       this.before = before;
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
-      return other instanceof Look look
+      return other instanceof ProbeGroup look
           && look.node.equals(node)
           && Arrays.equals(look.before, before);
     }

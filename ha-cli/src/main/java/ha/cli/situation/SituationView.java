@@ -28,7 +28,6 @@ import java.util.TreeMap;
  * @param everything also each probe and recurring monitor by itself
  */
 record SituationView(SimulatedPlan situation, boolean everything) {
-
   void onto(Page page) {
     head(page);
     problems(page);

@@ -21,7 +21,6 @@ import java.util.stream.Collectors;
 
 /** Operations that failed and are still counted. */
 record FailuresView(ClusterStatus status, Supplier<ZoneId> zone) {
-
   void onto(Page page) {
     List<Failure> failures =
         status.allResources().stream().map(ResourceStatus::failures).flatMap(List::stream).toList();

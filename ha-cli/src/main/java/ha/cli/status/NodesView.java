@@ -21,7 +21,6 @@ import java.util.Optional;
 
 /** One line a node. */
 record NodesView(ClusterStatus status, boolean wide) {
-
   void onto(Page page) {
     if (status.nodes().isEmpty()) {
       return;

@@ -15,7 +15,6 @@ import java.util.function.Supplier;
 
 /** Operators' orders in force: what, by whom, why, until when. */
 record OverridesView(ClusterStatus status, Supplier<ZoneId> zone) {
-
   void onto(Page page) {
     if (status.overrides().isEmpty()) {
       return;

@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 
 /** What is wrong: each with what happens next by itself, when, and what helps. */
 public record ProblemsView(ClusterStatus status, Supplier<ZoneId> zone) {
-
   /** Puts them on {@code page}; nothing if there are none. */
   public void onto(Page page) {
     QuorumStatus quorum = status.quorum();

@@ -12,7 +12,6 @@ record IpInterface(
     @Nullable List<String> flags,
     @Nullable Integer mtu,
     @JsonProperty("addr_info") @Nullable List<Address> addresses) {
-
   /** An address on it. */
   record Address(
       @Nullable String local,
