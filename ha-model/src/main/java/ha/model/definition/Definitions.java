@@ -59,6 +59,11 @@ public record Definitions(
     return resources.values().stream().flatMap(r -> r.primitives().stream()).toList();
   }
 
+  /** The constraints of one kind, in the order written. */
+  public <C extends Constraint> Stream<C> constraints(Class<C> kind) {
+    return constraints.stream().filter(kind::isInstance).map(kind::cast);
+  }
+
   /** Every set of values, wherever it is written. */
   public Stream<AttributeSet> sets() {
     return Stream.of(
@@ -104,36 +109,12 @@ public record Definitions(
 
   /** The same with other options of the cluster. */
   public Definitions withClusterOptions(List<AttributeSet> sets) {
-    return new Definitions(
-        cluster,
-        sets,
-        nodes,
-        resources,
-        constraints,
-        fenceDevices,
-        fencingTopology,
-        resourceDefaults,
-        operationDefaults,
-        tags,
-        access,
-        alerts);
+    return with(sets, nodes, operationDefaults);
   }
 
   /** The same with other defaults of operations. */
   public Definitions withOperationDefaults(List<AttributeSet> sets) {
-    return new Definitions(
-        cluster,
-        clusterOptions,
-        nodes,
-        resources,
-        constraints,
-        fenceDevices,
-        fencingTopology,
-        resourceDefaults,
-        sets,
-        tags,
-        access,
-        alerts);
+    return with(clusterOptions, nodes, sets);
   }
 
   /** The nodes that only vote. */
@@ -155,10 +136,17 @@ public record Definitions(
     }
     TreeMap<NodeName, NodeDefinition> rest = new TreeMap<>(nodes);
     rest.keySet().removeAll(witnesses);
+    return with(clusterOptions, rest, operationDefaults);
+  }
+
+  private Definitions with(
+      List<AttributeSet> clusterOptions,
+      SortedMap<NodeName, NodeDefinition> nodes,
+      List<AttributeSet> operationDefaults) {
     return new Definitions(
         cluster,
         clusterOptions,
-        rest,
+        nodes,
         resources,
         constraints,
         fenceDevices,

@@ -224,6 +224,11 @@ public sealed interface ResourceDefinition {
     public Network {
       ports = List.copyOf(ports);
     }
+
+    /** Whether a connection can be made to what runs in the containers. */
+    public boolean canBeReached() {
+      return rangeStart.isPresent() || controlPort.isPresent();
+    }
   }
 
   /** Ports of the host that lead to those of the container: one, or a range {@code 80-90}. */

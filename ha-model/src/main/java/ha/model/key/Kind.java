@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
@@ -208,6 +209,18 @@ public sealed interface Kind {
    * @param check throws where it has another one
    */
   record Form(Consumer<String> check, String expected, String example) implements Kind {
+    /** What passes a test. */
+    public static Form of(Predicate<String> test, String expected, String example) {
+      return new Form(
+          text -> {
+            if (!test.test(text)) {
+              throw new IllegalArgumentException(text);
+            }
+          },
+          expected,
+          example);
+    }
+
     @Override
     public Optional<String> read(String text) {
       return Optional.of(text).filter(t -> fix(t).isEmpty());
@@ -222,12 +235,6 @@ public sealed interface Kind {
         return "correct it: " + e.getDescription();
       } catch (IllegalArgumentException | DateTimeException e) {
         return "write it as in " + example;
-      }
-    }
-
-    private static void range(String text) {
-      if (!text.matches("[0-9]{1,4}(-([0-9]{1,4})?)?|-[0-9]{1,4}")) {
-        throw new IllegalArgumentException(text);
       }
     }
   }
@@ -277,7 +284,11 @@ public sealed interface Kind {
       case "score" -> new Preference();
       case "size" -> new Capacity();
       case "regular expression" -> new Form(Pattern::compile, "a regular expression", "web-.*");
-      case "range" -> new Form(Form::range, "a number or a range of numbers", "9-17");
+      case "range" ->
+          Form.of(
+              text -> text.matches("[0-9]{1,4}(-([0-9]{1,4})?)?|-[0-9]{1,4}"),
+              "a number or a range of numbers",
+              "9-17");
       case "zone" -> new Form(ZoneId::of, "a time zone", "Europe/Berlin, or leave it out for UTC");
       case "time" ->
           new Form(

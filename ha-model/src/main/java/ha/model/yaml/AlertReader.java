@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Reads {@code alerts:}. */
-final class AlertReader {
+record AlertReader(ReadContext context) {
   private static final Keys ANY = DefinitionKeys.of("alert");
   private static final Keys AGENT = DefinitionKeys.of("alert agent");
   private static final Keys WEBHOOK = DefinitionKeys.of("webhook");
@@ -36,19 +36,12 @@ final class AlertReader {
   private static final Pattern KEY_IN_URL =
       Pattern.compile("https?://[^/?]*[/?].*[A-Za-z0-9]{20}.*");
 
-  private final Reading reading;
-
-  AlertReader(Reading reading) {
-    this.reading = reading;
-  }
-
-  SortedMap<String, AlertDefinition> read(Yaml.Mapping all) {
+  SortedMap<String, AlertDefinition> read(List<Yaml.Entry> all) {
     SortedMap<String, AlertDefinition> alerts = new TreeMap<>();
-    for (Yaml.Entry entry : all.entries()) {
+    for (Yaml.Entry entry : all) {
       String owner = "alert '" + entry.key() + "'";
-      if (ResourceNames.check(reading, entry.key(), entry.position(), "alert")) {
-        reading
-            .values
+      if (context.isName(entry, "alert")) {
+        context
             .mapping(entry.value(), owner, entry.key() + ": " + ANY.example())
             .flatMap(mapping -> alert(mapping, owner))
             .ifPresent(alert -> alerts.put(entry.key(), alert));
@@ -58,11 +51,11 @@ final class AlertReader {
   }
 
   private Optional<AlertDefinition> alert(Yaml.Mapping mapping, String owner) {
-    List<String> named = CHANNELS.stream().filter(key -> mapping.find(key).isPresent()).toList();
+    Fields fields = new Fields(context, mapping, owner, ALL);
+    List<String> named = CHANNELS.stream().filter(mapping::has).toList();
     if (named.size() != 1) {
-      reading.fields(mapping, owner, ALL); // What it was to say may be misspelt.
-      reading.findings.error(
-          mapping.position(),
+      fields.checked(); // What it was to say may be misspelt.
+      fields.error(
           owner
               + (named.isEmpty()
                   ? " does not say where it goes"
@@ -71,22 +64,22 @@ final class AlertReader {
           named.isEmpty() ? "write it as " + ANY.example() : "write one alert for each");
       return Optional.empty();
     }
-    Fields fields = new Fields(reading, mapping, owner, ALL);
+
     AlertDefinition.Channel channel =
         switch (named.getFirst()) {
-          case "agent" -> agent(reading.fields(mapping, owner, AGENT.and(RUN).and(ANY)));
-          case "mail" -> mail(reading.fields(mapping, owner, MAIL.and(ANY).and(RUN)));
-          default -> webhook(reading.fields(mapping, owner, WEBHOOK.and(ANY)));
+          case "agent" -> agent(context.fields(mapping, owner, AGENT.and(RUN).and(ANY)));
+          case "mail" -> mail(context.fields(mapping, owner, MAIL.and(ANY).and(RUN)));
+          default -> webhook(context.fields(mapping, owner, WEBHOOK.and(ANY)));
         };
     List<AlertKind> kinds =
-        list(fields, "kinds", one -> reading.values.plain(one, "a kind of alert", KINDS)).stream()
+        list(fields, "kinds", one -> context.plain(one, "a kind of alert", KINDS)).stream()
             .map(word -> Spelling.constant(AlertKind.class, word))
             .toList();
     List<String> attributes =
-        list(fields, "attributes", one -> reading.values.text(one, "an attribute's name"));
+        list(fields, "attributes", one -> context.text(one, "an attribute's name"));
     if (!attributes.isEmpty() && !kinds.contains(AlertKind.ATTRIBUTE)) {
-      reading.findings.error(
-          fields.entry("attributes").orElseThrow().position(),
+      fields.refuse(
+          "attributes",
           owner + " names attributes, and is not told of any",
           "attribute among its kinds",
           "write kinds: [attribute], with the others that it is to be told");
@@ -104,25 +97,24 @@ final class AlertReader {
   private List<String> list(Fields fields, String key, Function<Yaml, Optional<String>> read) {
     Optional<Yaml> value = fields.take(key);
     if (value.isPresent() && value.get() instanceof Yaml.Sequence list && list.items().isEmpty()) {
-      reading.findings.error(
+      context.findings.error(
           list.position(),
           key + " is an empty list",
           "one at least",
           "write " + key + ": " + ALL.get(key).example());
     }
-    return value.map(all -> reading.values.each(all, read)).orElse(List.of());
+    return value.map(all -> context.each(all, read)).orElse(List.of());
   }
 
   private AlertDefinition.Channel agent(Fields fields) {
     SortedMap<String, String> parameters = new TreeMap<>();
-    for (Yaml.Entry entry : fields.mapping("with").map(Yaml.Mapping::entries).orElse(List.of())) {
+    for (Yaml.Entry entry : fields.entries("with")) {
       if (AlertDefinition.ByAgent.isVariable(entry.key())) {
-        reading
-            .values
+        context
             .text(entry.value(), entry.key())
             .ifPresent(text -> parameters.put(entry.key(), text));
       } else {
-        reading.findings.error(
+        context.findings.error(
             entry.position(),
             "an agent cannot be given a variable '" + entry.key() + "'",
             "letters, digits, _ and -, and no name that begins with CRM_alert_",
@@ -151,7 +143,7 @@ final class AlertReader {
       // What is wrong with it is told without it: it may hold a secret.
       SourcePosition position = fields.take("webhook").orElseThrow().position();
       if (!AlertDefinition.ByWebhook.isUrl(url.get())) {
-        reading.findings.error(
+        context.findings.error(
             position,
             "webhook is no URL of HTTP, or holds a login",
             "http:// or https://, a host, perhaps a port and a path",
@@ -159,7 +151,7 @@ final class AlertReader {
                 + WEBHOOK.get("webhook").example()
                 + "; a token goes into token-file");
       } else if (KEY_IN_URL.matcher(url.get()).matches()) {
-        reading.findings.warning(
+        context.findings.warning(
             position,
             "the URL seems to hold a secret, and this file is shown and copied",
             "the name of a file that holds it, readable by root only",
@@ -188,11 +180,7 @@ final class AlertReader {
   }
 
   private Optional<String> formed(Yaml value, String key, Pattern form, String expected) {
-    Optional<String> text = reading.values.text(value, key);
-    if (text.isPresent() && !form.matcher(text.get()).matches()) {
-      reading.values.wrong(value, key, expected, "write it as in " + ALL.get(key).example());
-      return Optional.empty();
-    }
-    return text;
+    Kind kind = Kind.Form.of(form.asMatchPredicate(), expected, ALL.get(key).example());
+    return context.plain(value, key, kind);
   }
 }

@@ -37,18 +37,17 @@ final class AttributeChecks {
   /** Whether there are scripts, which may set any. */
   private boolean scripts;
 
-  private AttributeChecks(Findings findings) {
+  AttributeChecks(Findings findings) {
     this.findings = findings;
   }
 
-  static void run(Definitions definitions, Findings findings) {
-    AttributeChecks checks = new AttributeChecks(findings);
+  void run(Definitions definitions) {
     for (NodeDefinition node : definitions.nodes().values()) {
-      node.attributes().forEach(attributes -> checks.set.addAll(attributes.values().keySet()));
+      node.attributes().forEach(attributes -> set.addAll(attributes.values().keySet()));
     }
-    definitions.primitives().forEach(checks::agent);
-    definitions.constraints().forEach(checks::constraint);
-    definitions.resources().values().forEach(checks::resource);
+    definitions.primitives().forEach(this::agent);
+    definitions.constraints().forEach(this::constraint);
+    definitions.resources().values().forEach(this::resource);
   }
 
   private void agent(Primitive resource) {

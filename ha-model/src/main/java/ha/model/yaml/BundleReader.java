@@ -1,7 +1,6 @@
 package ha.model.yaml;
 
 import ha.model.ResourceId;
-import ha.model.Score;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.DefinitionKeys;
 import ha.model.definition.ResourceDefinition.Bundle;
@@ -12,14 +11,17 @@ import ha.model.definition.ResourceDefinition.Port;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
 import ha.model.key.Keys;
+import ha.model.key.Kind;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
-/** Reads bundles: {@code containers:}, and what is to {@code run:} in each. */
-final class BundleReader {
+/**
+ * Reads bundles: {@code containers:}, and what is to {@code run:} in each.
+ *
+ * @param member reads what runs in the containers
+ */
+record BundleReader(ReadContext context, Function<Yaml.Entry, Optional<Primitive>> member) {
   static final String CONTAINERS = "containers";
   static final String RUN = "run";
 
@@ -28,24 +30,16 @@ final class BundleReader {
   private static final Keys MOUNT = DefinitionKeys.of("mount");
   private static final List<String> NETWORK =
       List.of("first-address", "netmask", "interface", "control-port", "add-hosts", "ports");
-  private static final Pattern PORT =
-      Pattern.compile("(\\d{1,5}(-\\d{1,5})?)(:(\\d{1,5}(-\\d{1,5})?))?");
-
-  private final Reading reading;
-  private final OptionReader options;
-  private final Function<Yaml.Entry, Optional<Primitive>> member;
-
-  /**
-   * A reader.
-   *
-   * @param member reads what runs in the containers
-   */
-  BundleReader(
-      Reading reading, OptionReader options, Function<Yaml.Entry, Optional<Primitive>> member) {
-    this.reading = reading;
-    this.options = options;
-    this.member = member;
-  }
+  private static final Kind ADDRESS =
+      Kind.Form.of(
+          LinkAddresses::good,
+          "an IPv4 or IPv6 address",
+          "192.168.9.10; netmask has a key of its own");
+  private static final Kind PORT =
+      Kind.Form.of(
+          text -> text.matches("\\d{1,5}(-\\d{1,5})?(:\\d{1,5}(-\\d{1,5})?)?"),
+          "a port or range of the host, and of the container where it differs",
+          "80, 8080:80 or 8000-8010");
 
   /** The bundle, or empty after a finding. */
   Optional<Bundle> read(String name, Fields fields, SourcePosition position) {
@@ -61,36 +55,29 @@ final class BundleReader {
     }
     Optional<Fields> inside = fields.inside(CONTAINERS, "containers of '" + name + "'", INSIDE);
     Optional<Primitive> child = fields.mapping(RUN).flatMap(run -> child(name, run));
-    SortedMap<String, String> plain = options.beside(fields, DefinitionKeys.RESOURCE_OPTIONS);
-    List<AttributeSet> listed =
-        options.listed(fields, name + "-options", DefinitionKeys.RESOURCE_OPTIONS);
+    Keys allowed = DefinitionKeys.RESOURCE_OPTIONS;
+    List<AttributeSet> options = OptionReader.options(fields, name + "-options", allowed, allowed);
     if (inside.isEmpty()) {
       return Optional.empty();
     }
     Container container = container(inside.get());
     Optional<Network> network = network(inside.get());
     List<Mount> mounts = inside.get().each("mounts", this::mount);
-    if (child.isPresent() && !reachable(network)) {
-      reading.findings.error(
-          inside.get().position(),
-          "what runs in the containers of '" + name + "' cannot be reached",
-          "first-address or control-port",
-          "write first-address: 192.168.9.10, from which each container gets its own");
+    if (child.isPresent() && network.filter(Network::canBeReached).isEmpty()) {
+      inside
+          .get()
+          .error(
+              "what runs in the containers of '" + name + "' cannot be reached",
+              "first-address or control-port",
+              "write first-address: 192.168.9.10, from which each container gets its own");
     }
     return Optional.of(
-        new Bundle(
-            new ResourceId(name),
-            container,
-            network,
-            mounts,
-            child,
-            OptionReader.joined(name + "-options", Score.ZERO, plain, listed),
-            position));
+        new Bundle(new ResourceId(name), container, network, mounts, child, options, position));
   }
 
   private Optional<Primitive> child(String name, Yaml.Mapping run) {
     if (run.entries().size() != 1) {
-      reading.findings.error(
+      context.findings.error(
           run.position(),
           run.entries().size() + " resources are to run in the containers of '" + name + "'",
           "one resource, by its name",
@@ -121,62 +108,29 @@ final class BundleReader {
     }
     return Optional.of(
         new Network(
-            address(fields),
+            fields.take("first-address").flatMap(a -> context.plain(a, "first-address", ADDRESS)),
             fields.given("netmask"),
             fields.given("interface"),
             fields.given("control-port"),
-            fields.given("add-hosts").map(Boolean::valueOf).orElse(true),
-            fields.each("ports", this::port)));
+            fields.givenFlag("add-hosts").orElse(true),
+            fields.each(
+                "ports", one -> context.plain(one, "a port", PORT).map(BundleReader::port))));
   }
 
-  private Optional<String> address(Fields fields) {
-    Optional<String> first = fields.given("first-address");
-    return first.filter(text -> {
-      boolean good = LinkAddresses.good(text);
-      if (!good) {
-        fields.wrong(
-            "first-address",
-            "an IPv4 or IPv6 address",
-            "write it as in 192.168.9.10; netmask has a key of its own");
-      }
-      return good;
-    });
-  }
-
-  private Optional<Port> port(Yaml value) {
-    Optional<String> text = reading.values.text(value, "a port");
-    return text.flatMap(written -> {
-      var matcher = PORT.matcher(written);
-      if (!matcher.matches()) {
-        reading.values.wrong(
-            value,
-            "a port",
-            "a port or range of the host, and of the container where it differs",
-            "write it as in 80, 8080:80 or 8000-8010");
-        return Optional.empty();
-      }
-      String host = matcher.group(1);
-      String container = matcher.group(4);
-      return Optional.of(new Port(host, container == null ? host : container));
-    });
-  }
-
-  private static boolean reachable(Optional<Network> network) {
-    return network
-        .map(n -> n.rangeStart().isPresent() || n.controlPort().isPresent())
-        .orElse(false);
+  private static Port port(String text) {
+    String[] sides = text.split(":");
+    return new Port(sides[0], sides[sides.length - 1]);
   }
 
   private Optional<Mount> mount(Yaml value) {
-    return reading.fields(value, "a mount", MOUNT).flatMap(this::mount);
+    return context.fields(value, "a mount", MOUNT).flatMap(this::mount);
   }
 
   private Optional<Mount> mount(Fields fields) {
     Optional<String> shared = fields.given("from");
     Optional<String> own = fields.given("own");
     if (shared.isPresent() == own.isPresent()) {
-      reading.findings.error(
-          fields.position(),
+      fields.error(
           shared.isPresent()
               ? "a mount has both 'from' and 'own'"
               : "a mount lacks 'from' or 'own'",

@@ -1,5 +1,6 @@
 package ha.model.yaml;
 
+import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Bundle;
 import ha.model.definition.ResourceDefinition.Container;
 import ha.model.definition.ResourceDefinition.Mount;
@@ -15,21 +16,17 @@ final class BundleWriter {
   static Map<String, Object> bundle(Bundle bundle) {
     Map<String, Object> map = new LinkedHashMap<>();
     map.put(BundleReader.CONTAINERS, containers(bundle));
-    bundle
-        .child()
-        .ifPresent(child -> {
-          Map<String, Object> run = new LinkedHashMap<>();
-          run.put(child.id().value(), ResourceWriter.resource(child));
-          map.put(BundleReader.RUN, run);
-        });
+    for (ResourceDefinition child : bundle.parts()) {
+      map.put(BundleReader.RUN, Map.of(child.id().value(), ResourceWriter.resource(child)));
+    }
     ResourceWriter.options(map, bundle.options(), bundle.id().value());
     return map;
   }
 
   private static Map<String, Object> containers(Bundle bundle) {
     Container container = bundle.container();
-    Written written =
-        new Written("containers")
+    MappingWriter written =
+        new MappingWriter("containers")
             .put("runtime", container.runtime())
             .put("image", container.image())
             .put("replicas", container.replicas())
@@ -42,7 +39,7 @@ final class BundleWriter {
     return written.put("mounts", bundle.storage().stream().map(BundleWriter::mount).toList()).map();
   }
 
-  private static void network(Written written, Network network) {
+  private static void network(MappingWriter written, Network network) {
     int before = written.map().size();
     written
         .put("first-address", network.rangeStart())
@@ -63,7 +60,7 @@ final class BundleWriter {
   }
 
   private static Map<String, Object> mount(Mount mount) {
-    return new Written("mount")
+    return new MappingWriter("mount")
         .put(mount.ownForEach() ? "own" : "from", mount.source())
         .put("to", mount.target())
         .put("options", mount.options())

@@ -9,27 +9,20 @@ import java.util.List;
 final class Checks {
   private Checks() {}
 
-  static void run(DefinitionsReader.Result read, Reading reading) {
-    Definitions definitions = read.definitions();
-    Findings findings = reading.findings;
-    SizeChecks.run(definitions, findings);
-    NodeChecks.run(read, findings);
-    FencingCoverage.run(read, reading);
-    Ties ties = new Ties(definitions);
-    OrderingCycles.run(definitions, ties, findings);
-    TogetherChecks.run(definitions, ties, findings);
-    PlacementChecks.run(definitions, ties, reading);
-    ParameterChecks.run(definitions, reading);
-    PromotableChecks.run(definitions, reading);
-    ReachedChecks.run(definitions, findings);
-    TimeChecks.run(definitions, findings);
-    SharingChecks.run(definitions, findings);
+  static void run(Definitions definitions, ReadContext context) {
+    Findings findings = context.findings;
+    ConstraintGraph graph = new ConstraintGraph(definitions);
     List<Foundation> foundations = Foundations.of(definitions);
-    InterleaveChecks.run(definitions, foundations, findings);
-    FoundationChecks.run(foundations, ties, findings);
-    MountChecks.run(definitions, ties, findings);
-    AttributeChecks.run(definitions, findings);
-    AddressChecks.run(definitions, findings);
-    VirtualNodeChecks.run(definitions, findings);
+    SizeChecks.run(definitions, findings);
+    new NodeChecks(definitions, context.clusterPlaces, findings).run();
+    new FencingChecks(definitions, context, findings).run();
+    new OrderingCycles(graph, findings).run(definitions);
+    new PlacementChecks(definitions, graph, context).run();
+    definitions.resources().values().forEach(new AgentChecks(context)::check);
+    new SharingChecks(definitions, findings).run();
+    new InterleaveChecks(definitions, findings).run(foundations);
+    new FoundationChecks(graph, findings).run(foundations);
+    new MountChecks(definitions, graph, findings).run();
+    new AttributeChecks(findings).run(definitions);
   }
 }

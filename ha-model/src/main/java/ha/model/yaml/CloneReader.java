@@ -14,11 +14,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /** Reads {@code clone:} and {@code promotable:}, with their options under them or beside them. */
-final class CloneReader {
+record CloneReader(ReadContext context) {
   static final String PROMOTABLE = OptionNames.Resource.PROMOTABLE;
 
-  private static final Keys OPTIONS =
-      DefinitionKeys.RESOURCE_OPTIONS.and(DefinitionKeys.CLONE_OPTIONS);
+  /** Those of resources, and those that only clones have. */
+  static final Keys OPTIONS = DefinitionKeys.RESOURCE_OPTIONS.and(DefinitionKeys.CLONE_OPTIONS);
+
   private static final Keys UNDER = DefinitionKeys.of("clone").and(OPTIONS);
 
   /** Beside it, {@code promotable} means something else. */
@@ -27,39 +28,29 @@ final class CloneReader {
   private static final List<String> PROMOTING =
       List.of(OptionNames.Resource.PROMOTED_MAX, OptionNames.Resource.PROMOTED_NODE_MAX);
 
-  private final Reading reading;
-  private final OptionReader options;
-
-  CloneReader(Reading reading, OptionReader options) {
-    this.reading = reading;
-    this.options = options;
-  }
-
   /**
    * How a resource says that it is a clone.
    *
    * @param entry absent: it is none
    * @param beside options of clones that stand beside it
    */
-  record Spelling(Optional<Yaml.Entry> entry, SortedMap<String, String> beside) {}
+  record Cloning(Optional<Yaml.Entry> entry, SortedMap<String, String> beside) {}
 
   /** Takes everything that has to do with clones from a resource's keys. */
-  Spelling spelling(Fields fields) {
-    Optional<Yaml.Entry> clone = fields.entry("clone");
-    Optional<Yaml.Entry> promotable = fields.entry(PROMOTABLE);
-    if (clone.isPresent() && promotable.isPresent()) {
-      reading.findings.error(
-          promotable.get().position(),
+  Cloning cloning(Fields fields) {
+    if (fields.has("clone") && fields.has(PROMOTABLE)) {
+      fields.refuse(
+          PROMOTABLE,
           fields.owner() + " has both clone and promotable",
           "one of them; promotable means a clone that can be promoted",
           "move what is under clone to promotable");
     }
-    SortedMap<String, String> beside = options.beside(fields, BESIDE);
-    Optional<Yaml.Entry> entry = promotable.or(() -> clone);
+    SortedMap<String, String> beside = OptionReader.beside(fields, BESIDE);
+    Optional<Yaml.Entry> entry = fields.entry(PROMOTABLE).or(() -> fields.entry("clone"));
     if (entry.isEmpty()) {
       beside.keySet().forEach(option -> refuse(fields, option));
     }
-    return new Spelling(entry, beside);
+    return new Cloning(entry, beside);
   }
 
   private static void refuse(Fields fields, String option) {
@@ -75,18 +66,17 @@ final class CloneReader {
   }
 
   /** The resource as it is, or the clone of it. */
-  Optional<ResourceDefinition> wrapped(ResourceDefinition child, Spelling spelling) {
-    return spelling.entry().isEmpty()
+  Optional<ResourceDefinition> wrapped(ResourceDefinition child, Cloning cloning) {
+    return cloning.entry().isEmpty()
         ? Optional.of(child)
-        : body(spelling.entry().get())
-            .flatMap(body -> clone(child, spelling.entry().get(), body, spelling.beside()));
+        : body(cloning.entry().get())
+            .flatMap(body -> clone(child, cloning.entry().get(), body, cloning.beside()));
   }
 
   private Optional<Yaml.Mapping> body(Yaml.Entry entry) {
-    boolean just = entry.value() instanceof Yaml.Scalar scalar && scalar.text().equals("true");
-    return just
-        ? Optional.of(new Yaml.Mapping(List.of(), 1, entry.position()))
-        : reading.values.mapping(
+    return entry.value().asText().equals(Optional.of("true"))
+        ? Optional.of(new Yaml.Mapping(List.of(), entry.position()))
+        : context.mapping(
             entry.value(), entry.key(), entry.key() + ": true, or a mapping of options");
   }
 
@@ -95,12 +85,12 @@ final class CloneReader {
       Yaml.Entry entry,
       Yaml.Mapping body,
       SortedMap<String, String> beside) {
-    Fields fields = reading.fields(body, entry.key() + " of '" + child.id() + "'", UNDER);
+    Fields fields = context.fields(body, entry.key() + " of '" + child.id() + "'", UNDER);
     String id = fields.given("id").orElse(standardId(child.id().value()));
-    SortedMap<String, String> plain = options.beside(fields, OPTIONS);
+    SortedMap<String, String> plain = OptionReader.beside(fields, OPTIONS);
     for (Map.Entry<String, String> option : beside.entrySet()) {
       if (plain.putIfAbsent(option.getKey(), option.getValue()) != null) {
-        reading.findings.error(
+        context.findings.error(
             entry.position(),
             "'" + option.getKey() + "' stands both beside " + entry.key() + " and under it",
             "it once",
@@ -111,9 +101,9 @@ final class CloneReader {
       plain.put(PROMOTABLE, "true");
     }
     needPromotable(fields, plain, entry);
-    List<AttributeSet> listed = options.listed(fields, id + "-options", OPTIONS);
-    List<AttributeSet> parameters = options.parameters(fields, id);
-    if (!ResourceNames.check(reading, id, entry.position(), "clone")) {
+    List<AttributeSet> listed = OptionReader.listed(fields, id + "-options", OPTIONS);
+    List<AttributeSet> parameters = OptionReader.parameters(fields, id);
+    if (!context.isName(id, entry.position(), "clone")) {
       return Optional.empty();
     }
     List<AttributeSet> sets = OptionReader.joined(id + "-options", Score.ZERO, plain, listed);
@@ -128,7 +118,7 @@ final class CloneReader {
   private void needPromotable(Fields fields, SortedMap<String, String> plain, Yaml.Entry entry) {
     for (String option : PROMOTING) {
       if (plain.containsKey(option) && !"true".equals(plain.get(PROMOTABLE))) {
-        reading.findings.error(
+        context.findings.error(
             fields.entry(option).map(Yaml.Entry::position).orElse(entry.position()),
             "'" + option + "' stands on a clone that is not promotable",
             "it beside promotable",

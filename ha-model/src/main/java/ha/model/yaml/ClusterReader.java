@@ -1,19 +1,14 @@
 package ha.model.yaml;
 
 import ha.model.Durations;
-import ha.model.Score;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.ClusterSettings;
 import ha.model.definition.DefinitionKeys;
 import ha.model.definition.DetectionBounds;
-import ha.model.definition.SourcePosition;
 import ha.model.key.Keys;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /** Reads {@code cluster:}, the settings of membership and the options of the cluster. */
@@ -25,64 +20,43 @@ final class ClusterReader {
 
   private static final int LONGEST_NAME = 63;
   private static final int LEAST_BEATS = 5;
-  private static final Keys KEYS = DefinitionKeys.of("cluster").and(DefinitionKeys.CLUSTER_OPTIONS);
+  static final Keys KEYS = DefinitionKeys.of("cluster").and(DefinitionKeys.CLUSTER_OPTIONS);
 
-  private final Reading reading;
-  private final OptionReader options;
+  private ClusterReader() {}
 
-  ClusterReader(Reading reading) {
-    this.reading = reading;
-    this.options = new OptionReader(reading);
-  }
-
-  /** Settings and options, and where each of them stands that is written. */
-  record Cluster(
-      ClusterSettings settings, List<AttributeSet> options, Map<String, SourcePosition> places) {}
-
-  Cluster read(Optional<Yaml> value) {
-    Optional<Fields> written = value.flatMap(v -> reading.fields(v, "cluster", KEYS));
+  static ClusterSettings settings(Optional<Fields> written) {
     if (written.isEmpty()) {
-      return new Cluster(ClusterSettings.named(NAMELESS), List.of(), Map.of());
+      return ClusterSettings.named(NAMELESS);
     }
-    Fields fields = written.get();
-    String name = name(fields);
-    ClusterSettings settings = ClusterSettings.of(name, fields::given);
-    times(settings, fields);
-    SortedMap<String, String> plain = options.beside(fields, DefinitionKeys.CLUSTER_OPTIONS);
-    List<AttributeSet> listed = options.listed(fields, OPTIONS_ID, DefinitionKeys.CLUSTER_OPTIONS);
-    return new Cluster(
-        settings, OptionReader.joined(OPTIONS_ID, Score.ZERO, plain, listed), places(fields));
+    ClusterSettings settings = ClusterSettings.of(name(written.get()), written.get()::given);
+    times(settings, written.get());
+    return settings;
   }
 
-  private static Map<String, SourcePosition> places(Fields fields) {
-    Map<String, SourcePosition> places = new HashMap<>();
-    fields.among(KEYS).forEach(entry -> places.put(entry.key(), entry.position()));
-    if (fields.take("options").orElse(null) instanceof Yaml.Sequence sets) {
-      for (Yaml set : sets.items()) {
-        if (set instanceof Yaml.Mapping mapping
-            && mapping.find("values").map(Yaml.Entry::value).orElse(null)
-                instanceof Yaml.Mapping values) {
-          values.entries().forEach(entry -> places.putIfAbsent(entry.key(), entry.position()));
-        }
-      }
-    }
-    return places;
+  static List<AttributeSet> options(Fields fields) {
+    Stream.concat(
+            fields.among(KEYS).stream(),
+            OptionReader.listedValues(fields.take("options"))
+                .flatMap(values -> values.entries().stream()))
+        .forEach(entry -> fields.context.clusterPlaces.putIfAbsent(entry.key(), entry.position()));
+    Keys options = DefinitionKeys.CLUSTER_OPTIONS;
+    return OptionReader.options(fields, OPTIONS_ID, options, options);
   }
 
-  private String name(Fields fields) {
+  private static String name(Fields fields) {
     Optional<String> name = fields.given("name");
-    if (name.isPresent() && !Names.good(name.get(), LONGEST_NAME)) {
+    if (name.isPresent() && !DefinedNames.good(name.get(), LONGEST_NAME)) {
       fields.wrong(
           "name",
           "1 to " + LONGEST_NAME + " letters, digits or ._-:@",
-          "write " + Names.repaired(name.get()));
+          "write " + DefinedNames.repaired(name.get()));
       return NAMELESS;
     }
     return name.orElse(NAMELESS);
   }
 
   /** Whether the three times that depend on each other fit. */
-  private void times(ClusterSettings settings, Fields fields) {
+  private static void times(ClusterSettings settings, Fields fields) {
     if (Stream.concat(ClusterSettings.TIMES.stream(), ClusterSettings.BOUNDS.stream())
         .anyMatch(key -> fields.has(key) && fields.given(key).isEmpty())) {
       return; // What cannot be read was told of, and nothing is known of the others.
@@ -90,8 +64,9 @@ final class ClusterReader {
     String detection = Durations.text(settings.detection());
     Duration least = settings.heartbeat().multipliedBy(LEAST_BEATS);
     if (settings.detection().compareTo(least) < 0) {
-      reading.findings.error(
-          place(fields, "heartbeat"),
+      error(
+          fields,
+          "heartbeat",
           "detection ("
               + detection
               + ") is less than five heartbeats of "
@@ -101,8 +76,9 @@ final class ClusterReader {
     }
     bounds(settings, fields);
     if (settings.lease().compareTo(settings.detection()) >= 0) {
-      reading.findings.error(
-          place(fields, "lease"),
+      error(
+          fields,
+          "lease",
           "lease ("
               + Durations.text(settings.lease())
               + ") is not shorter than detection ("
@@ -114,7 +90,7 @@ final class ClusterReader {
   }
 
   /** Whether what the cluster may choose fits the other times. */
-  private void bounds(ClusterSettings settings, Fields fields) {
+  private static void bounds(ClusterSettings settings, Fields fields) {
     DetectionBounds bounds = settings.range();
     Duration detection = settings.detection();
     Duration beats = settings.heartbeat().multipliedBy(LEAST_BEATS);
@@ -129,29 +105,31 @@ final class ClusterReader {
       notWithin(fields, "detection-least", bounds.least(), "shorter than five heartbeats", beats);
     }
     if (bounds.leaveChoice() && fields.has("lease")) {
-      reading.findings.error(
-          place(fields, "lease"),
+      error(
+          fields,
+          "lease",
           "lease is written, but the cluster chooses its detection",
           "no lease beside detection-least or detection-most: it is four fifths of what is chosen",
           "remove lease");
     }
   }
 
-  private void notWithin(Fields fields, String key, Duration is, String how, Duration limit) {
-    reading.findings.error(
-        place(fields, key),
+  private static void notWithin(
+      Fields fields, String key, Duration is, String how, Duration limit) {
+    error(
+        fields,
+        key,
         "%s (%s) is %s (%s)".formatted(key, Durations.text(is), how, Durations.text(limit)),
         "five heartbeats, detection-least, detection and detection-most, none shorter than the one"
             + " before",
         "write " + key + ": " + Durations.text(limit));
   }
 
-  /** Where the time stands, or else {@code detection}, which it depends on. */
-  private static SourcePosition place(Fields fields, String key) {
-    return fields
-        .take(key)
-        .or(() -> fields.take("detection"))
-        .map(Yaml::position)
-        .orElse(fields.position());
+  /** Told where the time stands, or else {@code detection}, which it depends on. */
+  private static void error(
+      Fields fields, String key, String message, String expected, String fix) {
+    Optional<Yaml> time = fields.take(key).or(() -> fields.take("detection"));
+    fields.context.findings.error(
+        time.map(Yaml::position).orElse(fields.position()), message, expected, fix);
   }
 }

@@ -16,73 +16,54 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads {@code constraints:}. */
-final class ConstraintReader {
+/** Reads the elements of {@code constraints:} into a list. */
+record ConstraintReader(ReadContext context, List<Constraint> constraints) {
   static final String START = "start";
 
   private static final List<String> KINDS =
       List.of("order", "together", "apart", "location", "ticket", "order-sets", "together-sets");
 
-  private final Reading reading;
-  private final References references;
-  private final LocationReader locations;
-  private final SetReader sets;
-  private final List<Constraint> constraints = new ArrayList<>();
-
-  ConstraintReader(Reading reading) {
-    this.reading = reading;
-    this.references = new References(reading);
-    this.locations = new LocationReader(reading, references);
-    this.sets = new SetReader(reading, references);
-  }
-
-  List<Constraint> constraints() {
-    return constraints;
-  }
-
-  void read(Yaml.Sequence list) {
-    for (Yaml value : list.items()) {
-      reading
-          .values
-          .mapping(value, "a constraint", "- order: [disk, web]")
-          .ifPresent(this::constraint);
-    }
+  void read(Yaml value) {
+    context.mapping(value, "a constraint", "- order: [disk, web]").ifPresent(this::constraint);
   }
 
   private void constraint(Yaml.Mapping mapping) {
-    List<String> kinds = KINDS.stream().filter(kind -> mapping.find(kind).isPresent()).toList();
+    List<String> kinds = KINDS.stream().filter(mapping::has).toList();
     if (kinds.size() != 1) {
       wrongKind(mapping, kinds);
       return;
     }
     String kind = kinds.getFirst();
-    Fields fields = reading.fields(mapping, "a constraint", DefinitionKeys.of(kind));
+    Fields fields = context.fields(mapping, "a constraint", DefinitionKeys.of(kind));
     switch (kind) {
       case "order" -> order(fields);
       case "together" -> together(fields);
       case "apart" -> apart(fields);
-      case "location" -> locations.read(fields).ifPresent(constraints::add);
+      case "location" -> new LocationReader(context).read(fields).ifPresent(constraints::add);
       case "ticket" -> ticket(fields);
       case "order-sets" -> orderSets(fields);
       default -> togetherSets(fields);
     }
   }
 
+  /** Advice for who has misspelt the key that says what a mapping is. */
+  static Optional<String> meant(Yaml mapping, List<String> kinds) {
+    return mapping.entries().stream()
+        .map(entry -> Spelling.meant(entry.key(), kinds))
+        .filter(advice -> !advice.isEmpty())
+        .findFirst();
+  }
+
   private void wrongKind(Yaml.Mapping mapping, List<String> kinds) {
-    String meant =
-        mapping.entries().stream()
-            .map(entry -> Spelling.meant(entry.key(), KINDS))
-            .filter(advice -> !advice.isEmpty())
-            .findFirst()
-            .orElse("");
+
     boolean none = kinds.isEmpty();
-    reading.findings.error(
+    context.findings.error(
         mapping.entries().isEmpty() ? mapping.position() : mapping.entries().getFirst().position(),
         none
             ? "a constraint of no known kind"
             : "a constraint of two kinds, " + kinds.get(0) + " and " + kinds.get(1),
         "one of the keys " + String.join(", ", KINDS),
-        none ? meant : "write them as two constraints");
+        none ? meant(mapping, KINDS).orElse("") : "write them as two constraints");
   }
 
   /** The targets of a chain: each place holds one, or several that count alike. */
@@ -93,15 +74,13 @@ final class ConstraintReader {
     }
     List<Yaml> items = list.get().items();
     if (items.size() < 2) {
-      reading.findings.error(
+      context.findings.error(
           list.get().position(),
           key + " names " + (items.isEmpty() ? "nothing" : "one resource only"),
           "two resources or more",
           "write it as " + key + ": [disk, web]");
     }
-    return items.stream()
-        .map(item -> reading.values.each(item, one -> references.read(one, suffix)))
-        .toList();
+    return items.stream().map(item -> new References(context).all(item, suffix)).toList();
   }
 
   private record Pair(Target first, Target second) {}
@@ -123,15 +102,15 @@ final class ConstraintReader {
   private String id(Fields fields, Optional<String> written, int number, int of, String base) {
     return written
         .map(id -> of == 1 ? id : id + "-" + (number + 1))
-        .orElseGet(() -> reading.ids.unique(base, fields.position()));
+        .orElseGet(() -> context.ids.unique(base, fields.position()));
   }
 
   private void order(Fields fields) {
     List<Pair> pairs = neighbours(places(fields, "order", Suffix.ACTION));
     Optional<String> written = fields.writtenId();
     OrderingKind kind = fields.word("kind", OrderingKind.class);
-    Optional<Boolean> symmetrical = fields.given("symmetrical").map(Boolean::valueOf);
-    Optional<Boolean> requireAll = fields.given("require-all").map(Boolean::valueOf);
+    Optional<Boolean> symmetrical = fields.givenFlag("symmetrical");
+    Optional<Boolean> requireAll = fields.givenFlag("require-all");
     for (int i = 0; i < pairs.size(); i++) {
       Target second = pairs.get(i).second();
       ActionReference first = action(pairs.get(i).first());
@@ -146,7 +125,7 @@ final class ConstraintReader {
 
   private boolean sameTwice(Target second, boolean same) {
     if (same) {
-      reading.findings.error(
+      context.findings.error(
           second.position(),
           "'" + second.resource() + "' stands here against itself",
           "two different resources",
@@ -203,9 +182,9 @@ final class ConstraintReader {
   }
 
   private void crowded(Fields fields, List<Target> all) {
-    int nodes = reading.names.nodes().size();
+    int nodes = context.names.nodes.size();
     if (nodes > 0 && all.size() > nodes && !fields.has("score")) {
-      reading.findings.warning(
+      context.findings.warning(
           all.getFirst().position(),
           all.size() + " resources are to be apart on " + nodes + " nodes, so one never runs",
           "no more resources than nodes",
@@ -216,7 +195,7 @@ final class ConstraintReader {
   private void pairs(Fields fields, String key, List<Pair> pairs, Score score) {
     Optional<String> written = fields.writtenId();
     String attribute = fields.text("node-attribute");
-    Optional<Boolean> influence = fields.given("influence").map(Boolean::valueOf);
+    Optional<Boolean> influence = fields.givenFlag("influence");
     for (int i = 0; i < pairs.size(); i++) {
       Target second = pairs.get(i).second();
       Constraint.Reference dependent = place(pairs.get(i).first());
@@ -236,8 +215,8 @@ final class ConstraintReader {
 
   private void ticket(Fields fields) {
     Optional<String> ticket = fields.given("ticket");
-    String id = fields.uniqueId("ticket-" + Names.repaired(ticket.orElse("")));
-    List<ResourceSet> resources = sets.either(fields, id);
+    String id = fields.uniqueId("ticket-" + DefinedNames.repaired(ticket.orElse("")));
+    List<ResourceSet> resources = new SetReader(context).either(fields, id);
     LossPolicy policy = fields.word("loss-policy", LossPolicy.class);
     ticket.ifPresent(name ->
         constraints.add(new Constraint.Ticket(id, name, resources, policy, fields.position())));
@@ -249,8 +228,8 @@ final class ConstraintReader {
         new Constraint.OrderSets(
             id,
             fields.word("kind", OrderingKind.class),
-            fields.given("symmetrical").map(Boolean::valueOf),
-            sets.sets(fields, "order-sets", id),
+            fields.givenFlag("symmetrical"),
+            new SetReader(context).sets(fields, "order-sets", id),
             fields.position()));
   }
 
@@ -260,8 +239,8 @@ final class ConstraintReader {
         new Constraint.ColocationSets(
             id,
             fields.score("score"),
-            sets.sets(fields, "together-sets", id),
-            fields.given("influence").map(Boolean::valueOf),
+            new SetReader(context).sets(fields, "together-sets", id),
+            fields.givenFlag("influence"),
             fields.position()));
   }
 }

@@ -14,8 +14,13 @@ import ha.model.definition.Constraint.Preference;
 import ha.model.definition.Constraint.ResourceSet;
 import ha.model.definition.Constraint.Selector;
 import ha.model.definition.Constraint.Ticket;
+import ha.model.definition.Definitions;
+import ha.model.definition.ResourceDefinition;
+import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.key.Spelling;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,40 +28,50 @@ import java.util.Set;
 
 /** Spells constraints. */
 final class ConstraintWriter {
+  /** Names that references may mean. */
   private final Set<String> targets;
-  private final Set<String> ambiguousIds;
 
-  /**
-   * A writer.
-   *
-   * @param targets names that references may mean
-   * @param ambiguousIds ids that several things have, so that none may be left out
-   */
-  ConstraintWriter(Set<String> targets, Set<String> ambiguousIds) {
-    this.targets = targets;
-    this.ambiguousIds = ambiguousIds;
+  /** How many things have each id: what several have may not be left out. */
+  private final Map<String, Integer> ids = new HashMap<>();
+
+  ConstraintWriter(Definitions definitions) {
+    targets = new HashSet<>(definitions.tags().keySet());
+    definitions.sets().forEach(set -> count(set.id()));
+    definitions.rules().forEach(rule -> rule.withParts().forEach(part -> count(part.id())));
+    for (ResourceDefinition resource : definitions.resources().values()) {
+      resource.withParts().forEach(part -> targets.add(part.id().value()));
+    }
+    for (Primitive primitive : definitions.primitives()) {
+      primitive.fromTemplate().ifPresent(targets::add);
+      primitive.operations().forEach(operation -> count(operation.id()));
+    }
+    for (Constraint constraint : definitions.constraints()) {
+      count(constraint.id());
+      constraint.sets().forEach(set -> count(set.id()));
+    }
+  }
+
+  private void count(String id) {
+    ids.merge(id, 1, Integer::sum);
   }
 
   List<Object> all(List<Constraint> constraints) {
-    List<Object> list = new ArrayList<>();
-    for (int i = 0; i < constraints.size(); i++) {
-      if (constraints.get(i) instanceof Order order) {
-        int end = chainEnd(constraints, i);
-        list.add(chain(order, constraints.subList(i + 1, end)));
-        i = end - 1;
-      } else {
-        list.add(one(constraints.get(i)));
+    List<List<Constraint>> entries = new ArrayList<>();
+    for (Constraint constraint : constraints) {
+      if (entries.isEmpty() || !continues(entries.getLast().getLast(), constraint)) {
+        entries.add(new ArrayList<>());
       }
+      entries.getLast().add(constraint);
     }
-    return list;
+    return entries.stream().<Object>map(this::entry).toList();
   }
 
-  private Map<String, Object> one(Constraint constraint) {
-    return switch (constraint) {
+  private Map<String, Object> entry(List<Constraint> chain) {
+    return switch (chain.getFirst()) {
       case Location location -> location(location);
       case Colocation colocation -> colocation(colocation);
       case ColocationSets sets -> colocationSets(sets);
-      case Order order -> chain(order, List.of());
+      case Order order -> chain(order, chain);
       case OrderSets sets -> orderSets(sets);
       case Ticket ticket -> ticket(ticket);
     };
@@ -64,41 +79,31 @@ final class ConstraintWriter {
 
   /** The id to be written, if it is not the one that is made up. */
   private Optional<String> id(String id, String standard) {
-    return Optional.of(id).filter(i -> !i.equals(standard) || ambiguousIds.contains(i));
+    return Optional.of(id).filter(i -> !i.equals(standard) || ids.getOrDefault(i, 0) > 1);
   }
 
-  /** Index after the last order that continues the one at {@code start}. */
-  private int chainEnd(List<Constraint> constraints, int start) {
-    int end = start + 1;
-    while (end < constraints.size()
-        && constraints.get(end - 1) instanceof Order before
-        && constraints.get(end) instanceof Order next
-        && plainId(before)
-        && plainId(next)
+  /** Whether both are orders that can be written as one chain. */
+  private boolean continues(Constraint one, Constraint other) {
+    return one instanceof Order before
+        && other instanceof Order next
+        && id(before).isEmpty()
+        && id(next).isEmpty()
         && next.first().equals(before.then())
         && next.kind() == before.kind()
         && next.symmetrical().equals(before.symmetrical())
-        && next.requireAll().equals(before.requireAll())) {
-      end++;
-    }
-    return end;
+        && next.requireAll().equals(before.requireAll());
   }
 
-  private boolean plainId(Order order) {
-    return order.id().equals(ConstraintReader.orderId(order.first(), order.then()))
-        && !ambiguousIds.contains(order.id());
+  private Optional<String> id(Order order) {
+    return id(order.id(), ConstraintReader.orderId(order.first(), order.then()));
   }
 
-  private Map<String, Object> chain(Order order, List<Constraint> more) {
-    List<Object> places = new ArrayList<>(List.of(action(order.first()), action(order.then())));
-    for (Constraint next : more) {
-      if (next instanceof Order following) {
-        places.add(action(following.then()));
-      }
-    }
-    return new Written("order")
+  private Map<String, Object> chain(Order order, List<Constraint> chain) {
+    List<Object> places = new ArrayList<>(List.of(action(order.first())));
+    chain.forEach(link -> places.add(action(((Order) link).then())));
+    return new MappingWriter("order")
         .put("order", places)
-        .put("id", id(order.id(), ConstraintReader.orderId(order.first(), order.then())))
+        .put("id", id(order))
         .put("kind", order.kind())
         .put("symmetrical", order.symmetrical())
         .put("require-all", order.requireAll())
@@ -122,7 +127,7 @@ final class ConstraintWriter {
     if (instance.isEmpty() && (suffix.isEmpty() || !targets.contains(text))) {
       return text;
     }
-    return new Written("reference")
+    return new MappingWriter("reference")
         .put("resource", resource)
         .put(key, suffix)
         .put("instance", instance)
@@ -133,7 +138,7 @@ final class ConstraintWriter {
     boolean apart = colocation.score().compareTo(Score.ZERO) < 0;
     String key = apart ? "apart" : "together";
     String usual = ConstraintReader.colocationId(key, colocation.dependent(), colocation.with());
-    return new Written(key)
+    return new MappingWriter(key)
         .put(key, List.of(place(colocation.dependent()), place(colocation.with())))
         .put("id", id(colocation.id(), usual))
         .put("score", apart ? colocation.score().negated() : colocation.score())
@@ -143,7 +148,7 @@ final class ConstraintWriter {
   }
 
   private static Map<String, Object> colocationSets(ColocationSets sets) {
-    return new Written("together-sets")
+    return new MappingWriter("together-sets")
         .put("together-sets", sets(sets.sets(), sets.id()))
         .put("id", sets.id())
         .put("score", sets.score())
@@ -152,7 +157,7 @@ final class ConstraintWriter {
   }
 
   private static Map<String, Object> orderSets(OrderSets sets) {
-    return new Written("order-sets")
+    return new MappingWriter("order-sets")
         .put("order-sets", sets(sets.sets(), sets.id()))
         .put("id", sets.id())
         .put("kind", sets.kind())
@@ -163,10 +168,10 @@ final class ConstraintWriter {
   private static List<Object> sets(List<ResourceSet> sets, String constraint) {
     List<Object> list = new ArrayList<>();
     for (ResourceSet set : sets) {
-      String standard = SetReader.standardId(constraint, list.size());
+
       list.add(
-          new Written("resource set")
-              .put("id", Optional.of(set.id()).filter(id -> !id.equals(standard)))
+          new MappingWriter("resource set")
+              .put("id", set.id(), SetReader.standardId(constraint, list.size()))
               .put("resources", set.members())
               .put("role", set.role())
               .put("action", set.action())
@@ -182,7 +187,7 @@ final class ConstraintWriter {
 
   private Map<String, Object> ticket(Ticket ticket) {
     Optional<List<Object>> plain = plain(ticket.resources(), ticket.id());
-    return new Written("ticket")
+    return new MappingWriter("ticket")
         .put("ticket", ticket.ticket())
         .put("id", ticket.id())
         .put(
@@ -214,8 +219,8 @@ final class ConstraintWriter {
   }
 
   private Map<String, Object> location(Location location) {
-    Written written =
-        new Written("location")
+    MappingWriter written =
+        new MappingWriter("location")
             .put("location", selector(location.resources()))
             .put("id", id(location.id(), LocationReader.standardId(location.resources())))
             .put("role", location.role());
@@ -240,7 +245,7 @@ final class ConstraintWriter {
       String standard = LocationReader.ruleId(constraint, list.size());
       boolean needless = scored.scoreAttribute().isPresent() && scored.score().equals(Score.ZERO);
       list.add(
-          new Written("scored rule")
+          new MappingWriter("scored rule")
               .put("rule", RuleWriter.rule(scored.rule(), standard))
               .put("score-attribute", scored.scoreAttribute())
               .put("score", Optional.of(scored.score()).filter(score -> !needless))

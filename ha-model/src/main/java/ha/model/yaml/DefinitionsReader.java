@@ -1,23 +1,25 @@
 package ha.model.yaml;
 
+import ha.model.DeviceId;
 import ha.model.ResourceId;
-import ha.model.Score;
+import ha.model.definition.AccessRole;
 import ha.model.definition.AttributeSet;
+import ha.model.definition.ClusterSettings;
 import ha.model.definition.Constraint;
 import ha.model.definition.DefinitionKeys;
 import ha.model.definition.Definitions;
+import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.FencingLevel;
-import ha.model.definition.SourcePosition;
+import ha.model.definition.ResourceDefinition;
 import ha.model.key.Keys;
-import ha.model.yaml.References.Suffix;
-import ha.model.yaml.References.Target;
+import ha.model.key.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Reads the whole file, section by section. */
 final class DefinitionsReader {
@@ -28,30 +30,18 @@ final class DefinitionsReader {
   private static final Keys ACCESS = DefinitionKeys.of("access");
   private static final Keys DEFAULTS = DefinitionKeys.of("defaults");
 
-  private final Reading reading;
-  private final OptionReader options;
+  /** As useradd(8) and what directories of users allow. */
+  private static final Pattern WHO =
+      Pattern.compile("(user|group):[\\p{L}\\p{N}_][\\p{L}\\p{N}_.@\\\\-]*\\$?");
 
-  DefinitionsReader(Reading reading) {
-    this.reading = reading;
-    this.options = new OptionReader(reading);
-  }
+  private DefinitionsReader() {}
 
-  /**
-   * What was read, as far as it could be.
-   *
-   * @param usedDevices those that some level mentions
-   * @param clusterPlaces where each key of {@code cluster} stands that is written
-   */
-  record Result(
-      Definitions definitions,
-      Set<String> usedDevices,
-      Map<String, SourcePosition> clusterPlaces) {}
-
-  Optional<Result> read(Yaml root) {
-    return reading
-        .values
+  /** What was read, as far as it could be. */
+  static Optional<Definitions> read(ReadContext context, Yaml root) {
+    return context
         .mapping(root, "the file", "cluster:, nodes:, resources: and so on")
-        .map(file -> sections(reading.fields(withoutEmpty(file), Fields.WHOLE_FILE, FILE)));
+        .map(
+            file -> sections(context, context.fields(withoutEmpty(file), Fields.WHOLE_FILE, FILE)));
   }
 
   /** A section that may be missing may be there with nothing in it. */
@@ -59,81 +49,82 @@ final class DefinitionsReader {
     List<Yaml.Entry> entries =
         mapping.entries().stream()
             .filter(entry ->
-                !Yaml.isNull(entry.value())
+                !entry.value().isNull()
                     || FILE.find(entry.key()).filter(key -> !key.required()).isEmpty())
             .toList();
-    return new Yaml.Mapping(entries, mapping.size(), mapping.position());
+    return new Yaml.Mapping(entries, mapping.position());
   }
 
-  private Result sections(Fields fields) {
-    ClusterReader.Cluster cluster = new ClusterReader(reading).read(fields.take("cluster"));
-    DeviceReader devices = new DeviceReader(reading);
-    NodeReader nodes = new NodeReader(reading, devices);
-    fields.mapping("nodes").ifPresent(nodes::read);
-    fields.mapping("fence-devices").ifPresent(devices::readDevices);
-    fields.sequence("fence-topology").ifPresent(devices::readTopology);
-    ResourceReader resources = new ResourceReader(reading);
-    fields.mapping("templates").ifPresent(resources::readTemplates);
-    fields.mapping("resources").ifPresent(resources::read);
-    ConstraintReader constraints = new ConstraintReader(reading);
-    fields.sequence("constraints").ifPresent(constraints::read);
-    Optional<Fields> defaults = fields.inside("defaults", "defaults", DEFAULTS);
-    List<Constraint> all = new ArrayList<>(resources.locations());
-    all.addAll(constraints.constraints());
+  private static Definitions sections(ReadContext context, Fields file) {
+    Optional<Fields> cluster =
+        file.take("cluster").flatMap(v -> context.fields(v, "cluster", ClusterReader.KEYS));
+    ClusterSettings settings = ClusterReader.settings(cluster);
+    List<AttributeSet> options = cluster.map(ClusterReader::options).orElse(List.of());
+    DeviceReader fencing = new DeviceReader(context);
+    NodeReader nodes = new NodeReader(context, fencing);
+    file.mapping("nodes").ifPresent(nodes::read);
+    SortedMap<DeviceId, FenceDeviceDefinition> devices =
+        fencing.devices(file.entries("fence-devices"));
     List<FencingLevel> topology = new ArrayList<>(nodes.levels());
-    topology.addAll(devices.topology());
-    Definitions definitions =
-        new Definitions(
-            cluster.settings(),
-            cluster.options(),
-            nodes.nodes(),
-            resources.resources(),
-            all,
-            devices.devices(),
-            topology,
-            defaults(
-                defaults,
-                "resources",
-                RESOURCE_DEFAULTS,
-                DefinitionKeys.RESOURCE_OPTIONS.and(DefinitionKeys.CLONE_OPTIONS)),
-            defaults(defaults, "operations", OPERATION_DEFAULTS, DefinitionKeys.OPERATION_OPTIONS),
-            tags(fields.mapping("tags")),
-            fields
-                .inside("access", "access", ACCESS)
-                .map(new AccessReader(reading)::read)
-                .orElseGet(TreeMap::new),
-            fields.mapping("alerts").map(new AlertReader(reading)::read).orElseGet(TreeMap::new));
-    return new Result(definitions, devices.used(), cluster.places());
+    file.items("fence-topology").forEach(item -> fencing.level(item).ifPresent(topology::add));
+    List<Constraint> constraints = new ArrayList<>();
+    Map<ResourceId, ResourceDefinition> resources =
+        new ResourceReader(context, constraints).read(file);
+    file.items("constraints").forEach(new ConstraintReader(context, constraints)::read);
+    Optional<Fields> defaults = file.inside("defaults", "defaults", DEFAULTS);
+    return new Definitions(
+        settings,
+        options,
+        nodes.nodes(),
+        resources,
+        constraints,
+        devices,
+        topology,
+        defaults
+            .map(all ->
+                OptionReader.defaults(all, "resources", RESOURCE_DEFAULTS, CloneReader.OPTIONS))
+            .orElse(List.of()),
+        defaults
+            .map(all ->
+                OptionReader.defaults(
+                    all, "operations", OPERATION_DEFAULTS, DefinitionKeys.OPERATION_OPTIONS))
+            .orElse(List.of()),
+        tags(context, file.entries("tags")),
+        file.inside("access", "access", ACCESS)
+            .map(DefinitionsReader::access)
+            .orElseGet(TreeMap::new),
+        new AlertReader(context).read(file.entries("alerts")));
   }
 
-  /** A mapping, or a list of sets. */
-  private List<AttributeSet> defaults(
-      Optional<Fields> fields, String key, String id, Keys allowed) {
-    OptionReader.ValueReader reader = options.optionsOf(allowed);
-    Optional<Yaml> value = fields.flatMap(f -> f.take(key)).filter(v -> !Yaml.isNull(v));
-    if (value.isPresent() && value.get() instanceof Yaml.Sequence list) {
-      return options.sets(list, id, reader);
-    }
-    SortedMap<String, String> plain =
-        value
-            .flatMap(v -> fields.orElseThrow().mapping(key))
-            .map(mapping -> options.plain(mapping, reader))
-            .orElseGet(TreeMap::new);
-    return OptionReader.joined(id, Score.ZERO, plain, List.of());
-  }
-
-  private SortedMap<String, List<ResourceId>> tags(Optional<Yaml.Mapping> mapping) {
+  private static SortedMap<String, List<ResourceId>> tags(
+      ReadContext context, List<Yaml.Entry> all) {
     SortedMap<String, List<ResourceId>> tags = new TreeMap<>();
-    References references = new References(reading);
-    for (Yaml.Entry tag : mapping.map(Yaml.Mapping::entries).orElse(List.of())) {
-      if (ResourceNames.check(reading, tag.key(), tag.position(), "tag")) {
-        List<ResourceId> members =
-            reading.values.each(tag.value(), one -> references.read(one, Suffix.NONE)).stream()
-                .map(Target::resource)
-                .toList();
-        tags.put(tag.key(), members);
+    for (Yaml.Entry tag : all) {
+      if (context.isName(tag, "tag")) {
+        tags.put(tag.key(), new References(context).names(tag.value()));
       }
     }
     return tags;
+  }
+
+  /** Who may do what beside root. */
+  private static SortedMap<AccessRole, List<String>> access(Fields fields) {
+    SortedMap<AccessRole, List<String>> access = new TreeMap<>();
+    for (AccessRole role : AccessRole.values()) {
+      access.put(role, fields.each(Spelling.of(role), one -> who(fields.context, one)));
+    }
+    access.values().removeIf(List::isEmpty);
+    return access;
+  }
+
+  private static Optional<String> who(ReadContext context, Yaml value) {
+    Optional<String> who = context.text(value, "who has this role");
+    if (who.isPresent() && !WHO.matcher(who.get()).matches()) {
+      boolean bare = WHO.matcher(AccessRole.USER + who.get()).matches();
+      String fix = bare ? "user:" + who.get() + " or group:" + who.get() : "it as in group:staff";
+      context.wrong(value, "who has this role", "user:NAME or group:NAME", "write " + fix);
+      return Optional.empty();
+    }
+    return who;
   }
 }

@@ -7,10 +7,10 @@ import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.FenceSuccessor;
 import ha.model.definition.FencingLevel;
 import ha.model.definition.FencingLevel.Target;
+import ha.model.definition.SourcePosition;
 import ha.model.key.Keys;
 import ha.model.key.Spelling;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads {@code fence-devices:}, {@code fence-topology:} and the levels that nodes name. */
-final class DeviceReader {
+record DeviceReader(ReadContext context) {
   /** Refused in clear text; others are left to the device, whose own names they may be. */
   private static final Set<String> SECRETS =
       Set.of("password", "passwd", "passphrase", "secret", "privpass", "login_passwd");
@@ -32,82 +32,52 @@ final class DeviceReader {
   private static final Keys LEVEL = DefinitionKeys.of("fencing level");
   private static final Pattern AGENT = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*");
 
-  private final Reading reading;
-  private final SortedMap<DeviceId, FenceDeviceDefinition> devices = new TreeMap<>();
-  private final List<FencingLevel> topology = new ArrayList<>();
-  private final Set<String> used = new HashSet<>();
-
-  DeviceReader(Reading reading) {
-    this.reading = reading;
-  }
-
-  SortedMap<DeviceId, FenceDeviceDefinition> devices() {
+  SortedMap<DeviceId, FenceDeviceDefinition> devices(List<Yaml.Entry> all) {
+    SortedMap<DeviceId, FenceDeviceDefinition> devices = new TreeMap<>();
+    for (Yaml.Entry entry : all) {
+      String owner = "fence device '" + entry.key() + "'";
+      if (context.isName(entry, "fence device")) {
+        context
+            .mapping(entry.value(), owner, entry.key() + ": " + DEVICE.example())
+            .flatMap(mapping -> device(entry, new Fields(context, mapping, owner, DEVICE)))
+            .ifPresent(device -> devices.put(device.id(), device));
+      }
+    }
     return devices;
   }
 
-  List<FencingLevel> topology() {
-    return topology;
-  }
-
-  /** Names that some level mentions. */
-  Set<String> used() {
-    return used;
-  }
-
-  void readDevices(Yaml.Mapping all) {
-    all.entries().forEach(this::device);
-  }
-
-  private void device(Yaml.Entry entry) {
-    if (!ResourceNames.check(reading, entry.key(), entry.position(), "fence device")) {
-      return;
-    }
-    String owner = "fence device '" + entry.key() + "'";
-    Optional<Yaml.Mapping> mapping =
-        reading.values.mapping(entry.value(), owner, entry.key() + ": " + DEVICE.example());
-    if (mapping.isEmpty()) {
-      return;
-    }
-    Fields fields = new Fields(reading, mapping.get(), owner, DEVICE);
+  private Optional<FenceDeviceDefinition> device(Yaml.Entry entry, Fields fields) {
     SortedMap<String, String> parameters = new TreeMap<>();
-    fields.mapping("with").ifPresent(w -> w.entries().forEach(e -> parameter(e, parameters)));
+    fields.entries("with").forEach(e -> parameter(e, parameters));
     fields.others().forEach(e -> parameter(e, parameters));
-    fields
+    DeviceId id = new DeviceId(entry.key());
+    return fields
         .take("agent")
-        .flatMap(agent -> agent(agent, parameters.keySet()))
-        .ifPresent(agent -> {
-          DeviceId id = new DeviceId(entry.key());
-          devices.put(id, new FenceDeviceDefinition(id, agent, parameters, entry.position()));
-        });
+        .flatMap(value ->
+            context.text(value, "agent").filter(a -> isAgent(a, value, parameters.keySet())))
+        .map(agent -> new FenceDeviceDefinition(id, agent, parameters, entry.position()));
   }
 
-  private Optional<String> agent(Yaml value, Set<String> parameters) {
-    Optional<String> text = reading.values.text(value, "agent");
-    return text.filter(name -> {
-      if (!AGENT.matcher(name).matches()) {
-        reading.values.wrong(
-            value,
-            "agent",
-            "ipmi, or the name of a fence agent",
-            successor(name, parameters).orElse("write it as in fence_xvm"));
-        return false;
-      }
-      Optional<String> unknown =
-          reading
-              .catalog
-              .filter(known -> !name.startsWith("fence_") && !known.fenceAgents().isEmpty())
-              .filter(known -> !known.fenceAgents().contains(name))
-              .map(known ->
-                  successor(name, parameters)
-                      .orElseGet(() -> Spelling.meant(name, known.fenceAgents())));
-      unknown.ifPresent(fix ->
-          reading.findings.error(
-              value.position(),
-              "there is no built-in fence agent '" + name + "'",
-              "a built-in one, or one whose name begins with fence_",
-              fix));
-      return unknown.isEmpty();
-    });
+  private boolean isAgent(String name, Yaml value, Set<String> parameters) {
+    if (!AGENT.matcher(name).matches()) {
+      context.wrong(
+          value,
+          "agent",
+          "ipmi, or the name of a fence agent",
+          successor(name, parameters).orElse("write it as in fence_xvm"));
+      return false;
+    }
+    Set<String> builtIn =
+        context.catalog.<Set<String>>map(AgentCatalog::fenceAgents).orElse(Set.of());
+    boolean unknown = !name.startsWith("fence_") && !builtIn.isEmpty() && !builtIn.contains(name);
+    if (unknown) {
+      context.findings.error(
+          value.position(),
+          "there is no built-in fence agent '" + name + "'",
+          "a built-in one, or one whose name begins with fence_",
+          successor(name, parameters).orElseGet(() -> Spelling.meant(name, builtIn)));
+    }
+    return !unknown;
   }
 
   /** Advice for who names an agent as other cluster managers do, perhaps after its class. */
@@ -130,30 +100,24 @@ final class DeviceReader {
 
   private void parameter(Yaml.Entry entry, SortedMap<String, String> parameters) {
     if (SECRETS.contains(entry.key().toLowerCase(Locale.ROOT))) {
-      reading.findings.error(
+      context.findings.error(
           entry.position(),
           "'" + entry.key() + "' is a secret, and this file is shown and copied",
           "the name of a file that holds it, readable by root only",
           "write the secret into a file and name that: password-file: secrets/NAME");
-      return;
-    }
-    if (Parameters.goodName(reading, entry)) {
-      reading
-          .values
-          .text(entry.value(), entry.key())
-          .ifPresent(text -> parameters.put(entry.key(), text));
+    } else if (new AgentReader(context).isParameterName(entry)) {
+      context.text(entry.value(), entry.key()).ifPresent(text -> parameters.put(entry.key(), text));
     }
   }
 
   /** The value of a node's {@code fence}: a device, or a list with one level an element. */
   List<FencingLevel> levels(NodeName node, Yaml value) {
-    List<Yaml> items = value instanceof Yaml.Sequence list ? list.items() : List.of(value);
-    if (items.size() > MOST_LEVELS) {
-      reading.values.wrong(value, "fence", "at most " + MOST_LEVELS + " levels", "remove some");
+    if (value.items().size() > MOST_LEVELS) {
+      context.wrong(value, "fence", "at most " + MOST_LEVELS + " levels", "remove some");
     }
     List<FencingLevel> levels = new ArrayList<>();
-    for (Yaml item : items) {
-      List<DeviceId> names = reading.values.each(item, this::name);
+    for (Yaml item : value.items()) {
+      List<DeviceId> names = context.each(item, this::name);
       if (!names.isEmpty() && levels.size() < MOST_LEVELS) {
         levels.add(
             new FencingLevel(new Target.Node(node), levels.size() + 1, names, item.position()));
@@ -163,37 +127,32 @@ final class DeviceReader {
   }
 
   private Optional<DeviceId> name(Yaml value) {
-    Optional<String> text = reading.values.text(value, "a fence device's name");
-    return text.filter(
-            name -> {
-              used.add(name);
-              boolean known = reading.names.devices().contains(name);
-              if (!known) {
-                Spelling.nearest(name, reading.names.devices()).ifPresent(used::add);
-                reading.undefined(
-                    "fence device",
-                    name,
-                    "fence-devices",
-                    reading.names.devices(),
-                    value.position());
-              }
-              return known && Names.good(name, 255);
-            })
+    return context
+        .text(value, "a fence device's name")
+        .filter(name -> isDevice(name, value.position()))
         .map(DeviceId::new);
   }
 
-  void readTopology(Yaml.Sequence list) {
-    list.items()
-        .forEach(item -> reading.fields(item, "a fencing level", LEVEL).ifPresent(this::level));
+  private boolean isDevice(String name, SourcePosition position) {
+    Set<String> known = context.names.devices;
+    context.usedDevices.add(
+        known.contains(name) ? name : Spelling.nearest(name, known).orElse(name));
+    return context.isDefined("fence device", name, "fence-devices", known, position)
+        && DefinedNames.good(name, 255);
   }
 
-  private void level(Fields fields) {
+  /** An element of {@code fence-topology}. */
+  Optional<FencingLevel> level(Yaml value) {
+    return context.fields(value, "a fencing level", LEVEL).flatMap(this::level);
+  }
+
+  private Optional<FencingLevel> level(Fields fields) {
     Optional<Target> target = target(fields);
     Optional<Integer> index = fields.given("level").map(Integer::valueOf);
     List<DeviceId> names = fields.each("devices", this::name);
-    if (target.isPresent() && index.isPresent() && !names.isEmpty()) {
-      topology.add(new FencingLevel(target.get(), index.get(), names, fields.position()));
-    }
+    return target
+        .filter(_ -> index.isPresent() && !names.isEmpty())
+        .map(nodes -> new FencingLevel(nodes, index.get(), names, fields.position()));
   }
 
   private Optional<Target> target(Fields fields) {
@@ -203,15 +162,14 @@ final class DeviceReader {
     Optional<String> value = fields.given("value");
     long given = Stream.of(node, pattern, attribute).filter(Optional::isPresent).count();
     if (given != 1 || attribute.isPresent() != value.isPresent()) {
-      reading.findings.error(
-          fields.position(),
+      fields.error(
           "it is not clear which nodes this fencing level is for",
           "node, or nodes-matching, or node-attribute with value",
           "write it as in node: alice");
       return Optional.empty();
     }
     if (node.isPresent()) {
-      return reading.node(node.get()).map(Target.Node::new);
+      return context.node(node.get()).map(Target.Node::new);
     }
     if (pattern.isPresent()) {
       return fields.given("nodes-matching").map(Target.Pattern::new);

@@ -13,19 +13,20 @@ import java.util.function.Function;
 /** The values of one mapping, each read as its key is declared. */
 final class Fields {
   /** Longer lists of valid keys help nobody. */
-  private static final int MOST_LISTED = 14;
+  static final int MOST_LISTED = 14;
 
   /** The owner of a file's outermost keys. All are listed, for it need not hold definitions. */
   static final String WHOLE_FILE = "the file";
 
-  private final Reading reading;
+  final ReadContext context;
+
   private final Yaml.Mapping mapping;
   private final String owner;
   private final Keys keys;
 
   /** {@code owner}: whose keys these are, for people, as in {@code node 'alice'}. */
-  Fields(Reading reading, Yaml.Mapping mapping, String owner, Keys keys) {
-    this.reading = reading;
+  Fields(ReadContext context, Yaml.Mapping mapping, String owner, Keys keys) {
+    this.context = context;
     this.mapping = mapping;
     this.owner = owner;
     this.keys = keys;
@@ -40,7 +41,7 @@ final class Fields {
   }
 
   boolean has(String key) {
-    return mapping.find(key).isPresent();
+    return mapping.has(key);
   }
 
   Optional<Yaml.Entry> entry(String key) {
@@ -50,10 +51,9 @@ final class Fields {
   /** The value of a key; where it is required and missing, after a finding. */
   Optional<Yaml> take(String key) {
     Key declared = keys.get(key);
-    Optional<Yaml> value = mapping.find(key).map(Yaml.Entry::value);
+    Optional<Yaml> value = mapping.get(key);
     if (value.isEmpty() && declared.required()) {
-      reading.findings.error(
-          mapping.position(),
+      error(
           owner + " lacks '" + key + "'",
           "the key " + key,
           "write " + key + ": " + declared.example());
@@ -63,7 +63,7 @@ final class Fields {
 
   /** The single value that is written, as it is kept. */
   Optional<String> given(String key) {
-    return take(key).flatMap(value -> reading.values.plain(value, key, keys.get(key).kind()));
+    return take(key).flatMap(value -> context.plain(value, key, keys.get(key).kind()));
   }
 
   /** The single value that is written, or the one that usually holds. */
@@ -73,6 +73,10 @@ final class Fields {
 
   boolean flag(String key) {
     return Boolean.parseBoolean(text(key));
+  }
+
+  Optional<Boolean> givenFlag(String key) {
+    return given(key).map(Boolean::valueOf);
   }
 
   int number(String key) {
@@ -94,11 +98,16 @@ final class Fields {
   }
 
   Optional<Yaml.Mapping> mapping(String key) {
-    return take(key).flatMap(value -> reading.values.mapping(value, key, example(key)));
+    return take(key).flatMap(value -> context.mapping(value, key, example(key)));
   }
 
   Optional<Yaml.Sequence> sequence(String key) {
-    return take(key).flatMap(value -> reading.values.sequence(value, key, example(key)));
+    return take(key).flatMap(value -> context.sequence(value, key, example(key)));
+  }
+
+  /** The entries of the mapping under {@code key}; none where it is missing, or no mapping. */
+  List<Yaml.Entry> entries(String key) {
+    return mapping(key).map(Yaml::entries).orElse(List.of());
   }
 
   /** The elements of the list under {@code key}; none where it is missing, or no list. */
@@ -108,22 +117,27 @@ final class Fields {
 
   /** What {@code read} can read of a list, or of a single value that stands for one. */
   <T> List<T> each(String key, Function<Yaml, Optional<T>> read) {
-    return take(key).map(value -> reading.values.each(value, read)).orElse(List.of());
+    return take(key).map(value -> context.each(value, read)).orElse(List.of());
+  }
+
+  /** Tells of what is wrong with the mapping as a whole. */
+  void error(String message, String expected, String fix) {
+    context.findings.error(position(), message, expected, fix);
   }
 
   /** Tells of a value that is wrong in a way that its declaration does not know. */
   void wrong(String key, String expected, String fix) {
-    entry(key).ifPresent(entry -> reading.values.wrong(entry.value(), key, expected, fix));
+    entry(key).ifPresent(entry -> context.wrong(entry.value(), key, expected, fix));
   }
 
   /** Tells of a key that is declared, but must not stand here. */
   void refuse(String key, String message, String expected, String fix) {
-    entry(key).ifPresent(entry -> reading.findings.error(entry.position(), message, expected, fix));
+    entry(key).ifPresent(entry -> context.findings.error(entry.position(), message, expected, fix));
   }
 
   /** The keys of the mapping under {@code key}. */
   Optional<Fields> inside(String key, String name, Keys inner) {
-    return mapping(key).map(found -> reading.fields(found, name, inner));
+    return mapping(key).map(found -> context.fields(found, name, inner));
   }
 
   private String example(String key) {
@@ -137,13 +151,13 @@ final class Fields {
 
   /** The explicit {@code id}, or {@code base} made unique; claimed in any case. */
   String uniqueId(String base) {
-    return writtenId().orElseGet(() -> reading.ids.unique(base, position()));
+    return writtenId().orElseGet(() -> context.ids.unique(base, position()));
   }
 
   /** The explicit {@code id}, claimed. */
   Optional<String> writtenId() {
     return given("id")
-        .filter(id -> reading.ids.claim(id, mapping.find("id").orElseThrow().value().position()));
+        .filter(id -> context.ids.claim(id, mapping.get("id").orElseThrow().position()));
   }
 
   /** Entries whose keys are among these. */
@@ -159,10 +173,10 @@ final class Fields {
   /** Tells of keys that are not declared. */
   Fields checked() {
     for (Yaml.Entry entry : others()) {
-      if (MissingSpace.told(entry, reading.findings)) {
+      if (MissingSpace.told(entry, context.findings)) {
         continue;
       }
-      reading.findings.error(
+      context.findings.error(
           entry.position(),
           "unknown key '" + entry.key() + "' in " + owner,
           keys.names().size() <= MOST_LISTED || owner.equals(WHOLE_FILE)

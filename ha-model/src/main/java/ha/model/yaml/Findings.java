@@ -1,10 +1,11 @@
 package ha.model.yaml;
 
 import ha.model.definition.SourcePosition;
+import ha.model.yaml.Finding.Severity;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,13 +17,12 @@ final class Findings {
 
   private static final int LONGEST = 400;
 
-  private final List<Finding> all = new ArrayList<>();
-  private final Set<Finding> seen = new HashSet<>();
-  private final Map<SourcePosition, LookAlike> suspects = new LinkedHashMap<>();
+  private final Set<Finding> all = new LinkedHashSet<>();
+  private final Map<SourcePosition, ConfusableCharacter> suspects = new LinkedHashMap<>();
   private boolean mild;
 
   /** Says why, if there is an error in this place; if there is none, it is worth a warning. */
-  void suspect(SourcePosition position, LookAlike character) {
+  void suspect(SourcePosition position, ConfusableCharacter character) {
     suspects.putIfAbsent(position, character);
   }
 
@@ -32,43 +32,26 @@ final class Findings {
   }
 
   void error(SourcePosition position, String message, String expected, String fix) {
-    Finding.Severity severity = mild ? Finding.Severity.WARNING : Finding.Severity.ERROR;
-    add(new Finding(severity, position, message, expected, fix));
+    add(true, position, message, expected, fix);
   }
 
   void warning(SourcePosition position, String message, String expected, String fix) {
-    add(new Finding(Finding.Severity.WARNING, position, message, expected, fix));
+    add(false, position, message, expected, fix);
   }
 
   /** An error, or else a warning. */
   void add(boolean error, SourcePosition position, String message, String expected, String fix) {
-    if (error) {
-      error(position, message, expected, fix);
-    } else {
-      warning(position, message, expected, fix);
-    }
-  }
-
-  private void add(Finding told) {
-    LookAlike cause = suspects.get(told.position());
-    Finding finding =
-        cause == null || told.severity() == Finding.Severity.WARNING
-            ? told
-            : finding(told.severity(), told.position(), cause);
-    Finding readable =
-        new Finding(
-            finding.severity(),
-            finding.position(),
-            shortened(finding.message()),
-            shortened(finding.expected()),
-            shortened(finding.fix()));
-    if (seen.add(readable)) {
-      all.add(readable);
-    }
+    Severity severity = error && !mild ? Severity.ERROR : Severity.WARNING;
+    ConfusableCharacter cause = severity == Severity.ERROR ? suspects.get(position) : null;
+    all.add(
+        cause != null
+            ? finding(severity, position, cause)
+            : new Finding(
+                severity, position, shortened(message), shortened(expected), shortened(fix)));
   }
 
   private static Finding finding(
-      Finding.Severity severity, SourcePosition position, LookAlike character) {
+      Severity severity, SourcePosition position, ConfusableCharacter character) {
     return new Finding(
         severity, position, character.message(), character.expected(), character.fix());
   }
@@ -79,15 +62,15 @@ final class Findings {
   }
 
   boolean hasErrors() {
-    return all.stream().anyMatch(finding -> finding.severity() == Finding.Severity.ERROR);
+    return all.stream().anyMatch(finding -> finding.severity() == Severity.ERROR);
   }
 
   /** By place; past {@value #MOST} errors only their number. */
   List<Finding> sorted() {
     List<Finding> result = new ArrayList<>(all);
-    for (Map.Entry<SourcePosition, LookAlike> suspect : suspects.entrySet()) {
-      if (!seen.contains(finding(Finding.Severity.ERROR, suspect.getKey(), suspect.getValue()))) {
-        result.add(finding(Finding.Severity.WARNING, suspect.getKey(), suspect.getValue()));
+    for (Map.Entry<SourcePosition, ConfusableCharacter> suspect : suspects.entrySet()) {
+      if (!all.contains(finding(Severity.ERROR, suspect.getKey(), suspect.getValue()))) {
+        result.add(finding(Severity.WARNING, suspect.getKey(), suspect.getValue()));
       }
     }
     Collections.sort(result);
@@ -97,7 +80,7 @@ final class Findings {
       result = new ArrayList<>(result.subList(0, MOST));
       result.add(
           new Finding(
-              hasErrors() ? Finding.Severity.ERROR : Finding.Severity.WARNING,
+              hasErrors() ? Severity.ERROR : Severity.WARNING,
               where,
               "and " + more + " more findings from here on",
               "",

@@ -1,5 +1,7 @@
 package ha.model.yaml;
 
+import static ha.model.yaml.ConstraintReader.START;
+
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.definition.Constraint.Reference;
@@ -17,7 +19,7 @@ final class FoundationChecks {
   private static final String PROMOTE = "promote";
   private static final String REVERSED = " in place of the one the other way round";
 
-  private final Ties ties;
+  private final ConstraintGraph graph;
   private final Findings findings;
 
   /** What follows what, or would if the advice were taken: groups follow as a whole. */
@@ -29,27 +31,24 @@ final class FoundationChecks {
   /** A tie that is missing, and the constraint that would be it. */
   private record Gap(String what, String line) {}
 
-  private FoundationChecks(Ties ties, Findings findings) {
-    this.ties = ties;
+  FoundationChecks(ConstraintGraph graph, Findings findings) {
+    this.graph = graph;
     this.findings = findings;
   }
 
-  static void run(List<Foundation> foundations, Ties ties, Findings findings) {
-    FoundationChecks checks = new FoundationChecks(ties, findings);
+  void run(List<Foundation> foundations) {
     foundations.stream()
         .filter(foundation -> foundation.providers().size() > 1)
-        .forEach(foundation -> checks.tied(foundation).ifPresent(checks.taken::add));
-    foundations.stream()
-        .takeWhile(foundation -> checks.told.size() < Findings.MOST)
-        .forEach(checks::check);
+        .forEach(foundation -> tied(foundation).ifPresent(taken::add));
+    foundations.stream().takeWhile(foundation -> told.size() < Findings.MOST).forEach(this::check);
   }
 
   private void check(Foundation foundation) {
     ResourceId resource = foundation.of().id();
-    Moment start = Moment.begin(resource, ConstraintReader.START);
+    ActionTime start = ActionTime.begin(resource, START);
     ResourceId provider = provider(foundation);
-    if (ties.whole(resource).equals(ties.whole(provider))) {
-      if (!isOver(Moment.end(provider, ConstraintReader.START), start)) {
+    if (graph.whole(resource).equals(graph.whole(provider))) {
+      if (!isOver(ActionTime.end(provider, START), start)) {
         tell(
             foundation,
             provider,
@@ -60,12 +59,12 @@ final class FoundationChecks {
       return;
     }
     boolean promoted = foundation.promoted();
-    ResourceId base = promoted ? ties.whole(provider) : provider;
+    ResourceId base = promoted ? graph.whole(provider) : provider;
     List<Gap> gaps =
         Stream.of(time(resource, base, promoted), place(resource, base, promoted))
             .flatMap(Optional::stream)
             .toList();
-    if (!gaps.isEmpty() && told.add(List.of(ties.whole(resource), base))) {
+    if (!gaps.isEmpty() && told.add(List.of(graph.whole(resource), base))) {
       tell(
           foundation,
           provider,
@@ -89,34 +88,36 @@ final class FoundationChecks {
   private Optional<ResourceId> tied(Foundation foundation) {
     ResourceId resource = foundation.of().id();
     Set<ResourceId> providers = foundation.providers();
-    return ties.beside(resource, other -> providers.contains(other.resource()))
+    return graph
+        .beside(resource, other -> providers.contains(other.resource()))
         .map(Reference::resource)
         .or(() ->
-            ties.before(
-                    Moment.begin(resource, ConstraintReader.START),
+            graph
+                .before(
+                    ActionTime.begin(resource, START),
                     moment -> providers.contains(moment.resource()))
-                .map(Moment::resource));
+                .map(ActionTime::resource));
   }
 
-  private boolean isOver(Moment moment, Moment later) {
-    return ties.before(later, moment::equals).isPresent();
+  private boolean isOver(ActionTime moment, ActionTime later) {
+    return graph.before(later, moment::equals).isPresent();
   }
 
   private boolean isBeside(ResourceId resource, Reference other) {
-    return ties.beside(resource, other::equals).isPresent();
+    return graph.beside(resource, other::equals).isPresent();
   }
 
   private Optional<Gap> time(ResourceId resource, ResourceId provider, boolean promoted) {
-    String action = promoted ? PROMOTE : ConstraintReader.START;
-    Moment start = Moment.begin(resource, ConstraintReader.START);
-    if (isOver(Moment.end(provider, action), start)) {
+    String action = promoted ? PROMOTE : START;
+    ActionTime start = ActionTime.begin(resource, START);
+    if (isOver(ActionTime.end(provider, action), start)) {
       return Optional.empty();
     }
-    Moment ready = Moment.begin(provider, action);
+    ActionTime ready = ActionTime.begin(provider, action);
     // Where a member of its group comes before the provider, the whole group cannot come after.
     Optional<ResourceId> free =
-        Stream.of(ties.whole(resource), resource)
-            .filter(name -> !isOver(Moment.begin(name, ConstraintReader.START), ready))
+        Stream.of(graph.whole(resource), resource)
+            .filter(name -> !isOver(ActionTime.begin(name, START), ready))
             .findFirst();
     String line =
         "- order: ["
@@ -132,19 +133,19 @@ final class FoundationChecks {
   }
 
   private Optional<Gap> place(ResourceId resource, ResourceId provider, boolean promoted) {
-    Reference anyCopy = Ties.anywhere(ties.whole(provider));
-    Reference wanted = promoted ? Ties.in(anyCopy.resource(), Role.PROMOTED) : anyCopy;
+    Reference anyCopy = ConstraintGraph.anywhere(graph.whole(provider));
+    Reference wanted = promoted ? ConstraintGraph.in(anyCopy.resource(), Role.PROMOTED) : anyCopy;
     if (isBeside(resource, wanted)) {
       return Optional.empty();
     }
     String line =
         "- together: ["
-            + ties.whole(resource)
+            + graph.whole(resource)
             + ", "
             + provider
             + (promoted ? ".promoted" : "")
             + "]";
-    if (isBeside(provider, Ties.anywhere(ties.whole(resource)))) {
+    if (isBeside(provider, ConstraintGraph.anywhere(graph.whole(resource)))) {
       return Optional.of(new Gap("is followed by it", line + REVERSED));
     }
     return Optional.of(

@@ -17,12 +17,12 @@ final class Ids {
 
   /** Takes an id that the user wrote; false after a finding. */
   boolean claim(String id, SourcePosition position) {
-    if (!Names.good(id, 255)) {
+    if (!DefinedNames.good(id, 255)) {
       findings.error(
           position,
           "id '" + id + "' holds characters that no name may have",
           "letters, digits and ._-:@",
-          "write " + Names.repaired(id));
+          "write " + DefinedNames.repaired(id));
       return false;
     }
     SourcePosition earlier = taken.putIfAbsent(id, position);

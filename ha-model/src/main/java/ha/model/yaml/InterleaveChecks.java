@@ -10,6 +10,7 @@ import ha.model.definition.Constraint.ResourceSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.Foundation;
 import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Clone;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,25 +30,20 @@ final class InterleaveChecks {
   private final Definitions definitions;
   private final Findings findings;
 
-  private InterleaveChecks(Definitions definitions, Findings findings) {
+  InterleaveChecks(Definitions definitions, Findings findings) {
     this.definitions = definitions;
     this.findings = findings;
   }
 
-  static void run(Definitions definitions, List<Foundation> foundations, Findings findings) {
-    InterleaveChecks checks = new InterleaveChecks(definitions, findings);
-    definitions
-        .resources()
-        .values()
-        .forEach(resource -> {
-          if (resource instanceof Clone clone) {
-            checks.clones.put(clone.id(), clone);
-            checks.clones.put(clone.child().id(), clone);
-          }
-        });
-    definitions.constraints().forEach(checks::constraint);
-    foundations.forEach(
-        f -> checks.follows(List.of(f.providers().getFirst()), List.of(f.of().id())));
+  void run(List<Foundation> foundations) {
+    for (ResourceDefinition resource : definitions.resources().values()) {
+      if (resource instanceof Clone clone) {
+        clones.put(clone.id(), clone);
+        clones.put(clone.child().id(), clone);
+      }
+    }
+    definitions.constraints().forEach(this::constraint);
+    foundations.forEach(f -> follows(List.of(f.providers().getFirst()), List.of(f.of().id())));
   }
 
   private void constraint(Constraint constraint) {
@@ -85,7 +81,7 @@ final class InterleaveChecks {
                 + "' restarts on all",
             "copies that depend on their own node only",
             "write "
-                + (PromotableChecks.isPromoted(clone) ? "promotable" : "clone")
+                + (AgentChecks.isPromoted(clone) ? "promotable" : "clone")
                 + ": {interleave: true}");
       }
     }

@@ -14,26 +14,14 @@ import ha.model.definition.DefinitionKeys;
 import ha.model.definition.Rule;
 import ha.model.key.Keys;
 import ha.model.key.Spelling;
-import ha.model.yaml.References.Suffix;
-import ha.model.yaml.References.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Reads the constraint {@code location}. */
-final class LocationReader {
+record LocationReader(ReadContext context) {
   private static final Keys PATTERN = DefinitionKeys.of("pattern");
   private static final Keys SCORED = DefinitionKeys.of("scored rule");
-
-  private final Reading reading;
-  private final References references;
-  private final RuleReader rules;
-
-  LocationReader(Reading reading, References references) {
-    this.reading = reading;
-    this.references = references;
-    this.rules = new RuleReader(reading);
-  }
 
   Optional<Constraint> read(Fields fields) {
     Yaml value = fields.take("location").orElseThrow();
@@ -41,8 +29,9 @@ final class LocationReader {
     String id = fields.uniqueId(selector.map(LocationReader::standardId).orElse("location"));
     Optional<Role> role = fields.givenWord("role", Role.class);
     if (role.isPresent() && selector.isPresent() && selector.get() instanceof Selector.Ids ids) {
-      ids.ids()
-          .forEach(i -> references.suits(i.value(), Spelling.of(role.get()), value.position()));
+      for (ResourceId named : ids.ids()) {
+        new References(context).suits(named.value(), Spelling.of(role.get()), value.position());
+      }
     }
     Discovery discovery = fields.word("discovery", Discovery.class);
     Optional<Preference> preference = preference(fields, id);
@@ -60,19 +49,16 @@ final class LocationReader {
   }
 
   private Optional<Selector> selector(Yaml value) {
-    if (value instanceof Yaml.Mapping mapping) {
-      return pattern(mapping);
-    }
-    List<Target> targets = reading.values.each(value, one -> references.read(one, Suffix.NONE));
-    List<ResourceId> ids = targets.stream().map(Target::resource).toList();
-    return Optional.of(new Selector.Ids(ids));
+    return value instanceof Yaml.Mapping mapping
+        ? pattern(mapping)
+        : Optional.of(new Selector.Ids(new References(context).names(value)));
   }
 
   private Optional<Selector> pattern(Yaml.Mapping mapping) {
-    Fields fields = reading.fields(mapping, "location", PATTERN);
+    Fields fields = context.fields(mapping, "location", PATTERN);
     boolean not = fields.has("not-matching");
     if (fields.has("matching") == not) {
-      reading.values.wrong(
+      context.wrong(
           mapping,
           "location",
           "a resource, a list of resources, {matching: …} or {not-matching: …}",
@@ -90,8 +76,7 @@ final class LocationReader {
     Optional<Yaml> several = fields.take("rules");
     long given = List.of(node, rule, several).stream().filter(Optional::isPresent).count();
     if (given != 1) {
-      reading.findings.error(
-          fields.position(),
+      fields.error(
           given == 0
               ? "a location says nothing of nodes"
               : "a location has more than one of node, rule and rules",
@@ -101,7 +86,7 @@ final class LocationReader {
     }
     if (node.isPresent()) {
       refuse(fields, "node", List.of("score-attribute"));
-      Optional<NodeName> name = reading.node(node.get());
+      Optional<NodeName> name = context.node(node.get());
       Optional<Score> score = neededScore(fields);
       return name.flatMap(n -> score.map(s -> new Preference.OfNode(n, s)));
     }
@@ -131,11 +116,7 @@ final class LocationReader {
 
   private Optional<Score> neededScore(Fields fields) {
     if (!fields.has("score")) {
-      reading.findings.error(
-          fields.position(),
-          fields.owner() + " lacks 'score'",
-          "the key score",
-          "write score: 100");
+      fields.error(fields.owner() + " lacks 'score'", "the key score", "write score: 100");
     }
     return fields.given("score").map(Score::parse);
   }
@@ -146,14 +127,14 @@ final class LocationReader {
         attribute.isPresent() && !fields.has("score")
             ? Optional.of(Score.ZERO)
             : neededScore(fields);
-    Optional<Rule> read = rules.read(rule, id);
+    Optional<Rule> read = new RuleReader(context).read(rule, id);
     return read.flatMap(r -> score.map(s -> new ScoredRule(r, s, attribute)));
   }
 
   private List<ScoredRule> rules(Fields location, String id) {
     List<ScoredRule> found = new ArrayList<>();
     for (Yaml item : location.items("rules")) {
-      reading
+      context
           .fields(item, "a scored rule", SCORED)
           .flatMap(fields ->
               fields.take("rule").flatMap(rule -> scored(fields, rule, ruleId(id, found.size()))))

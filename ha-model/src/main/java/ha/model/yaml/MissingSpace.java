@@ -21,7 +21,7 @@ final class MissingSpace {
 
   /** Whether a key is one with its value; if so, after a finding. */
   static boolean told(Yaml.Entry entry, Findings findings) {
-    return Yaml.isNull(entry.value()) && told(entry.key(), entry.position(), findings);
+    return entry.value().isNull() && told(entry.key(), entry.position(), findings);
   }
 
   /** Whether a text is a key with its value; if so, after a finding. */

@@ -25,7 +25,8 @@ import java.util.Set;
  * directories on which two are mounted.
  */
 final class MountChecks {
-  private final Ties ties;
+  private final Definitions definitions;
+  private final ConstraintGraph graph;
   private final Findings findings;
 
   /** What {@code drbd.conf} calls the volumes. */
@@ -42,8 +43,9 @@ final class MountChecks {
 
   private boolean anyMayBeBarred;
 
-  private MountChecks(Definitions definitions, Ties ties, Findings findings) {
-    this.ties = ties;
+  MountChecks(Definitions definitions, ConstraintGraph graph, Findings findings) {
+    this.definitions = definitions;
+    this.graph = graph;
     this.findings = findings;
     this.volumes =
         definitions.primitives().stream().flatMap(p -> DrbdVolumes.name(p).stream()).toList();
@@ -51,15 +53,10 @@ final class MountChecks {
         definitions.clusterOptionWithoutRule(OptionNames.Cluster.SYMMETRIC).equals("false");
   }
 
-  static void run(Definitions definitions, Ties ties, Findings findings) {
-    MountChecks checks = new MountChecks(definitions, ties, findings);
-    definitions.constraints().stream()
-        .filter(Location.class::isInstance)
-        .forEach(location -> checks.location((Location) location));
-    definitions.constraints().stream()
-        .filter(Colocation.class::isInstance)
-        .forEach(colocation -> checks.colocation((Colocation) colocation));
-    definitions.primitives().forEach(checks::primitive);
+  void run() {
+    definitions.constraints(Location.class).forEach(this::location);
+    definitions.constraints(Colocation.class).forEach(this::colocation);
+    definitions.primitives().forEach(this::primitive);
   }
 
   private void location(Location location) {
@@ -71,8 +68,8 @@ final class MountChecks {
         };
     if (never && location.resources() instanceof Selector.Ids ids) {
       ids.ids().stream()
-          .flatMap(name -> ties.meantBy(name).stream())
-          .map(ties::whole)
+          .flatMap(name -> graph.meantBy(name).stream())
+          .map(graph::whole)
           .forEach(barred::add);
     } else {
       anyMayBeBarred |= never;
@@ -81,8 +78,8 @@ final class MountChecks {
 
   private void colocation(Colocation colocation) {
     if (colocation.score().isMinusInfinite() && colocation.ofNodes()) {
-      for (ResourceId one : ties.meantBy(colocation.dependent().resource())) {
-        for (ResourceId other : ties.meantBy(colocation.with().resource())) {
+      for (ResourceId one : graph.meantBy(colocation.dependent().resource())) {
+        for (ResourceId other : graph.meantBy(colocation.with().resource())) {
           apart.add(pair(one, other));
         }
       }
@@ -90,7 +87,7 @@ final class MountChecks {
   }
 
   private Set<ResourceId> pair(ResourceId one, ResourceId other) {
-    return new HashSet<>(List.of(ties.whole(one), ties.whole(other)));
+    return new HashSet<>(List.of(graph.whole(one), graph.whole(other)));
   }
 
   private void primitive(Primitive resource) {
@@ -171,7 +168,7 @@ final class MountChecks {
         || (one.options().contains("ro") && other.options().contains("ro"))
         || (ofSubvolume(one)
             && ofSubvolume(other)
-            && ties.together(one.resource().id(), other.resource().id()));
+            && graph.together(one.resource().id(), other.resource().id()));
   }
 
   /** Several of btrfs may be mounted on one node; the agent of our own refuses the second. */
@@ -182,7 +179,7 @@ final class MountChecks {
 
   private boolean parted(MountedFileSystem one, MountedFileSystem other) {
     return anyMayBeBarred
-        || (barred.contains(ties.whole(one.resource().id()))
-            && barred.contains(ties.whole(other.resource().id())));
+        || (barred.contains(graph.whole(one.resource().id()))
+            && barred.contains(graph.whole(other.resource().id())));
   }
 }

@@ -9,14 +9,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Links and votes of all nodes together, and what two nodes should think of. */
-final class NodeChecks {
-  private NodeChecks() {}
-
-  static void run(DefinitionsReader.Result read, Findings findings) {
-    Definitions definitions = read.definitions();
+record NodeChecks(
+    Definitions definitions, Map<String, SourcePosition> clusterPlaces, Findings findings) {
+  void run() {
     List<NodeDefinition> members =
         definitions.nodes().values().stream()
             .filter(node -> node.hasLinks() && !node.links().isEmpty())
@@ -24,16 +23,16 @@ final class NodeChecks {
     if (members.isEmpty()) {
       return;
     }
-    linkCounts(members, findings);
-    members.forEach(node -> linkOrder(members.getFirst(), node, findings));
-    votes(members, findings);
-    witnesses(members, findings);
+    linkCounts(members);
+    members.forEach(node -> linkOrder(members.getFirst(), node));
+    votes(members);
+    witnesses(members);
     if (definitions.nodes().size() == 2 && members.size() == 2) {
-      twoNodes(read, members, findings);
+      twoNodes(members);
     }
   }
 
-  private static void linkCounts(List<NodeDefinition> members, Findings findings) {
+  private void linkCounts(List<NodeDefinition> members) {
     NodeDefinition model = members.getFirst();
     for (NodeDefinition node : members) {
       boolean tooMany = node.links().size() > NodeReader.MOST_LINKS;
@@ -55,7 +54,7 @@ final class NodeChecks {
   }
 
   /** Two links of a node that are in each other's network, going by the first node. */
-  private static void linkOrder(NodeDefinition model, NodeDefinition node, Findings findings) {
+  private void linkOrder(NodeDefinition model, NodeDefinition node) {
     List<Optional<ByteBuffer>> expected = networks(model);
     List<Optional<ByteBuffer>> found = networks(node);
     for (int i = 0; i < Math.min(expected.size(), found.size()); i++) {
@@ -95,7 +94,7 @@ final class NodeChecks {
     return links == 1 ? "1 link" : links + " links";
   }
 
-  private static void votes(List<NodeDefinition> members, Findings findings) {
+  private void votes(List<NodeDefinition> members) {
     if (members.stream().allMatch(node -> node.votes() == 0)) {
       findings.error(
           members.getFirst().position(),
@@ -106,7 +105,7 @@ final class NodeChecks {
   }
 
   /** A witness breaks a tie; it must never be able to outvote those that hold the data. */
-  private static void witnesses(List<NodeDefinition> all, Findings findings) {
+  private void witnesses(List<NodeDefinition> all) {
     List<NodeDefinition> witnesses =
         all.stream().filter(node -> node.kind() == NodeDefinition.Kind.WITNESS).toList();
     if (witnesses.isEmpty()) {
@@ -136,9 +135,7 @@ final class NodeChecks {
     }
   }
 
-  private static void twoNodes(
-      DefinitionsReader.Result read, List<NodeDefinition> members, Findings findings) {
-    Definitions definitions = read.definitions();
+  private void twoNodes(List<NodeDefinition> members) {
     SourcePosition place = members.getFirst().position();
     if (members.stream().allMatch(node -> node.links().size() == 1)) {
       findings.warning(
@@ -149,7 +146,7 @@ final class NodeChecks {
     }
     if (definitions.cluster().fenceDelay().isZero()) {
       findings.warning(
-          read.clusterPlaces().getOrDefault("fence-delay", place),
+          clusterPlaces.getOrDefault("fence-delay", place),
           "two nodes without fence-delay may switch each other off at the same moment",
           "a fence-delay above the time that a power switch needs to answer",
           "write fence-delay: 1s under cluster");
@@ -157,7 +154,7 @@ final class NodeChecks {
     String policy = definitions.clusterOptionWithoutRule(OptionNames.Cluster.NO_QUORUM_POLICY);
     if (policy.equals("ignore")) {
       findings.warning(
-          read.clusterPlaces().getOrDefault(OptionNames.Cluster.NO_QUORUM_POLICY, place),
+          clusterPlaces.getOrDefault(OptionNames.Cluster.NO_QUORUM_POLICY, place),
           "no-quorum-policy: ignore is not needed with two nodes, and takes a safeguard away",
           "stop: a survivor that has confirmed the other off has quorum",
           "remove no-quorum-policy");

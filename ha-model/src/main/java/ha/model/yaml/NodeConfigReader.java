@@ -93,59 +93,46 @@ public final class NodeConfigReader {
 
   private static PlainFile checked(String label, String text, DuplicateKeys repeated) {
     PlainFile file = new PlainFile(label, text, KEYS, repeated);
-    file.value("node")
-        .filter(name -> !isName(name))
-        .ifPresent(_ ->
-            file.refuse(
-                "node", "1 to 63 letters, digits and ._-", "write it as in the definitions"));
-    file.value("watchdog")
-        .filter(device -> SWITCH.matcher(device).matches())
-        .ifPresent(_ ->
-            file.refuse(
-                "watchdog",
-                "the path of a device",
-                "write watchdog: /dev/watchdog, or leave it out to have none"));
-    file.value("metrics")
-        .filter(at -> address(at).filter(known -> known.getPort() != 0).isEmpty())
-        .ifPresent(_ ->
-            file.refuse(
-                "metrics",
-                "an address in figures and a port",
-                "write it as in 10.0.0.1:9664 or \"[fd00::1]:9664\", or leave it out to have"
-                    + " none"));
-    file.value("watchdog-timeout")
-        .ifPresent(time -> {
-          if (Durations.parse(time).toNanosPart() != 0) {
-            file.refuse("watchdog-timeout", "whole seconds", "write it as in 10s");
-          }
-          if (file.value("watchdog").isEmpty()) {
-            file.refuse(
-                "watchdog-timeout", "the key watchdog beside it", "write watchdog: /dev/watchdog");
-          }
-        });
-    checkConsole(file);
+    file.require(
+        "node",
+        NodeConfigReader::isName,
+        "1 to 63 letters, digits and ._-",
+        "write it as in the definitions");
+    file.require(
+        "watchdog",
+        device -> !SWITCH.matcher(device).matches(),
+        "the path of a device",
+        "write watchdog: /dev/watchdog, or leave it out to have none");
+    file.require(
+        "metrics",
+        at -> address(at).filter(known -> known.getPort() != 0).isPresent(),
+        "an address in figures and a port",
+        "write it as in 10.0.0.1:9664 or \"[fd00::1]:9664\", or leave it out to have none");
+    file.require(
+        "watchdog-timeout",
+        time -> Durations.parse(time).toNanosPart() == 0,
+        "whole seconds",
+        "write it as in 10s");
+    file.require(
+        "watchdog-timeout",
+        _ -> file.value("watchdog").isPresent(),
+        "the key watchdog beside it",
+        "write watchdog: /dev/watchdog");
+    file.require(
+        "console-address",
+        at -> address(at).isPresent(),
+        "an address in figures and a port",
+        "write it as in 10.0.0.1:7806 or \"[fd00::1]:7806\"");
+    file.require(
+        "console-key",
+        _ -> file.value("console-certificate").isPresent(),
+        "the key console-certificate beside it",
+        "name the certificate's file");
     return file;
   }
 
-  private static void checkConsole(PlainFile file) {
-    if (file.value("console-address").filter(at -> address(at).isEmpty()).isPresent()) {
-      file.refuse(
-          "console-address",
-          "an address in figures and a port",
-          "write it as in 10.0.0.1:7806 or \"[fd00::1]:7806\"");
-    }
-    if (file.value("console-key").isPresent() && file.value("console-certificate").isEmpty()) {
-      file.refuse(
-          "console-key", "the key console-certificate beside it", "name the certificate's file");
-    }
-  }
-
   private static boolean isName(String text) {
-    try {
-      return !new NodeName(text).value().isEmpty();
-    } catch (IllegalArgumentException e) {
-      return false;
-    }
+    return DefinedNames.good(text, 63);
   }
 
   /** Nobody is asked for names: that may take long while a machine boots. */

@@ -6,6 +6,7 @@ import ha.model.definition.FencingLevel;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.SourcePosition;
 import ha.model.key.Keys;
+import ha.model.key.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,17 +21,20 @@ final class NodeReader {
 
   private static final int LONGEST_NAME = 63;
   private static final Keys KEYS = DefinitionKeys.of("node");
+  private static final Kind ADDRESS =
+      Kind.Form.of(
+          LinkAddresses::good,
+          "an IPv4 or IPv6 address, or a host name",
+          "10.0.0.1, without a port");
 
-  private final Reading reading;
-  private final OptionReader options;
+  private final ReadContext context;
   private final DeviceReader devices;
   private final SortedMap<NodeName, NodeDefinition> nodes = new TreeMap<>();
   private final SortedMap<NodeName, List<FencingLevel>> levels = new TreeMap<>();
   private final Map<String, SourcePosition> addresses = new HashMap<>();
 
-  NodeReader(Reading reading, DeviceReader devices) {
-    this.reading = reading;
-    this.options = new OptionReader(reading);
+  NodeReader(ReadContext context, DeviceReader devices) {
+    this.context = context;
     this.devices = devices;
   }
 
@@ -46,14 +50,14 @@ final class NodeReader {
   void read(Yaml.Mapping all) {
     all.entries().forEach(this::node);
     if (all.entries().isEmpty()) {
-      reading.values.wrong(all, "nodes", "at least one node", "");
+      context.wrong(all, "nodes", "at least one node", "");
     }
   }
 
   private void node(Yaml.Entry entry) {
     boolean good = goodName(entry);
-    NodeName name = new NodeName(good ? entry.key() : Names.repaired(entry.key()));
-    reading
+    NodeName name = new NodeName(good ? entry.key() : DefinedNames.repaired(entry.key()));
+    context
         .fields(entry.value(), "node '" + entry.key() + "'", KEYS)
         .map(fields -> node(name, fields, entry.position()))
         .filter(node -> good)
@@ -69,26 +73,27 @@ final class NodeReader {
         links(fields, kind),
         fields.number("votes"),
         fields.number("preference"),
-        options.under(fields, "attributes", name.value(), this::attribute),
-        options.utilization(fields, name.value()),
+        OptionReader.under(fields, "attributes", name.value(), this::attribute),
+        OptionReader.utilization(fields, name.value()),
         position);
   }
 
   private boolean goodName(Yaml.Entry entry) {
     String name = entry.key();
-    boolean good = Names.good(name, LONGEST_NAME) && name.indexOf(':') < 0 && name.indexOf('@') < 0;
+    boolean good =
+        DefinedNames.good(name, LONGEST_NAME) && name.indexOf(':') < 0 && name.indexOf('@') < 0;
     if (!good) {
-      reading.findings.error(
+      context.findings.error(
           entry.position(),
           "node name '" + name + "' holds characters that no node's name may have, or too many",
           "1 to 63 letters, digits or ._-",
-          "write " + Names.repaired(name).replace(':', '-').replace('@', '-'));
+          "write " + DefinedNames.repaired(name).replace(':', '-').replace('@', '-'));
     }
     return good;
   }
 
   private Optional<String> attribute(Yaml.Entry entry) {
-    return reading.values.text(entry.value(), "attribute " + entry.key());
+    return context.text(entry.value(), "attribute " + entry.key());
   }
 
   private List<String> links(Fields fields, NodeDefinition.Kind kind) {
@@ -101,7 +106,7 @@ final class NodeReader {
     }
     List<Yaml> items = list.get().items();
     if (items.size() > MOST_LINKS || (items.isEmpty() && kind != NodeDefinition.Kind.REMOTE)) {
-      reading.findings.error(
+      context.findings.error(
           list.get().position(),
           fields.owner() + " has " + items.size() + " links",
           "1 to " + MOST_LINKS + " addresses",
@@ -109,38 +114,28 @@ final class NodeReader {
     }
     List<String> links = new ArrayList<>();
     for (Yaml item : items) {
-      links.add(address(item).orElse("")); // Wrong ones count, so that they are told of once.
+      Optional<String> address = context.plain(item, "a link's address", ADDRESS);
+      address.ifPresent(good -> claim(good, item));
+      links.add(address.orElse("")); // Wrong ones count, so that they are told of once.
     }
     return links;
   }
 
-  private Optional<String> address(Yaml value) {
-    Optional<String> text = reading.values.text(value, "a link's address");
-    return text.filter(address -> {
-      if (!LinkAddresses.good(address)) {
-        reading.values.wrong(
-            value,
-            "a link's address",
-            "an IPv4 or IPv6 address, or a host name",
-            "write it as in 10.0.0.1, without a port");
-        return false;
-      }
-      if (LinkAddresses.isName(address)) {
-        reading.findings.warning(
-            value.position(),
-            "'" + address + "' is a name: without an answer of the name service had cannot start",
-            "an address",
-            "write the address, as in 10.0.0.1");
-      }
-      SourcePosition earlier = addresses.putIfAbsent(address, value.position());
-      if (earlier != null) {
-        reading.findings.error(
-            value.position(),
-            "address " + address + " is taken on line " + earlier.line(),
-            "a different address for each link of each node",
-            "");
-      }
-      return true;
-    });
+  private void claim(String address, Yaml value) {
+    if (LinkAddresses.isName(address)) {
+      context.findings.warning(
+          value.position(),
+          "'" + address + "' is a name: without an answer of the name service had cannot start",
+          "an address",
+          "write the address, as in 10.0.0.1");
+    }
+    SourcePosition earlier = addresses.putIfAbsent(address, value.position());
+    if (earlier != null) {
+      context.findings.error(
+          value.position(),
+          "address " + address + " is taken on line " + earlier.line(),
+          "a different address for each link of each node",
+          "");
+    }
   }
 }

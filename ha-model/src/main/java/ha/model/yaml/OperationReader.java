@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 /**
  * Reads {@code operations:} of a resource, and adds the monitors that nobody should have to write.
  */
-final class OperationReader {
+record OperationReader(ReadContext context) {
   static final String MONITOR = "monitor";
 
   /** How often a resource is watched where nothing is said. */
@@ -36,14 +36,6 @@ final class OperationReader {
       DefinitionKeys.of("operation").and(DefinitionKeys.OPERATION_OPTIONS);
   private static final Keys LISTED = DefinitionKeys.of("listed operation").and(KEYS);
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
-
-  private final Reading reading;
-  private final OptionReader options;
-
-  OperationReader(Reading reading) {
-    this.reading = reading;
-    this.options = new OptionReader(reading);
-  }
 
   /** For whom operations are read. */
   record Owner(String name, AgentRef agent, boolean promotable, SourcePosition position) {}
@@ -55,7 +47,7 @@ final class OperationReader {
           case Yaml.Mapping mapping -> byName(mapping, owner);
           case Yaml.Sequence list -> listed(list, owner);
           case Yaml.Scalar scalar -> {
-            reading.values.wrong(
+            context.wrong(
                 scalar, "operations", "a mapping", "write it as {monitor: {interval: 10s}}");
             yield List.of();
           }
@@ -70,51 +62,47 @@ final class OperationReader {
   /** What a resource without monitors of its own gets; two for those that can be promoted. */
   private List<OperationDefinition> usualMonitors(Owner owner) {
     if (!owner.promotable()) {
-      return List.of(usualMonitor(owner, USUAL_INTERVAL, new TreeMap<>()));
+      return List.of(usualMonitor(owner, USUAL_INTERVAL, Map.of()));
     }
-    SortedMap<String, String> promoted =
-        new TreeMap<>(Map.of(OptionNames.Operation.ROLE, "promoted"));
-    SortedMap<String, String> unpromoted =
-        new TreeMap<>(Map.of(OptionNames.Operation.ROLE, "unpromoted"));
+    String role = OptionNames.Operation.ROLE;
     return List.of(
-        usualMonitor(owner, USUAL_INTERVAL, promoted),
-        usualMonitor(owner, USUAL_INTERVAL.plusSeconds(1), unpromoted));
+        usualMonitor(owner, USUAL_INTERVAL, Map.of(role, "promoted")),
+        usualMonitor(owner, USUAL_INTERVAL.plusSeconds(1), Map.of(role, "unpromoted")));
   }
 
   private static OperationDefinition usualMonitor(
-      Owner owner, Duration interval, SortedMap<String, String> values) {
+      Owner owner, Duration interval, Map<String, String> values) {
     String id = standardId(owner.name(), MONITOR, interval);
     List<AttributeSet> sets =
-        OptionReader.joined(id + "-options", Score.INFINITY, values, List.of());
+        OptionReader.joined(id + "-options", Score.INFINITY, new TreeMap<>(values), List.of());
     return new OperationDefinition(id, MONITOR, interval, sets, owner.position());
   }
 
   private List<OperationDefinition> byName(Yaml.Mapping mapping, Owner owner) {
     List<OperationDefinition> operations = new ArrayList<>();
     for (Yaml.Entry entry : mapping.entries()) {
-      if (entry.key().equals(MONITOR) && saysNone(entry.value())) {
+      if (entry.key().equals(MONITOR) && entry.value().asText().equals(Optional.of("none"))) {
         continue;
       }
       if (goodName(entry.key(), entry.position())) {
-        List<Yaml> several =
-            entry.value() instanceof Yaml.Sequence list ? list.items() : List.of(entry.value());
-        several.forEach(one -> operation(entry.key(), one, owner).ifPresent(operations::add));
+        for (Yaml one : entry.value().items()) {
+          context
+              .fields(one, "operation " + entry.key(), KEYS)
+              .flatMap(fields -> operation(entry.key(), fields, owner))
+              .ifPresent(operations::add);
+        }
       }
     }
-    if (mapping.find(MONITOR).isEmpty()) {
+    if (!mapping.has(MONITOR)) {
       operations.addAll(usualMonitors(owner));
     }
     return operations;
   }
 
-  private static boolean saysNone(Yaml value) {
-    return value instanceof Yaml.Scalar scalar && scalar.text().equals("none");
-  }
-
   private List<OperationDefinition> listed(Yaml.Sequence list, Owner owner) {
     List<OperationDefinition> operations = new ArrayList<>();
     for (Yaml item : list.items()) {
-      Optional<Fields> fields = reading.fields(item, "an operation", LISTED);
+      Optional<Fields> fields = context.fields(item, "an operation", LISTED);
       fields
           .flatMap(f -> f.given("name"))
           .filter(name -> goodName(name, item.position()))
@@ -130,25 +118,19 @@ final class OperationReader {
     }
     Optional<String> near = Spelling.nearest(name, NAMES);
     if (near.isPresent() || !NAME.matcher(name).matches()) {
-      reading.findings.error(
+      context.findings.error(
           position,
           "there is no operation '" + name + "'",
           "one of " + String.join(", ", NAMES),
           near.map(known -> "write " + known).orElse(""));
       return false;
     }
-    reading.findings.warning(
+    context.findings.warning(
         position,
         "operation '" + name + "' is none that the cluster runs",
         "one of " + String.join(", ", NAMES),
         "remove it unless the agent has it and it shall run by interval");
     return true;
-  }
-
-  private Optional<OperationDefinition> operation(String name, Yaml value, Owner owner) {
-    return reading
-        .fields(value, "operation " + name, KEYS)
-        .flatMap(fields -> operation(name, fields, owner));
   }
 
   private Optional<OperationDefinition> operation(String name, Fields fields, Owner owner) {
@@ -158,11 +140,12 @@ final class OperationReader {
             ? fields.given("interval").map(Durations::parse)
             : Optional.of(name.equals(MONITOR) ? USUAL_INTERVAL : Duration.ZERO);
     String id = fields.id(standardId(owner.name(), name, interval.orElse(Duration.ZERO)));
-    SortedMap<String, String> plain = options.beside(fields, DefinitionKeys.OPERATION_OPTIONS);
+    SortedMap<String, String> plain = OptionReader.beside(fields, DefinitionKeys.OPERATION_OPTIONS);
     List<AttributeSet> listed =
-        options.listed(fields, id + "-options", DefinitionKeys.OPERATION_OPTIONS);
+        OptionReader.listed(fields, id + "-options", DefinitionKeys.OPERATION_OPTIONS);
     List<AttributeSet> parameters =
-        options.under(fields, "with", id, new ParameterReader(reading, owner.agent())::read);
+        OptionReader.under(
+            fields, "with", id, entry -> new AgentReader(context).parameter(owner.agent(), entry));
     role(plain, owner, position);
     stay(name, plain, position);
     return interval.map(time ->
@@ -178,7 +161,7 @@ final class OperationReader {
   private void role(SortedMap<String, String> options, Owner owner, SourcePosition position) {
     String role = options.getOrDefault(OptionNames.Operation.ROLE, "started");
     if (!owner.promotable() && (role.equals("promoted") || role.equals("unpromoted"))) {
-      reading.findings.warning(
+      context.findings.warning(
           position,
           "this operation is for the role " + role + ", which the resource never has",
           "role started or stopped, or none",
@@ -188,7 +171,7 @@ final class OperationReader {
 
   private void stay(String name, SortedMap<String, String> options, SourcePosition position) {
     if ("stay".equals(options.get(OptionNames.Operation.ON_FAIL)) && !name.equals("migrate_to")) {
-      reading.findings.error(
+      context.findings.error(
           position,
           "on-fail: stay is for the operation migrate_to",
           "what a failure of " + name + " leads to: ignore, block, stop, restart, standby or fence",
@@ -212,7 +195,7 @@ final class OperationReader {
   }
 
   private void warn(Yaml written, String problem, String role) {
-    reading.findings.warning(
+    context.findings.warning(
         written.position(),
         problem,
         "a monitor for every role that runs",
@@ -225,7 +208,7 @@ final class OperationReader {
       SourcePosition earlier =
           seen.putIfAbsent(operation.name() + " " + operation.interval(), operation.position());
       if (earlier != null) {
-        reading.findings.error(
+        context.findings.error(
             operation.position(),
             "two "
                 + operation.name()

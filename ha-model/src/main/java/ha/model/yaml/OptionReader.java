@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads options, parameters and the like: plain values, or sets with priorities and rules. */
 final class OptionReader {
@@ -27,13 +28,7 @@ final class OptionReader {
 
   private static final Keys SET = DefinitionKeys.of("set");
 
-  private final Reading reading;
-  private final RuleReader rules;
-
-  OptionReader(Reading reading) {
-    this.reading = reading;
-    this.rules = new RuleReader(reading);
-  }
+  private OptionReader() {}
 
   /** How the values of a set are read. */
   @FunctionalInterface
@@ -42,32 +37,45 @@ final class OptionReader {
     Optional<String> read(Yaml.Entry entry);
   }
 
+  /** The options of a mapping: those that stand among its keys, then its list of sets. */
+  static List<AttributeSet> options(Fields fields, String id, Keys beside, Keys listed) {
+    return joined(id, Score.ZERO, beside(fields, beside), listed(fields, id, listed));
+  }
+
   /** Those options that stand among the keys of a mapping. */
-  SortedMap<String, String> beside(Fields fields, Keys options) {
-    SortedMap<String, String> found = new TreeMap<>();
-    for (Yaml.Entry entry : fields.among(options)) {
-      value(options.get(entry.key()), entry).ifPresent(text -> found.put(entry.key(), text));
-    }
-    return found;
+  static SortedMap<String, String> beside(Fields fields, Keys options) {
+    return plain(fields.among(options), optionsOf(fields.context, options));
   }
 
   /** The key {@code options}: a list of sets. */
-  List<AttributeSet> listed(Fields fields, String standardId, Keys options) {
-    Optional<Yaml> written = fields.entry("options").map(Yaml.Entry::value);
+  static List<AttributeSet> listed(Fields fields, String standardId, Keys options) {
     Optional<String> advice =
-        written.flatMap(value -> PlainOptions.advice("options", value, options));
+        fields.entry("options").flatMap(e -> PlainOptions.advice("options", e.value(), options));
     if (advice.isPresent()) {
-      reading.values.wrong(
-          written.get(),
-          "options",
-          "a list of sets; what always holds stands beside",
-          advice.get());
+      fields.wrong("options", "a list of sets; what always holds stands beside", advice.get());
       return List.of();
     }
-    return fields
-        .sequence("options")
-        .map(list -> sets(list, standardId, optionsOf(options)))
-        .orElse(List.of());
+    return sets(
+        fields.context, fields.items("options"), standardId, optionsOf(fields.context, options));
+  }
+
+  /** What is written as the values of each set of a list, be it right or wrong. */
+  static Stream<Yaml> listedValues(Optional<Yaml> list) {
+    return list.filter(Yaml.Sequence.class::isInstance).stream()
+        .flatMap(sets -> sets.items().stream())
+        .flatMap(set -> set.get("values").stream());
+  }
+
+  /** One key of {@code defaults}: a mapping of options, or a list of sets. */
+  static List<AttributeSet> defaults(Fields fields, String key, String id, Keys options) {
+    ValueReader reader = optionsOf(fields.context, options);
+    Optional<Yaml> value = fields.take(key).filter(v -> !v.isNull());
+    if (value.isEmpty()) {
+      return List.of();
+    }
+    return value.get() instanceof Yaml.Sequence list
+        ? sets(fields.context, list.items(), id, reader)
+        : joined(id, Score.ZERO, plain(fields.entries(key), reader), List.of());
   }
 
   /** Plain options first, as one set that always holds, then the listed ones. */
@@ -82,47 +90,49 @@ final class OptionReader {
   }
 
   /** The key {@code with} of what holds resources of several agents. */
-  List<AttributeSet> parameters(Fields fields, String owner) {
-    return under(fields, "with", owner, entry -> Parameters.read(reading, entry));
+  static List<AttributeSet> parameters(Fields fields, String owner) {
+    return under(fields, "with", owner, new AgentReader(fields.context)::parameter);
   }
 
   /** The key {@code utilization} of a node or resource: numbers, or sizes turned into bytes. */
-  List<AttributeSet> utilization(Fields fields, String owner) {
+  static List<AttributeSet> utilization(Fields fields, String owner) {
     return under(
         fields,
         "utilization",
         owner,
-        e -> reading.values.plain(e.value(), e.key(), new Kind.Capacity()));
+        e -> fields.context.plain(e.value(), e.key(), new Kind.Capacity()));
   }
 
   /** What stands under {@code key}: plain values, which make one set, or a list of sets. */
-  List<AttributeSet> under(Fields fields, String key, String owner, ValueReader reader) {
+  static List<AttributeSet> under(Fields fields, String key, String owner, ValueReader reader) {
     String id = owner + "-" + key;
     return switch (fields.take(key).orElse(null)) {
       case null -> List.of();
-      case Yaml.Mapping mapping -> joined(id, Score.ZERO, plain(mapping, reader), List.of());
-      case Yaml.Sequence list -> sets(list, id, reader);
+      case Yaml.Mapping mapping ->
+          joined(id, Score.ZERO, plain(mapping.entries(), reader), List.of());
+      case Yaml.Sequence list -> sets(fields.context, list.items(), id, reader);
       case Yaml.Scalar scalar -> {
-        reading.values.mapping(scalar, key, key + ": {name: value}");
+        fields.context.mapping(scalar, key, key + ": {name: value}");
         yield List.of();
       }
     };
   }
 
-  SortedMap<String, String> plain(Yaml.Mapping mapping, ValueReader reader) {
+  private static SortedMap<String, String> plain(List<Yaml.Entry> entries, ValueReader reader) {
     SortedMap<String, String> found = new TreeMap<>();
-    for (Yaml.Entry entry : mapping.entries()) {
+    for (Yaml.Entry entry : entries) {
       reader.read(entry).ifPresent(text -> found.put(entry.key(), text));
     }
     return found;
   }
 
-  List<AttributeSet> sets(Yaml.Sequence list, String standardId, ValueReader reader) {
+  private static List<AttributeSet> sets(
+      ReadContext context, List<Yaml> items, String standardId, ValueReader reader) {
     List<AttributeSet> sets = new ArrayList<>();
-    for (int i = 0; i < list.items().size(); i++) {
+    for (int i = 0; i < items.size(); i++) {
       String standard = listedId(standardId, i);
-      reading
-          .fields(list.items().get(i), "a set", SET)
+      context
+          .fields(items.get(i), "a set", SET)
           .ifPresent(fields -> sets.add(set(fields, standard, reader)));
     }
     return sets;
@@ -133,14 +143,15 @@ final class OptionReader {
     return standardId + "-" + (index + 1);
   }
 
-  private AttributeSet set(Fields fields, String standardId, ValueReader reader) {
+  private static AttributeSet set(Fields fields, String standardId, ValueReader reader) {
     String id = fields.id(standardId);
-    var rule = fields.take("rule").flatMap(value -> rules.read(value, id + "-rule"));
+    var rule =
+        fields
+            .take("rule")
+            .flatMap(value -> new RuleReader(fields.context).read(value, id + "-rule"));
     Score priority =
         fields.given("priority").map(Score::parse).orElse(usualPriority(rule.isPresent()));
-    SortedMap<String, String> values =
-        fields.mapping("values").map(found -> plain(found, reader)).orElseGet(TreeMap::new);
-    return new AttributeSet(id, priority, rule, values);
+    return new AttributeSet(id, priority, rule, plain(fields.entries("values"), reader));
   }
 
   /** What holds under a condition is meant to win over what always holds. */
@@ -149,28 +160,28 @@ final class OptionReader {
   }
 
   /** Reads these options in a set. */
-  ValueReader optionsOf(Keys options) {
+  private static ValueReader optionsOf(ReadContext context, Keys options) {
     return entry -> {
       Optional<Key> option = options.find(entry.key());
-      if (option.isEmpty() && !MissingSpace.told(entry, reading.findings)) {
-        reading.findings.error(
+      if (option.isEmpty() && !MissingSpace.told(entry, context.findings)) {
+        context.findings.error(
             entry.position(),
             "unknown option '" + entry.key() + "'",
             "an option that docs/DEFINITIONS.md lists, or one of your own that begins with x-",
             Spelling.meant(entry.key(), options.names()));
       }
-      return option.flatMap(known -> value(known, entry));
+      return option.flatMap(known -> value(context, known, entry));
     };
   }
 
-  private Optional<String> value(Key option, Yaml.Entry entry) {
+  private static Optional<String> value(ReadContext context, Key option, Yaml.Entry entry) {
     if (IDLE.contains(entry.key())) {
-      reading.findings.warning(
+      context.findings.warning(
           entry.value().position(),
           "'" + entry.key() + "' changes nothing in this cluster: it is there for simulations",
           "",
           "take it out");
     }
-    return reading.values.plain(entry.value(), entry.key(), option.kind());
+    return context.plain(entry.value(), entry.key(), option.kind());
   }
 }

@@ -1,5 +1,7 @@
 package ha.model.yaml;
 
+import static ha.model.yaml.ConstraintReader.START;
+
 import ha.model.ResourceId;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Order;
@@ -7,123 +9,85 @@ import ha.model.definition.Constraint.OrderSets;
 import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.ResourceSet;
 import ha.model.definition.Definitions;
-import ha.model.definition.ResourceDefinition;
-import ha.model.definition.ResourceDefinition.Clone;
-import ha.model.definition.SourcePosition;
+import ha.model.yaml.Digraph.Edge;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
  * Mandatory orders that wait for each other. Constraints are added one by one; one that closes a
  * cycle is told of and left out, so that each cycle is told of once.
  */
-final class OrderingCycles {
+record OrderingCycles(ConstraintGraph graph, Findings findings) {
   /** Begins the action of a moment when all of a set are done, and the next set may begin. */
   private static final String BETWEEN = " ";
 
-  private record Wait(Moment from, Moment to, SourcePosition position)
-      implements Cycles.Edge<Moment> {}
-
-  private final Cycles<Moment> graph = new Cycles<>();
-  private final Map<ResourceId, ResourceId> copiedBy = new HashMap<>();
-  private final Ties ties;
-  private final Findings findings;
-
-  private OrderingCycles(Ties ties, Findings findings) {
-    this.ties = ties;
-    this.findings = findings;
+  void run(Definitions definitions) {
+    Digraph<ActionTime> moments = new Digraph<>();
+    definitions.resources().values().forEach(resource -> ActionTime.order(resource, moments::edge));
+    moments.add(
+        definitions.constraints().stream().flatMap(c -> waits(c).stream()).toList(), this::tell);
   }
 
-  static void run(Definitions definitions, Ties ties, Findings findings) {
-    OrderingCycles cycles = new OrderingCycles(ties, findings);
-    for (ResourceDefinition resource : definitions.resources().values()) {
-      if (resource instanceof Clone clone) {
-        cycles.copiedBy.put(clone.id(), clone.child().id());
-      }
-      Moment.order(resource, cycles.graph::edge);
-    }
-    cycles.graph.add(
-        definitions.constraints().stream().flatMap(c -> cycles.waits(c).stream()).toList(),
-        cycles::tell);
-  }
-
-  private Moment moment(ResourceId resource, String action, boolean end) {
-    return new Moment(copiedBy.getOrDefault(resource, resource), action, end);
-  }
-
-  private List<Wait> waits(Constraint constraint) {
+  private List<Edge<ActionTime>> waits(Constraint constraint) {
     return switch (constraint) {
       case Order order when order.kind() == OrderingKind.MANDATORY -> waits(order);
       case OrderSets sets when sets.kind() == OrderingKind.MANDATORY -> waits(sets);
-      case Order order -> List.of();
-      case OrderSets sets -> List.of();
-      case Constraint.Location location -> List.of();
-      case Constraint.Colocation colocation -> List.of();
-      case Constraint.ColocationSets sets -> List.of();
-      case Constraint.Ticket ticket -> List.of();
+      case Constraint _ -> List.of();
     };
   }
 
   /** What is on both sides because of a tag or template does not wait for itself. */
-  private List<Wait> waits(Order order) {
+  private List<Edge<ActionTime>> waits(Order order) {
     boolean itself = order.first().resource().equals(order.then().resource());
-    List<Wait> waits = new ArrayList<>();
-    for (ResourceId first : ties.meantBy(order.first().resource())) {
-      Moment end = moment(first, order.first().action(), true);
-      for (ResourceId then : ties.meantBy(order.then().resource())) {
-        Moment begin = moment(then, order.then().action(), false);
+    List<Edge<ActionTime>> waits = new ArrayList<>();
+    for (ResourceId first : graph.meantBy(order.first().resource())) {
+      ActionTime end = graph.end(first, order.first().action());
+      for (ResourceId then : graph.meantBy(order.then().resource())) {
+        ActionTime begin = graph.begin(then, order.then().action());
         if (itself || !begin.resource().equals(end.resource())) {
-          waits.add(new Wait(end, begin, order.position()));
+          waits.add(new Edge<>(end, begin, order.position()));
         }
       }
     }
     return waits;
   }
 
-  private List<Wait> waits(OrderSets sets) {
-    List<Wait> waits = new ArrayList<>();
+  private List<Edge<ActionTime>> waits(OrderSets sets) {
+    List<Edge<ActionTime>> waits = new ArrayList<>();
     for (int i = 0; i < sets.sets().size(); i++) {
       ResourceSet set = sets.sets().get(i);
-      if (set.members().isEmpty()) {
-        continue;
-      }
-      Moment before = between(sets, i);
-      Moment after = between(sets, i + 1);
-      for (int m = 0; m < set.members().size(); m++) {
-        Moment begin = moment(set, m, false);
+      String action = set.action().orElse(START);
+      List<ResourceId> members = set.members();
+      for (int m = 0; m < members.size(); m++) {
+        ActionTime begin = graph.begin(members.get(m), action);
         if (i > 0) {
-          waits.add(new Wait(before, begin, sets.position()));
+          waits.add(new Edge<>(between(sets, i), begin, sets.position()));
         }
         if (m > 0 && set.sequential()) {
-          waits.add(new Wait(moment(set, m - 1, true), begin, sets.position()));
+          waits.add(new Edge<>(graph.end(members.get(m - 1), action), begin, sets.position()));
         }
-        waits.add(new Wait(moment(set, m, true), after, sets.position()));
+        waits.add(
+            new Edge<>(graph.end(members.get(m), action), between(sets, i + 1), sets.position()));
       }
     }
     return waits;
   }
 
-  private static Moment between(OrderSets sets, int number) {
+  private static ActionTime between(OrderSets sets, int number) {
     ResourceId any =
         sets.sets().stream().flatMap(set -> set.members().stream()).findFirst().orElseThrow();
-    return new Moment(any, BETWEEN + sets.id() + " " + number, true);
+    return new ActionTime(any, BETWEEN + sets.id() + " " + number, true);
   }
 
-  private Moment moment(ResourceSet set, int member, boolean end) {
-    return moment(set.members().get(member), set.action().orElse(ConstraintReader.START), end);
-  }
-
-  private void tell(List<Moment> path, Wait wait) {
+  private void tell(List<ActionTime> path, Edge<ActionTime> wait) {
     Set<String> steps = new LinkedHashSet<>();
-    for (Moment moment : path) {
+    for (ActionTime moment : path) {
       if (moment.action().startsWith(BETWEEN)) {
         continue;
       }
-      boolean start = moment.action().equals(ConstraintReader.START);
+      boolean start = moment.action().equals(START);
       steps.add(moment.resource() + (start ? "" : "." + moment.action()));
     }
     List<String> cycle = new ArrayList<>(steps);

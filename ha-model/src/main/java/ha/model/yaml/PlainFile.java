@@ -3,6 +3,7 @@ package ha.model.yaml;
 import ha.model.key.Keys;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A small file of keys with single values, and what is wrong with it. Not thread-safe. */
 public final class PlainFile {
@@ -19,11 +20,11 @@ public final class PlainFile {
     fields =
         YamlParser.parse(label, text, findings, repeated)
             .flatMap(root ->
-                new Reading(
+                new ReadContext(
                         findings,
                         CronValidator.SHAPE_ONLY,
                         Optional.empty(),
-                        Names.of(root, findings))
+                        new DefinedNames(root, findings))
                     .fields(root, Fields.WHOLE_FILE, keys));
     keys.names().forEach(this::value);
   }
@@ -34,12 +35,14 @@ public final class PlainFile {
   }
 
   /** Tells of a value that is wrong in a way that its declaration does not know. */
-  public void refuse(String key, String expected, String fix) {
-    fields.ifPresent(all -> all.wrong(key, expected, fix));
+  void require(String key, Predicate<String> good, String expected, String fix) {
+    if (value(key).filter(good.negate()).isPresent()) {
+      fields.orElseThrow().wrong(key, expected, fix);
+    }
   }
 
   /** Tells of a value that is allowed, and likely not meant. */
-  public void doubt(String key, String message, String fix) {
+  void doubt(String key, String message, String fix) {
     fields
         .flatMap(all -> all.entry(key))
         .ifPresent(entry -> findings.warning(entry.value().position(), message, "", fix));

@@ -13,8 +13,7 @@ final class PlainOptions {
 
   /** What to write in place of {@code name} and its mapping, if that holds some of these keys. */
   static Optional<String> advice(String name, Yaml value, Keys keys) {
-    List<Yaml.Entry> entries =
-        value instanceof Yaml.Mapping mapping ? mapping.entries() : List.of();
+    List<Yaml.Entry> entries = value.entries();
     boolean known = entries.stream().anyMatch(entry -> key(entry, keys).isPresent());
     boolean plain = entries.stream().allMatch(entry -> entry.value() instanceof Yaml.Scalar);
     return known && plain
@@ -31,7 +30,7 @@ final class PlainOptions {
   }
 
   private static String written(Yaml.Entry entry, Keys keys) {
-    String text = entry.value() instanceof Yaml.Scalar scalar ? scalar.text() : "";
+    String text = entry.value().asText().orElse("");
     Optional<Key> key = key(entry, keys);
     String value =
         key.filter(known -> known.kind().read(text).isEmpty())

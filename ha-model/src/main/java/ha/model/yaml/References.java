@@ -10,27 +10,31 @@ import ha.model.key.Spelling;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Reads references to resources in constraints: {@code disk}, {@code disk.promoted}, {@code
  * disk.promote}, or a mapping where that is not enough.
  */
-final class References {
+record References(ReadContext context) {
   private static final Keys REFERENCE = DefinitionKeys.of("reference");
   private static final List<String> ROLES = Arrays.stream(Role.values()).map(Spelling::of).toList();
 
-  private static final List<String> PROMOTING =
-      List.of("promote", "demote", "promoted", "unpromoted");
+  /** What only promotable resources have: the role for each action, and the other way round. */
+  private static final Map<String, String> OTHER_KIND =
+      Map.of(
+          "promote",
+          "promoted",
+          "demote",
+          "unpromoted",
+          "promoted",
+          "promote",
+          "unpromoted",
+          "demote");
 
   /** What a name says without any of them. */
   private static final List<String> ALWAYS_MEANT = List.of("start", "started");
-
-  private final Reading reading;
-
-  References(Reading reading) {
-    this.reading = reading;
-  }
 
   /** What may follow the name. */
   enum Suffix {
@@ -67,22 +71,30 @@ final class References {
       Optional<Integer> instance,
       SourcePosition position) {
     Optional<Role> role() {
-      return suffix.flatMap(word ->
-          Arrays.stream(Role.values()).filter(r -> Spelling.of(r).equals(word)).findFirst());
+      return suffix.map(word -> Spelling.constant(Role.class, word));
     }
   }
 
-  Optional<Target> read(Yaml value, Suffix suffix) {
+  /** Those that can be read of a list, or of a single one that stands for a list. */
+  List<Target> all(Yaml value, Suffix suffix) {
+    return context.each(value, one -> read(one, suffix));
+  }
+
+  /** The same where only names may stand. */
+  List<ResourceId> names(Yaml value) {
+    return all(value, Suffix.NONE).stream().map(Target::resource).toList();
+  }
+
+  private Optional<Target> read(Yaml value, Suffix suffix) {
     return value instanceof Yaml.Mapping mapping
         ? mapping(mapping, suffix)
-        : reading
-            .values
+        : context
             .text(value, "a resource's name")
             .flatMap(text -> split(text, value.position(), suffix));
   }
 
   private Optional<Target> mapping(Yaml.Mapping mapping, Suffix suffix) {
-    Fields fields = reading.fields(mapping, "a reference", suffix.keys());
+    Fields fields = context.fields(mapping, "a reference", suffix.keys());
     Optional<String> word = suffix == Suffix.NONE ? Optional.empty() : fields.given(suffix.key());
     Optional<Integer> instance = fields.given("instance").map(Integer::valueOf);
     return fields
@@ -108,7 +120,7 @@ final class References {
     }
     String word = text.substring(dot + 1);
     if (!suffix.words().contains(word)) {
-      reading.findings.error(
+      context.findings.error(
           position,
           "'" + word + "' in '" + text + "' is no " + suffix.key(),
           "one of " + String.join(", ", suffix.words()),
@@ -127,7 +139,7 @@ final class References {
     boolean found = colon > 0 && !isTarget(text) && isTarget(text.substring(0, colon));
     if (found) {
       String name = text.substring(0, colon);
-      reading.findings.error(
+      context.findings.error(
           position,
           "'" + text + "' has a colon after the resource's name",
           suffix == Suffix.NONE
@@ -147,56 +159,37 @@ final class References {
       return "write " + name;
     }
     return Spelling.nearest(word, suffix.words())
-        .or(() -> otherKind(word, suffix))
+        .or(() -> Optional.ofNullable(OTHER_KIND.get(word)).filter(suffix.words()::contains))
         .map(near -> "write " + name + (applies(name, near) ? "." + near : ""))
         .orElse("");
   }
 
-  /** The role for an action and the other way round. */
-  private static Optional<String> otherKind(String word, Suffix suffix) {
-    return switch (suffix) {
-      case ROLE ->
-          switch (word) {
-            case "promote" -> Optional.of("promoted");
-            case "demote" -> Optional.of("unpromoted");
-            default -> Optional.empty();
-          };
-      case ACTION ->
-          switch (word) {
-            case "promoted" -> Optional.of("promote");
-            case "unpromoted" -> Optional.of("demote");
-            default -> Optional.empty();
-          };
-      case NONE -> Optional.empty();
-    };
-  }
-
   private boolean isTarget(String name) {
-    return reading.names.targets().contains(name);
+    return context.names.targets.contains(name);
   }
 
   /** Whether something of that name is defined; if not, after a finding. */
   boolean defined(String name, SourcePosition position) {
     boolean known = isTarget(name);
     if (!known) {
-      reading.findings.error(
+      context.findings.error(
           position,
           "there is no resource '" + name + "'",
           "a name from resources or tags",
-          Spelling.meant(name, reading.names.targets(), "define it under resources"));
+          Spelling.meant(name, context.names.targets, "define it under resources"));
     }
-    return known && Names.good(name, 255);
+    return known && DefinedNames.good(name, 255);
   }
 
   private boolean applies(String name, String word) {
-    return !PROMOTING.contains(word) || reading.names.mayBePromoted(name);
+    return !OTHER_KIND.containsKey(word) || context.names.mayBePromoted(name);
   }
 
   /** Whether it can ever be in that role or do that action; if not, after a finding. */
   boolean suits(String name, String word, SourcePosition position) {
     boolean good = applies(name, word);
     if (!good) {
-      reading.findings.error(
+      context.findings.error(
           position,
           "'" + name + "' is not promotable, so '" + word + "' never applies to it",
           "a promotable resource",

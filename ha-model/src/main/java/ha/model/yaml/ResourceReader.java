@@ -19,13 +19,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** Reads {@code resources:}. */
 final class ResourceReader {
-  private static final Set<String> PRIMITIVE_KEYS =
-      Set.of("agent", "with", "operations", "utilization", "options");
 
   /** What a plain resource may have, and so a template. */
   private static final Keys PLAIN =
@@ -39,71 +36,52 @@ final class ResourceReader {
   private static final Keys BUNDLE = PART.and(DefinitionKeys.of("bundle"));
   private static final String PROMOTABLE = OptionNames.Resource.PROMOTABLE;
 
-  private final Reading reading;
-  private final OptionReader options;
-  private final OperationReader operations;
-  private final CloneReader clones;
-  private final BundleReader bundles;
-  private final AgentNames agents;
+  private final ReadContext context;
   private final Templates templates;
   private final Map<ResourceId, ResourceDefinition> resources = new LinkedHashMap<>();
-  private final List<Constraint> locations = new ArrayList<>();
+  private final List<Constraint> locations;
 
-  ResourceReader(Reading reading) {
-    this.reading = reading;
-    this.options = new OptionReader(reading);
-    this.operations = new OperationReader(reading);
-    this.clones = new CloneReader(reading, options);
-    this.bundles = new BundleReader(reading, options, this::inContainer);
-    this.agents = new AgentNames(reading);
-    this.templates = new Templates(reading, ResourceReader::mergeable);
+  /** {@code locations}: gets what {@code prefers} and {@code avoids} say. */
+  ResourceReader(ReadContext context, List<Constraint> locations) {
+    this.context = context;
+    this.locations = locations;
+    this.templates = new Templates(context);
   }
 
-  private static boolean mergeable(String key) {
-    return PRIMITIVE_KEYS.contains(key) || DefinitionKeys.RESOURCE_OPTIONS.find(key).isPresent();
-  }
-
-  Map<ResourceId, ResourceDefinition> resources() {
-    return resources;
-  }
-
-  /** What {@code prefers} and {@code avoids} say. */
-  List<Constraint> locations() {
-    return locations;
-  }
-
-  /** Reads templates, each also for itself: mistakes count even where nobody uses it. */
-  void readTemplates(Yaml.Mapping all) {
-    templates.read(all);
+  /**
+   * The resources of a file. Its templates are read also for themselves: mistakes count even where
+   * nobody uses one.
+   */
+  Map<ResourceId, ResourceDefinition> read(Fields file) {
     templates
-        .bodies()
-        .forEach((name, body) -> {
-          Fields fields = reading.fields(body, "template '" + name + "'", PLAIN);
-          parts(name, fields, false, body.position());
-        });
-  }
-
-  void read(Yaml.Mapping all) {
-    all.entries().forEach(this::top);
+        .read(file.entries("templates"))
+        .forEach((name, body) ->
+            parts(
+                name,
+                context.fields(body, "template '" + name + "'", PLAIN),
+                false,
+                body.position()));
+    file.entries("resources").forEach(this::top);
+    return resources;
   }
 
   private void top(Yaml.Entry entry) {
     String name = entry.key();
-    boolean bundle =
-        entry.value() instanceof Yaml.Mapping own && own.find(BundleReader.CONTAINERS).isPresent();
+    boolean bundle = entry.value().has(BundleReader.CONTAINERS);
     Optional<Fields> written = fields(entry, "resource '" + name + "'", bundle ? BUNDLE : WHOLE);
     if (written.isEmpty()) {
       return;
     }
     Fields fields = written.get();
     if (bundle) {
-      bundles
+      new BundleReader(context, this::inContainer)
           .read(name, fields, entry.position())
           .ifPresent(found -> resources.put(found.id(), found));
       wishes(fields, name);
       return;
     }
-    CloneReader.Spelling clone = clones.spelling(fields);
+    CloneReader clones = new CloneReader(context);
+    CloneReader.Cloning clone = clones.cloning(fields);
     ResourceDefinition inner =
         fields.has("group")
             ? group(name, fields, entry.position())
@@ -117,14 +95,14 @@ final class ResourceReader {
   /** The keys of a resource, with those of its template; empty after a finding. */
   private Optional<Fields> fields(Yaml.Entry entry, String owner, Keys keys) {
     Optional<Yaml.Mapping> mapping =
-        reading.values.mapping(entry.value(), owner, entry.key() + ": " + keys.example());
-    return ResourceNames.check(reading, entry.key(), entry.position(), "resource")
-        ? mapping.map(own -> reading.fields(templates.applied(own), owner, keys))
+        context.mapping(entry.value(), owner, entry.key() + ": " + keys.example());
+    return context.isName(entry, "resource")
+        ? mapping.map(own -> context.fields(templates.applied(own), owner, keys))
         : Optional.empty();
   }
 
   private boolean mayBePromoted(String name) {
-    return reading.names.mayBePromoted(name);
+    return context.names.mayBePromoted(name);
   }
 
   private Group group(String name, Fields fields, SourcePosition position) {
@@ -135,20 +113,20 @@ final class ResourceReader {
     }
     List<Primitive> read = new ArrayList<>();
     boolean promotable = mayBePromoted(name);
-    members.ifPresent(all -> {
-      all.entries().forEach(e -> member(e, promotable).ifPresent(read::add));
-      if (all.entries().isEmpty()) {
-        reading.findings.error(
-            all.position(),
-            "group '" + name + "' is empty",
-            "at least one member",
-            "add a member, or remove the group");
-      }
-    });
+    for (Yaml.Entry member : fields.entries("group")) {
+      part(member, "group member '" + member.key() + "'", "group", promotable).ifPresent(read::add);
+    }
+    if (members.isPresent() && members.get().entries().isEmpty()) {
+      context.findings.error(
+          members.get().position(),
+          "group '" + name + "' is empty",
+          "at least one member",
+          "add a member, or remove the group");
+    }
     return new Group(
         new ResourceId(name),
         read,
-        options.parameters(fields, name),
+        OptionReader.parameters(fields, name),
         options(fields, name),
         position);
   }
@@ -159,10 +137,6 @@ final class ResourceReader {
         "the containers' resource '" + entry.key() + "'",
         "bundle",
         mayBePromoted(entry.key()));
-  }
-
-  private Optional<Primitive> member(Yaml.Entry entry, boolean promotable) {
-    return part(entry, "group member '" + entry.key() + "'", "group", promotable);
   }
 
   /** A plain resource inside of a group or bundle. */
@@ -187,8 +161,7 @@ final class ResourceReader {
         template.isEmpty()
             || template.flatMap(templates::name).filter(templates::sound).isPresent();
     if (!fields.has("agent") && !fields.has("group") && usable) {
-      reading.findings.error(
-          fields.position(),
+      fields.error(
           fields.owner() + (template.isEmpty() ? " lacks" : " and its template lack") + " 'agent'",
           "the key agent, or group",
           "write agent: process, agent: ocf:heartbeat:IPaddr2 or the like");
@@ -198,26 +171,24 @@ final class ResourceReader {
 
   /** Everything of a primitive; where the agent is missing or wrong, one that is never used. */
   private Primitive parts(String name, Fields fields, boolean promotable, SourcePosition position) {
-    Optional<String> template =
-        fields
-            .take("template")
-            .flatMap(v -> v instanceof Yaml.Scalar s ? Optional.of(s.text()) : Optional.empty());
-    AgentRef agent = fields.take("agent").flatMap(agents::read).orElse(AgentRef.builtIn("none"));
+    AgentReader agents = new AgentReader(context);
+    AgentRef agent = fields.take("agent").flatMap(agents::agent).orElse(AgentRef.builtIn("none"));
     List<AttributeSet> parameters =
-        options.under(fields, "with", name, new ParameterReader(reading, agent)::read);
+        OptionReader.under(fields, "with", name, entry -> agents.parameter(agent, entry));
     if (!isWhole(fields.take("with"), parameters)) {
-      reading.partlyRead.add(new ResourceId(name));
+      context.partlyRead.add(new ResourceId(name));
     }
     return new Primitive(
         new ResourceId(name),
         agent,
         parameters,
         options(fields, name),
-        options.utilization(fields, name),
-        operations.read(
-            fields.take("operations"),
-            new OperationReader.Owner(name, agent, promotable, position)),
-        template,
+        OptionReader.utilization(fields, name),
+        new OperationReader(context)
+            .read(
+                fields.take("operations"),
+                new OperationReader.Owner(name, agent, promotable, position)),
+        fields.take("template").flatMap(Yaml::asText),
         position);
   }
 
@@ -231,14 +202,9 @@ final class ResourceReader {
     };
   }
 
-  private List<AttributeSet> options(Fields fields, String name) {
-    String id = name + "-options";
-    return OptionReader.joined(
-        id,
-        Score.ZERO,
-        options.beside(fields, DefinitionKeys.RESOURCE_OPTIONS),
-        options.listed(
-            fields, id, DefinitionKeys.RESOURCE_OPTIONS.and(DefinitionKeys.CLONE_OPTIONS)));
+  private static List<AttributeSet> options(Fields fields, String name) {
+    return OptionReader.options(
+        fields, name + "-options", DefinitionKeys.RESOURCE_OPTIONS, CloneReader.OPTIONS);
   }
 
   /** The keys {@code prefers} and {@code avoids}: nodes and how much. */
@@ -248,12 +214,11 @@ final class ResourceReader {
   }
 
   private void wishes(Fields fields, String resource, String key, UnaryOperator<Score> signed) {
-    Optional<Yaml.Mapping> wishes = fields.mapping(key);
-    for (Yaml.Entry wish : wishes.map(Yaml.Mapping::entries).orElse(List.of())) {
-      if (MissingSpace.told(wish, reading.findings)) {
+    for (Yaml.Entry wish : fields.entries(key)) {
+      if (MissingSpace.told(wish, context.findings)) {
         continue;
       }
-      Optional<NodeName> node = reading.node(wish.key(), wish.position());
+      Optional<NodeName> node = context.node(wish.key(), wish.position());
       Optional<Score> score = wishScore(wish, key).map(signed);
       if (node.isPresent() && score.isPresent()) {
         locations.add(
@@ -276,23 +241,20 @@ final class ResourceReader {
   /** A score above zero; {@code always} and {@code never} where they mean the same as the key. */
   private Optional<Score> wishScore(Yaml.Entry wish, String key) {
     boolean avoid = key.equals("avoids");
-    if (avoid && wish.value() instanceof Yaml.Scalar s && s.text().equals("never")) {
+    if (avoid && wish.value().asText().equals(Optional.of("never"))) {
       return Optional.of(Score.INFINITY);
     }
-    Optional<String> score =
-        reading.values.plain(wish.value(), key + " " + wish.key(), new Kind.Preference());
-    return score
-        .map(Score::parse)
-        .filter(found -> {
-          boolean good = found.compareTo(Score.ZERO) > 0;
-          if (!good) {
-            reading.values.wrong(
-                wish.value(),
-                key + " " + wish.key(),
-                "a whole number above zero, or " + (avoid ? "never" : "always"),
-                avoid ? "write a number without sign" : "use avoids for nodes that are not wanted");
-          }
-          return good;
-        });
+    String what = key + " " + wish.key();
+    Optional<Score> score =
+        context.plain(wish.value(), what, new Kind.Preference()).map(Score::parse);
+    if (score.isPresent() && score.get().compareTo(Score.ZERO) <= 0) {
+      context.wrong(
+          wish.value(),
+          what,
+          "a whole number above zero, or " + (avoid ? "never" : "always"),
+          avoid ? "write a number without sign" : "use avoids for nodes that are not wanted");
+      return Optional.empty();
+    }
+    return score;
   }
 }

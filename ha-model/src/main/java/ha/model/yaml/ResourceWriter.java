@@ -46,9 +46,11 @@ final class ResourceWriter {
 
   private static Map<String, Object> primitive(Primitive primitive) {
     String id = primitive.id().value();
-    Map<String, Object> map = new LinkedHashMap<>();
-    map.put("agent", primitive.agent().toString());
-    primitive.fromTemplate().ifPresent(template -> map.put("template", template));
+    Map<String, Object> map =
+        new MappingWriter("resource")
+            .put("agent", primitive.agent())
+            .put("template", primitive.fromTemplate())
+            .map();
     SetWriter.values(map, "with", primitive.parameters(), id + "-with");
     options(map, primitive.options(), id);
     utilization(map, primitive.utilization(), id);
@@ -89,10 +91,8 @@ final class ResourceWriter {
 
   private static void copies(Map<String, Object> map, Clone clone) {
     String id = clone.id().value();
-    Map<String, Object> body = new LinkedHashMap<>();
-    if (!id.equals(CloneReader.standardId(clone.child().id().value()))) {
-      body.put("id", id);
-    }
+    Map<String, Object> body =
+        new MappingWriter("clone").put("id", id, CloneReader.standardId(name(clone).value())).map();
     SetWriter.values(body, "with", clone.parameters(), id + "-with");
     SetWriter.options(
         body, clone.options(), id + "-options", Score.ZERO, ResourceWriter::promotingIfPromotable);
@@ -146,18 +146,17 @@ final class ResourceWriter {
   }
 
   private static Map<String, Object> listed(ResourceId resource, OperationDefinition operation) {
-    Map<String, Object> map = new Written("listed operation").put("name", operation.name()).map();
+    Map<String, Object> map =
+        new MappingWriter("listed operation").put("name", operation.name()).map();
     map.putAll(operation(resource, operation));
     return map;
   }
 
   private static Map<String, Object> operation(ResourceId resource, OperationDefinition operation) {
-    Map<String, Object> map = new LinkedHashMap<>();
     Duration interval = operation.interval();
     String standard = OperationDefinition.standardId(resource.value(), operation.name(), interval);
-    if (!operation.id().equals(standard)) {
-      map.put("id", operation.id());
-    }
+    Map<String, Object> map =
+        new MappingWriter("operation").put("id", operation.id(), standard).map();
     if (operation.name().equals(OperationReader.MONITOR) || !interval.isZero()) {
       map.put("interval", Durations.text(interval));
     }
@@ -168,13 +167,9 @@ final class ResourceWriter {
   }
 
   /** Templates are merged when they are read; their names stay, so that they can be used again. */
-  static Map<String, Object> templates(Iterable<ResourceDefinition> resources) {
+  static Map<String, Object> templates(List<Primitive> primitives) {
     Map<String, Object> templates = new TreeMap<>();
-    for (ResourceDefinition resource : resources) {
-      for (Primitive primitive : resource.primitives()) {
-        primitive.fromTemplate().ifPresent(name -> templates.put(name, Map.of()));
-      }
-    }
+    primitives.forEach(p -> p.fromTemplate().ifPresent(name -> templates.put(name, Map.of())));
     return templates;
   }
 }

@@ -7,7 +7,6 @@ import ha.model.definition.Rule;
 import ha.model.definition.Rule.Comparison;
 import ha.model.definition.Rule.Expression;
 import ha.model.key.Keys;
-import ha.model.key.Spelling;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -20,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Reads rules: one expression, or several under {@code all} or {@code any}. */
-final class RuleReader {
+record RuleReader(ReadContext context) {
   private static final List<String> KINDS =
       List.of("attribute", "date", "calendar", "window", "agent", "operation", "all", "any");
   private static final Keys RULE = DefinitionKeys.of("rule");
@@ -31,12 +30,6 @@ final class RuleReader {
   private static final Keys AGENT = DefinitionKeys.of("agent condition");
 
   private static final String UTC = "UTC";
-
-  private final Reading reading;
-
-  RuleReader(Reading reading) {
-    this.reading = reading;
-  }
 
   /** The key that stands for a comparison with a value. */
   static String key(Comparison comparison) {
@@ -52,8 +45,7 @@ final class RuleReader {
   }
 
   Optional<Rule> read(Yaml value, String standardId) {
-    return reading
-        .values
+    return context
         .mapping(value, "rule", "rule: " + RULE.example())
         .flatMap(mapping -> rule(mapping, "a rule", standardId));
   }
@@ -63,7 +55,7 @@ final class RuleReader {
     if (kind.isEmpty()) {
       return Optional.empty();
     }
-    Fields fields = reading.fields(mapping, owner, RULE.and(keys(kind.get())));
+    Fields fields = context.fields(mapping, owner, RULE.and(keys(kind.get())));
     String id = fields.id(standardId);
     Optional<Role> role = fields.givenWord("role", Role.class);
     List<Expression> expressions =
@@ -87,13 +79,12 @@ final class RuleReader {
   private List<Expression> several(Fields fields, String key, String id) {
     List<Yaml> items = fields.items(key);
     if (items.isEmpty() && fields.take(key).orElseThrow() instanceof Yaml.Sequence none) {
-      reading.values.wrong(none, key, "at least one condition", "remove the rule");
+      context.wrong(none, key, "at least one condition", "remove the rule");
     }
     List<Expression> expressions = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
       String nestedId = nestedId(id, i);
-      reading
-          .values
+      context
           .mapping(items.get(i), "a condition", RULE.example())
           .flatMap(mapping -> nestedOrOne(mapping, nestedId))
           .ifPresent(expressions::add);
@@ -111,14 +102,14 @@ final class RuleReader {
     Optional<String> kind = kind(mapping);
     return kind.filter(RuleReader::joins).isPresent()
         ? rule(mapping, "a condition", nestedId).map(Expression.Nested::new)
-        : kind.flatMap(k -> expression(reading.fields(mapping, "a condition", keys(k)), k));
+        : kind.flatMap(k -> expression(context.fields(mapping, "a condition", keys(k)), k));
   }
 
   /** The key that says what kind of condition it is; empty after a finding. */
   private Optional<String> kind(Yaml.Mapping mapping) {
-    List<String> kinds = KINDS.stream().filter(kind -> mapping.find(kind).isPresent()).toList();
+    List<String> kinds = KINDS.stream().filter(mapping::has).toList();
     if (kinds.size() > 1) {
-      reading.findings.error(
+      context.findings.error(
           mapping.position(),
           "a condition has both '" + kinds.get(0) + "' and '" + kinds.get(1) + "'",
           "one kind of condition",
@@ -126,15 +117,11 @@ final class RuleReader {
       return Optional.empty();
     }
     if (kinds.isEmpty()) {
-      reading.findings.error(
+      context.findings.error(
           mapping.position(),
           "a condition of no known kind",
           "one of the keys " + String.join(", ", KINDS),
-          mapping.entries().stream()
-              .map(entry -> Spelling.meant(entry.key(), KINDS))
-              .filter(advice -> !advice.isEmpty())
-              .findFirst()
-              .orElse("write it as in " + RULE.example()));
+          ConstraintReader.meant(mapping, KINDS).orElse("write it as in " + RULE.example()));
     }
     return kinds.stream().findFirst();
   }
@@ -166,7 +153,7 @@ final class RuleReader {
         fields.given(key(comparison)).ifPresent(value -> comparisons.put(comparison, value));
       }
     }
-    Optional<Boolean> defined = fields.given("defined").map(Boolean::valueOf);
+    Optional<Boolean> defined = fields.givenFlag("defined");
     defined.ifPresent(is -> comparisons.put(is ? Comparison.DEFINED : Comparison.NOT_DEFINED, ""));
     var type = fields.word("type", Rule.ValueType.class);
     var source = fields.word("source", Rule.ValueSource.class);
@@ -174,8 +161,7 @@ final class RuleReader {
       return Optional.empty(); // The unknown key, which was told of, was to be the comparison.
     }
     if (comparisons.size() != 1) {
-      reading.findings.error(
-          fields.position(),
+      fields.error(
           "a condition on an attribute has " + comparisons.size() + " comparisons",
           "one of is, is-not, less, at-most, more, at-least, defined",
           "write it as in {attribute: rack, is: a}");
@@ -198,8 +184,7 @@ final class RuleReader {
     boolean unclear = span.isPresent() && (from.isEmpty() || until.isPresent());
     boolean nothing = from.isEmpty() && until.isEmpty();
     if (backwards || unclear || nothing) {
-      reading.findings.error(
-          date.position(),
+      date.error(
           backwards ? "the date ends before it begins" : "a date without clear bounds",
           "from, until or both; or from and for",
           "write it as in {from: 2026-03-01T00:00:00Z, for: {months: 1}}");
@@ -231,24 +216,21 @@ final class RuleReader {
   }
 
   private Optional<Expression> window(Fields window) {
-    Optional<String> cron = window.take("cron").flatMap(this::cron);
+    Optional<String> cron = window.given("cron").filter(text -> isCron(text, window));
     Optional<String> length = window.given("length");
     String zone = window.text("zone");
     return cron.flatMap(
         text -> length.map(time -> new Expression.Window(text, Durations.parse(time), zone)));
   }
 
-  private Optional<String> cron(Yaml value) {
-    Optional<String> text = reading.values.text(value, "cron");
-    return text.filter(written -> {
-      Optional<String> problem = reading.cron.problem(written);
-      problem.ifPresent(why ->
-          reading.findings.error(
-              value.position(),
-              "cron expression '" + written + "' is not valid: " + why,
-              "second minute hour day-of-month month day-of-week [year], one day field ?",
-              "write it as in \"0 0 2 ? * SUN\" for Sundays at 02:00"));
-      return problem.isEmpty();
-    });
+  private boolean isCron(String written, Fields window) {
+    Optional<String> problem = context.cron.problem(written);
+    problem.ifPresent(why ->
+        context.findings.error(
+            window.take("cron").orElseThrow().position(),
+            "cron expression '" + written + "' is not valid: " + why,
+            "second minute hour day-of-month month day-of-week [year], one day field ?",
+            "write it as in \"0 0 2 ? * SUN\" for Sundays at 02:00"));
+    return problem.isEmpty();
   }
 }

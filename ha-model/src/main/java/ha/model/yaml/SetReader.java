@@ -15,16 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads sets of resources in constraints. */
-final class SetReader {
+record SetReader(ReadContext context) {
   private static final Keys KEYS = DefinitionKeys.of("resource set");
-
-  private final Reading reading;
-  private final References references;
-
-  SetReader(Reading reading, References references) {
-    this.reading = reading;
-    this.references = references;
-  }
 
   /** What a set is called where nothing is written; counted from 0. */
   static String standardId(String constraint, int index) {
@@ -36,8 +28,7 @@ final class SetReader {
     Optional<Yaml> sets = fields.take("sets");
     Optional<Yaml> plain = fields.take("resources");
     if (sets.isPresent() == plain.isPresent()) {
-      reading.findings.error(
-          fields.position(),
+      fields.error(
           "a ticket " + (sets.isPresent() ? "has both sets and resources" : "is for nothing"),
           "resources, or sets",
           "write it as resources: [web, db]");
@@ -45,9 +36,7 @@ final class SetReader {
     }
     return sets.isPresent()
         ? sets(fields, "sets", constraintId)
-        : grouped(
-            reading.values.each(plain.get(), one -> references.read(one, Suffix.ROLE)),
-            constraintId);
+        : grouped(new References(context).all(plain.get(), Suffix.ROLE), constraintId);
   }
 
   /** One set for each run of neighbours in the same role. */
@@ -71,14 +60,16 @@ final class SetReader {
     List<ResourceSet> sets = new ArrayList<>();
     for (Yaml item : fields.items(key)) {
       String id = standardId(constraintId, sets.size());
-      reading.fields(item, "a set of resources", KEYS).ifPresent(set -> sets.add(set(set, id)));
+      context.fields(item, "a set of resources", KEYS).ifPresent(set -> sets.add(set(set, id)));
     }
     return sets;
   }
 
   private ResourceSet set(Fields fields, String standardId) {
     String id = fields.id(standardId);
-    List<Target> targets = fields.each("resources", one -> references.read(one, Suffix.NONE));
+    References references = new References(context);
+    List<Target> targets =
+        fields.take("resources").map(all -> references.all(all, Suffix.NONE)).orElse(List.of());
     Optional<Role> role = fields.givenWord("role", Role.class);
     Optional<String> action = fields.given("action");
     for (Target target : targets) {

@@ -49,31 +49,34 @@ final class SetWriter {
       String id,
       UnaryOperator<String> spelling) {
     if (!sets.isEmpty()) {
-      target.put(
-          key,
-          sets.size() == 1 && plain(sets, id, Score.ZERO).isPresent()
-              ? spelled(sets.getFirst().values(), spelling)
-              : listed(sets, id, spelling));
+      target.put(key, alone(sets, id, spelling));
     }
   }
 
+  /** A mapping where reading it adds nothing, else the list of sets. */
+  private static Object alone(List<AttributeSet> sets, String id, UnaryOperator<String> spelling) {
+    return sets.size() == 1 && plain(sets, id, Score.ZERO).isPresent()
+        ? spelled(sets.getFirst().values(), spelling)
+        : listed(sets, id, spelling);
+  }
+
   /** The first set, if it needs no more than its values to be told. */
-  static Optional<AttributeSet> plain(List<AttributeSet> sets, String id, Score priority) {
+  private static Optional<AttributeSet> plain(List<AttributeSet> sets, String id, Score priority) {
     return sets.stream()
         .findFirst()
         .filter(set -> set.id().equals(id) && set.priority().equals(priority))
         .filter(set -> set.rule().isEmpty() && !set.values().isEmpty());
   }
 
-  static List<Object> listed(List<AttributeSet> sets, String id, UnaryOperator<String> spelling) {
+  private static List<Object> listed(
+      List<AttributeSet> sets, String id, UnaryOperator<String> spelling) {
     List<Object> list = new ArrayList<>();
     for (AttributeSet set : sets) {
-      String standard = OptionReader.listedId(id, list.size());
-      Score usual = OptionReader.usualPriority(set.rule().isPresent());
+
       list.add(
-          new Written("set")
-              .put("id", Optional.of(set.id()).filter(i -> !i.equals(standard)))
-              .put("priority", Optional.of(set.priority()).filter(p -> !p.equals(usual)))
+          new MappingWriter("set")
+              .put("id", set.id(), OptionReader.listedId(id, list.size()))
+              .put("priority", set.priority(), OptionReader.usualPriority(set.rule().isPresent()))
               .put("rule", set.rule().map(rule -> RuleWriter.rule(rule, set.id() + "-rule")))
               .put("values", spelled(set.values(), spelling))
               .map());

@@ -1,30 +1,26 @@
 package ha.model.yaml;
 
-import ha.model.NodeName;
 import ha.model.definition.AgentRef;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
-import ha.model.definition.FencingLevel;
-import ha.model.definition.FencingLevel.Target;
 import ha.model.definition.MountedFileSystem;
+import ha.model.definition.NodeDefinition;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.definition.ResourceDefinition.Primitive;
+import java.net.InetAddress;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * What several would use at once that bears only one: a disk, a machine, a management controller.
- */
-final class SharingChecks {
+/** What several would use at once that bears only one: a disk, a machine, an address. */
+record SharingChecks(Definitions definitions, Findings findings) {
   private static final Set<String> MACHINES =
       Set.of("xen", "ocf:heartbeat:Xen", "ocf:heartbeat:VirtualDomain");
 
@@ -40,22 +36,17 @@ final class SharingChecks {
   /** Options with which nothing is written, or no device mounted. */
   private static final Set<String> HARMLESS = Set.of("ro", "bind", "rbind");
 
-  /** Agents whose device is one node's own, by what {@code address} says. */
-  private static final Pattern CONTROLLERS =
-      Pattern.compile("ipmi|fence_(ipmilan|ilo(?!_moonshot).*|idrac|imm|redfish)");
+  /** Agents that move an address, and the parameter that names it. */
+  private static final Map<String, String> ADDRESS_PARAMETERS =
+      Map.of(
+          "ip", "address",
+          "ocf:heartbeat:IPaddr2", "ip",
+          "ocf:heartbeat:IPaddr", "ip",
+          "ocf:heartbeat:IPv6addr", "ipv6addr");
 
-  private final Definitions definitions;
-  private final Findings findings;
-
-  private SharingChecks(Definitions definitions, Findings findings) {
-    this.definitions = definitions;
-    this.findings = findings;
-  }
-
-  static void run(Definitions definitions, Findings findings) {
-    SharingChecks checks = new SharingChecks(definitions, findings);
-    definitions.resources().values().forEach(checks::resource);
-    checks.controllers();
+  void run() {
+    definitions.resources().values().forEach(this::resource);
+    ownedAddresses();
   }
 
   private void resource(ResourceDefinition resource) {
@@ -119,44 +110,42 @@ final class SharingChecks {
     }
   }
 
-  /** Who fences one node through the controller of another switches off the wrong one. */
-  private void controllers() {
-    Map<String, Set<NodeName>> served = new TreeMap<>();
+  /** Addresses that the cluster would move although a node or a fence device has them for good. */
+  private void ownedAddresses() {
+    Map<InetAddress, String> owners = new HashMap<>();
+    BiConsumer<String, String> owned =
+        (address, owner) ->
+            LinkAddresses.read(address).ifPresent(a -> owners.putIfAbsent(a, owner));
+    for (NodeDefinition node : definitions.nodes().values()) {
+      node.links().forEach(link -> owned.accept(link, "node '" + node.name() + "'"));
+    }
     for (FenceDeviceDefinition device : definitions.fenceDevices().values()) {
-      Optional<String> address = controller(device);
-      if (address.isPresent()) {
-        Set<NodeName> nodes = served.computeIfAbsent(address.get(), a -> new TreeSet<>());
-        boolean before = nodes.size() > 1;
-        definitions.fencingTopology().stream()
-            .filter(level -> level.devices().contains(device.id()))
-            .flatMap(SharingChecks::node)
-            .forEach(nodes::add);
-        if (nodes.size() > 1 && !before) {
-          findings.error(
-              device.position(),
-              "the controller at " + address.get() + " is to switch off " + nodes,
-              "a controller of its own for each node",
-              "write the address of each node's own one");
-        }
+      address(device).ifPresent(at -> owned.accept(at, "fence device '" + device.id() + "'"));
+    }
+    for (Primitive resource : definitions.primitives()) {
+      Optional<String> written =
+          Optional.ofNullable(ADDRESS_PARAMETERS.get(resource.agent().toString()))
+              .flatMap(name -> AttributeSet.withoutRule(resource.parameters(), name));
+      Optional<String> owner = written.flatMap(LinkAddresses::read).map(owners::get);
+      if (owner.isPresent()) {
+        findings.error(
+            resource.position(),
+            "'"
+                + resource.id()
+                + "' would move "
+                + written.get()
+                + ", which belongs to "
+                + owner.get(),
+            "an address that belongs to no machine",
+            "write a free address of that network");
       }
     }
   }
 
-  private static Stream<NodeName> node(FencingLevel level) {
-    return level.target() instanceof Target.Node node ? Stream.of(node.name()) : Stream.empty();
-  }
-
-  /** Address of a device that belongs to one machine, and what tells machines behind one apart. */
-  private static Optional<String> controller(FenceDeviceDefinition device) {
-    Map<String, String> given = device.parameters();
-    if (!CONTROLLERS.matcher(device.agent()).matches() || given.containsKey("host-map")) {
-      return Optional.empty();
-    }
-    String port =
-        Stream.of("port", "ipport", "plug", "systems-uri", "systems_uri")
-            .filter(given::containsKey)
-            .map(name -> " " + name + " " + given.get(name))
-            .collect(Collectors.joining());
-    return AddressChecks.address(device).map(address -> address + port);
+  /** Where a device is reached, by any of the names that agents have for that. */
+  static Optional<String> address(FenceDeviceDefinition device) {
+    return Stream.of("address", "ip", "ipaddr")
+        .flatMap(name -> Stream.ofNullable(device.parameters().get(name)))
+        .findFirst();
   }
 }

@@ -69,7 +69,7 @@ final class SyntaxErrors {
     switch (e) {
       case ReaderException reader ->
           findings.error(
-              Places.at(file, text, reader.getPosition()),
+              position(file, text, reader.getPosition()),
               String.format(
                   Locale.ROOT, "character U+%04X is not allowed in YAML", reader.getCodePoint()),
               "printable text",
@@ -87,6 +87,14 @@ final class SyntaxErrors {
     }
   }
 
+  /** Place of the character with this index. */
+  private static SourcePosition position(String file, String text, int index) {
+    String before = text.substring(0, Math.clamp(index, 0, text.length()));
+    int line = 1 + (int) before.chars().filter(c -> c == '\n').count();
+    return new SourcePosition(
+        file, line, 1 + before.codePointCount(before.lastIndexOf('\n') + 1, before.length()));
+  }
+
   static SourcePosition position(String file, Optional<Mark> mark) {
     return mark.map(m -> new SourcePosition(file, m.getLine() + 1, m.getColumn() + 1))
         .orElse(new SourcePosition(file, 1, 1));
@@ -97,10 +105,8 @@ final class SyntaxErrors {
     String said = e.getProblem() == null ? "" : e.getProblem();
     Optional<Mark> mark = e.getProblemMark().or(e::getContextMark);
     SourcePosition where = position(file, mark);
-    if (holdsLookAlike(file, text, where.line(), findings)) {
-      return;
-    }
-    if (lacksSpace(file, text, where.line(), findings)) {
+    if (holdsLookAlike(file, text, where.line(), findings)
+        || lacksSpace(file, text, where.line(), findings)) {
       return;
     }
     String sign = said.toLowerCase(Locale.ROOT);
@@ -121,9 +127,9 @@ final class SyntaxErrors {
   private static boolean holdsLookAlike(String file, String text, int line, Findings findings) {
     List<String> lines = text.lines().limit(line).toList();
     for (int i = Math.max(1, line - 1); i <= lines.size(); i++) {
-      Optional<LookAlike> found = LookAlike.inLine(lines.get(i - 1));
+      Optional<ConfusableCharacter> found = ConfusableCharacter.inLine(lines.get(i - 1));
       if (found.isPresent()) {
-        LookAlike one = found.get();
+        ConfusableCharacter one = found.get();
         SourcePosition where = new SourcePosition(file, i, one.index() + 1);
         findings.error(where, one.message(), one.expected(), one.fix());
         return true;

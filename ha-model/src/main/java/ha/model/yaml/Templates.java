@@ -1,5 +1,6 @@
 package ha.model.yaml;
 
+import ha.model.definition.DefinitionKeys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -7,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Joins resources with the templates they name. The resource's own keys win; {@code with}, {@code
@@ -16,36 +16,28 @@ import java.util.function.Predicate;
 final class Templates {
   private static final Set<String> JOINED = Set.of("with", "utilization", "operations");
 
-  private final Reading reading;
+  private final ReadContext context;
   private final Map<String, Yaml.Mapping> bodies = new LinkedHashMap<>();
   private final Set<String> cyclic = new LinkedHashSet<>();
-  private final Predicate<String> mergeable;
 
-  /** {@code mergeable}: keys that a template may hand on. */
-  Templates(Reading reading, Predicate<String> mergeable) {
-    this.reading = reading;
-    this.mergeable = mergeable;
+  Templates(ReadContext context) {
+    this.context = context;
   }
 
-  Map<String, Yaml.Mapping> bodies() {
-    return bodies;
-  }
-
-  void read(Yaml.Mapping all) {
-    for (Yaml.Entry entry : all.entries()) {
+  /** Reads all of a file, and returns them by name. */
+  Map<String, Yaml.Mapping> read(List<Yaml.Entry> all) {
+    for (Yaml.Entry entry : all) {
       String owner = "template '" + entry.key() + "'";
-      if (ResourceNames.check(reading, entry.key(), entry.position(), "template")) {
+      if (context.isName(entry, "template")) {
         Yaml body =
-            Yaml.isNull(entry.value())
-                ? new Yaml.Mapping(List.of(), 1, entry.position())
-                : entry.value();
-        reading
-            .values
+            entry.value().isNull() ? new Yaml.Mapping(List.of(), entry.position()) : entry.value();
+        context
             .mapping(body, owner, entry.key() + ": {agent: xen}")
             .ifPresent(found -> bodies.put(entry.key(), found));
       }
     }
     bodies.keySet().forEach(this::checkCycle);
+    return bodies;
   }
 
   private void checkCycle(String start) {
@@ -56,7 +48,7 @@ final class Templates {
         List<String> cycle = new ArrayList<>(path.subList(path.indexOf(next.get()), path.size()));
         cyclic.addAll(cycle);
         cycle.add(cycle.getFirst());
-        reading.findings.error(
+        context.findings.error(
             use(cycle.getFirst()).orElseThrow().position(),
             "templates take their values from each other: " + String.join(" → ", cycle),
             "templates that end somewhere",
@@ -64,30 +56,23 @@ final class Templates {
         return;
       }
       path.add(next.get());
-      next = use(next.get()).map(Yaml.Scalar::text);
+      next = use(next.get()).flatMap(Yaml::asText);
     }
   }
 
   /** Which template a template names. */
-  private Optional<Yaml.Scalar> use(String template) {
+  private Optional<Yaml> use(String template) {
     return Optional.ofNullable(bodies.get(template))
-        .flatMap(body -> body.find("template"))
-        .map(Yaml.Entry::value)
-        .flatMap(
-            v -> v instanceof Yaml.Scalar s && !s.isNull() ? Optional.of(s) : Optional.empty());
+        .flatMap(body -> body.get("template"))
+        .filter(name -> !name.isNull());
   }
 
   /** A template's name where it is used, or empty after a finding. */
   Optional<String> name(Yaml value) {
-    Optional<String> text = reading.values.text(value, "template");
-    return text.filter(name -> {
-      boolean known = reading.names.templates().contains(name);
-      if (!known) {
-        reading.undefined(
-            "template", name, "templates", reading.names.templates(), value.position());
-      }
-      return known;
-    });
+    Set<String> known = context.names.templates;
+    return context
+        .text(value, "template")
+        .filter(name -> context.isDefined("template", name, "templates", known, value.position()));
   }
 
   /** Whether what the template hands on can be told: it is defined, and not by itself. */
@@ -107,11 +92,18 @@ final class Templates {
     Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
     own.entries().forEach(entry -> entries.put(entry.key(), entry));
     for (Yaml.Entry entry : base.entries()) {
-      if (mergeable.test(entry.key())) {
+      if (isHandedOn(entry.key())) {
         entries.merge(entry.key(), entry, Templates::joinValues);
       }
     }
-    return new Yaml.Mapping(List.copyOf(entries.values()), own.size(), own.position());
+    return new Yaml.Mapping(List.copyOf(entries.values()), own.position());
+  }
+
+  private static boolean isHandedOn(String key) {
+    return key.equals("agent")
+        || key.equals("options")
+        || JOINED.contains(key)
+        || DefinitionKeys.RESOURCE_OPTIONS.find(key).isPresent();
   }
 
   private static Yaml.Entry joinValues(Yaml.Entry own, Yaml.Entry base) {
@@ -133,7 +125,7 @@ final class Templates {
     Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
     own.entries().forEach(entry -> entries.put(entry.key(), entry));
     base.entries().forEach(entry -> entries.putIfAbsent(entry.key(), entry));
-    return new Yaml.Mapping(List.copyOf(entries.values()), own.size(), own.position());
+    return new Yaml.Mapping(List.copyOf(entries.values()), own.position());
   }
 
   /** Sets of both; those of the resource first, so that they win. */
@@ -143,7 +135,7 @@ final class Templates {
     }
     List<Yaml> sets = new ArrayList<>(sets(own));
     sets.addAll(sets(base));
-    return new Yaml.Sequence(sets, own.size(), own.position());
+    return new Yaml.Sequence(sets, own.position());
   }
 
   private static List<Yaml> sets(Yaml value) {
@@ -151,8 +143,6 @@ final class Templates {
         ? list.items()
         : List.of(
             new Yaml.Mapping(
-                List.of(new Yaml.Entry("values", value.position(), value)),
-                value.size(),
-                value.position()));
+                List.of(new Yaml.Entry("values", value.position(), value)), value.position()));
   }
 }

@@ -2,7 +2,6 @@ package ha.model.yaml;
 
 import ha.model.definition.SourcePosition;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,11 +40,6 @@ final class YamlParser {
   }
 
   /** The document's root, or empty after a finding that says why there is none. */
-  static Optional<Yaml> parse(String file, String text, Findings findings) {
-    return parse(file, text, findings, DuplicateKeys.AN_ERROR);
-  }
-
-  /** As {@link #parse(String, String, Findings)}. */
   static Optional<Yaml> parse(String file, String text, Findings findings, DuplicateKeys repeated) {
     return new YamlParser(file, findings, repeated).root(text);
   }
@@ -74,7 +68,7 @@ final class YamlParser {
   }
 
   private Optional<Yaml> checked(Yaml root) {
-    if (root.size() > BoundedParser.MOST_VALUES) {
+    if (isTooLarge(root)) {
       findings.error(
           root.position(),
           "aliases make more than " + BoundedParser.MOST_VALUES + " values of this file",
@@ -82,11 +76,23 @@ final class YamlParser {
           "write out what they stand for, or use templates");
       return Optional.empty();
     }
-    if (root instanceof Yaml.Scalar scalar && scalar.isNull()) {
+    if (root.isNull()) {
       empty(root.position());
       return Optional.empty();
     }
     return Optional.of(root);
+  }
+
+  /** Values that are used several times count as often. */
+  private static boolean isTooLarge(Yaml root) {
+    List<Yaml> all = new ArrayList<>(List.of(root));
+    for (int i = 0; i < all.size() && all.size() <= BoundedParser.MOST_VALUES; i++) {
+      all.get(i).entries().forEach(entry -> all.add(entry.value()));
+      if (all.get(i) instanceof Yaml.Sequence list) {
+        all.addAll(list.items());
+      }
+    }
+    return all.size() > BoundedParser.MOST_VALUES;
   }
 
   private void empty(SourcePosition position) {
@@ -120,7 +126,8 @@ final class YamlParser {
             lookAt(scalar, position, false);
             yield new Yaml.Scalar(scalar.getValue(), scalar.isPlain(), position);
           }
-          case SequenceNode sequence -> sequence(sequence, position);
+          case SequenceNode sequence ->
+              new Yaml.Sequence(sequence.getValue().stream().map(this::convert).toList(), position);
           case MappingNode mapping -> mapping(mapping, position);
           default -> throw new IllegalStateException("unresolved " + node.getNodeType());
         };
@@ -131,19 +138,9 @@ final class YamlParser {
 
   private void lookAt(ScalarNode scalar, SourcePosition position, boolean key) {
     if (scalar.isPlain()) {
-      LookAlike.in(scalar.getValue(), key).ifPresent(one -> findings.suspect(position, one));
+      ConfusableCharacter.in(scalar.getValue(), key)
+          .ifPresent(one -> findings.suspect(position, one));
     }
-  }
-
-  private Yaml sequence(SequenceNode node, SourcePosition position) {
-    List<Yaml> items = new ArrayList<>();
-    long size = 1;
-    for (Node child : node.getValue()) {
-      Yaml item = convert(child);
-      items.add(item);
-      size = sum(size, item.size());
-    }
-    return new Yaml.Sequence(items, size, position);
   }
 
   private Yaml mapping(MappingNode node, SourcePosition position) {
@@ -158,17 +155,13 @@ final class YamlParser {
       lookAt(key, where, true);
       Yaml value = atKey(convert(tuple.getValueNode()), where);
       if (key.isPlain() && key.getValue().equals("<<")) {
-        merged.addAll(merged(value));
+        value.items().forEach(source -> merged.addAll(merged(source)));
       } else {
         enter(entries, new Yaml.Entry(key.getValue(), where, value));
       }
     }
-    merged.forEach(entry -> entries.putIfAbsent(entry.key(), entry));
-    long size = 1;
-    for (Yaml.Entry entry : entries.values()) {
-      size = sum(size, entry.value().size());
-    }
-    return new Yaml.Mapping(List.copyOf(entries.values()), size, position);
+    merged.forEach(entry -> entries.putIfAbsent(entry.key(), entry)); // The first counts.
+    return new Yaml.Mapping(List.copyOf(entries.values()), position);
   }
 
   private void enter(Map<String, Yaml.Entry> entries, Yaml.Entry entry) {
@@ -194,30 +187,19 @@ final class YamlParser {
         : value;
   }
 
-  /** What a merge key brings in: of one mapping, or of several, the first having precedence. */
-  private List<Yaml.Entry> merged(Yaml value) {
-    List<Yaml> sources = value instanceof Yaml.Sequence list ? list.items() : List.of(value);
-    List<Yaml.Entry> entries = new ArrayList<>();
-    Set<String> names = new HashSet<>();
-    for (Yaml source : sources) {
-      if (source instanceof Yaml.Mapping mapping) {
-        mapping.entries().stream().filter(entry -> names.add(entry.key())).forEach(entries::add);
-      } else {
-        findings.error(
-            source.position(),
-            "<< merges " + source.kind(),
-            "an alias of a mapping, as in <<: *common",
-            "");
-      }
+  /** What one of the values of a merge key brings in. */
+  private List<Yaml.Entry> merged(Yaml source) {
+    if (!(source instanceof Yaml.Mapping)) {
+      findings.error(
+          source.position(),
+          "<< merges " + source.kind(),
+          "an alias of a mapping, as in <<: *common",
+          "");
     }
-    return entries;
+    return source.entries();
   }
 
   private SourcePosition position(Optional<Mark> mark) {
     return SyntaxErrors.position(file, mark);
-  }
-
-  private static long sum(long a, long b) {
-    return Math.min(Long.MAX_VALUE / 4, a + b);
   }
 }

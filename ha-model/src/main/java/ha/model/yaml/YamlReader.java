@@ -1,5 +1,6 @@
 package ha.model.yaml;
 
+import ha.model.definition.Definitions;
 import ha.model.definition.SourcePosition;
 import ha.model.system.TextFile;
 import ha.model.system.TextFile.NotText;
@@ -53,51 +54,48 @@ public final class YamlReader {
    * @param fileLabel what findings and positions call the file
    */
   public ReadResult read(String fileLabel, String text) {
-    Findings findings = new Findings();
-    if (text.length() > LONGEST) {
-      tooLong(fileLabel, text.length(), findings);
-      return new ReadResult(Optional.empty(), findings.sorted());
-    }
-    return read(fileLabel, text, findings);
+    return text.length() > LONGEST
+        ? tooLong(fileLabel, text.length())
+        : definitions(fileLabel, text);
   }
 
   /** Reads a file's bytes. */
   public ReadResult read(String fileLabel, byte[] bytes) {
-    Findings findings = new Findings();
-    if (bytes.length > LONGEST) {
-      tooLong(fileLabel, bytes.length, findings);
-      return new ReadResult(Optional.empty(), findings.sorted());
-    }
+
     try {
-      return read(fileLabel, TextFile.read(bytes), findings);
+      return bytes.length > LONGEST
+          ? tooLong(fileLabel, bytes.length)
+          : definitions(fileLabel, TextFile.read(bytes));
     } catch (NotText e) {
       return new ReadResult(Optional.empty(), List.of(Finding.of(fileLabel, e)));
     }
   }
 
-  private static void tooLong(String file, int length, Findings findings) {
+  private static ReadResult tooLong(String file, int length) {
+    Findings findings = new Findings();
     findings.error(
         new SourcePosition(file, 1, 1),
         "the file has " + length + " characters",
         "at most " + LONGEST,
         "check that it is the right file");
+    return new ReadResult(Optional.empty(), findings.sorted());
   }
 
-  private ReadResult read(String file, String text, Findings findings) {
+  private ReadResult definitions(String file, String text) {
+    Findings findings = new Findings();
     Optional<Yaml> root =
-        YamlParser.parse(file, text, findings)
-            .map(new Misspelt(ResourceReader.WHOLE, findings)::mended);
+        YamlParser.parse(file, text, findings, DuplicateKeys.AN_ERROR)
+            .map(new MisspeltKeys(ResourceReader.WHOLE, findings)::mended);
     if (root.isEmpty()) {
       return new ReadResult(Optional.empty(), findings.sorted());
     }
-    Reading reading = new Reading(findings, cron, catalog, Names.of(root.get(), findings));
-    Optional<DefinitionsReader.Result> result = new DefinitionsReader(reading).read(root.get());
+    ReadContext context =
+        new ReadContext(findings, cron, catalog, new DefinedNames(root.get(), findings));
+    Optional<Definitions> result = DefinitionsReader.read(context, root.get());
     if (lenient) {
       findings.mildFromHere();
     }
-    result.ifPresent(read -> Checks.run(read, reading));
-    return new ReadResult(
-        findings.hasErrors() ? Optional.empty() : result.map(DefinitionsReader.Result::definitions),
-        findings.sorted());
+    result.ifPresent(read -> Checks.run(read, context));
+    return new ReadResult(findings.hasErrors() ? Optional.empty() : result, findings.sorted());
   }
 }

@@ -5,7 +5,6 @@ import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
-import ha.model.definition.AttributeSet;
 import ha.model.definition.ClusterSettings;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Location;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 
 /**
  * Writes definitions as the operator's YAML, shortest spelling first. Reading the result gives
@@ -31,12 +29,10 @@ import java.util.function.UnaryOperator;
 public final class YamlWriter {
   private final Definitions definitions;
   private final Wishes wishes;
-  private final WrittenIds ids;
 
   private YamlWriter(Definitions definitions) {
     this.definitions = definitions;
     this.wishes = Wishes.of(definitions);
-    this.ids = WrittenIds.of(definitions);
   }
 
   /** The file that says {@code definitions}. */
@@ -45,61 +41,47 @@ public final class YamlWriter {
   }
 
   private Map<String, Object> root() {
-    Map<String, Object> root = new LinkedHashMap<>();
-    root.put("cluster", cluster());
+    List<FencingLevel> levels = definitions.fencingTopology();
     int own = levelsOfNodes();
-    root.put("nodes", nodes(definitions.fencingTopology().subList(0, own)));
-    List<FencingLevel> rest = definitions.fencingTopology();
-    add(root, "fence-devices", devices());
-    add(root, "fence-topology", rest.subList(own, rest.size()).stream().map(this::level).toList());
-    add(root, "templates", ResourceWriter.templates(definitions.resources().values()));
-    add(root, "resources", resources());
-    List<Constraint> all = definitions.constraints();
-    add(
-        root,
-        "constraints",
-        new ConstraintWriter(ids.targets(), ids.ambiguous())
-            .all(all.subList(wishes.count(), all.size())));
+    List<Constraint> constraints = definitions.constraints();
     Map<String, Object> defaults = new LinkedHashMap<>();
-    if (!definitions.resourceDefaults().isEmpty()) {
-      defaults.put(
-          "resources",
-          defaults(definitions.resourceDefaults(), DefinitionsReader.RESOURCE_DEFAULTS));
-    }
-    if (!definitions.operationDefaults().isEmpty()) {
-      defaults.put(
-          "operations",
-          defaults(definitions.operationDefaults(), DefinitionsReader.OPERATION_DEFAULTS));
-    }
-    add(root, "defaults", defaults);
+    SetWriter.values(
+        defaults, "resources", definitions.resourceDefaults(), DefinitionsReader.RESOURCE_DEFAULTS);
+    SetWriter.values(
+        defaults,
+        "operations",
+        definitions.operationDefaults(),
+        DefinitionsReader.OPERATION_DEFAULTS);
     Map<String, Object> tags = new TreeMap<>();
     definitions
         .tags()
         .forEach((tag, of) -> tags.put(tag, of.stream().map(ResourceId::value).toList()));
-    add(root, "tags", tags);
-    Written access = new Written("access");
+    MappingWriter access = new MappingWriter("access");
     definitions.access().forEach((role, who) -> access.put(Spelling.of(role), who));
-    add(root, "access", access.map());
-    add(root, "alerts", AlertWriter.all(definitions.alerts()));
-    return root;
-  }
-
-  private static void add(Map<String, Object> root, String key, Map<String, Object> section) {
-    if (!section.isEmpty()) {
-      root.put(key, section);
-    }
-  }
-
-  private static void add(Map<String, Object> root, String key, List<Object> section) {
-    if (!section.isEmpty()) {
-      root.put(key, section);
-    }
+    Map<String, Object> alerts = new LinkedHashMap<>();
+    definitions.alerts().forEach((name, alert) -> alerts.put(name, AlertWriter.alert(alert)));
+    return new MappingWriter("file")
+        .put("cluster", cluster())
+        .put("nodes", nodes(levels.subList(0, own)))
+        .put("fence-devices", devices(), Map.of())
+        .put("fence-topology", levels.stream().skip(own).map(this::level).toList())
+        .put("templates", ResourceWriter.templates(definitions.primitives()), Map.of())
+        .put("resources", resources(), Map.of())
+        .put(
+            "constraints",
+            new ConstraintWriter(definitions)
+                .all(constraints.subList(wishes.count(), constraints.size())))
+        .put("defaults", defaults, Map.of())
+        .put("tags", tags, Map.of())
+        .put("access", access.map(), Map.of())
+        .put("alerts", alerts, Map.of())
+        .map();
   }
 
   private Map<String, Object> cluster() {
     ClusterSettings settings = definitions.cluster();
     Optional<DetectionBounds> bounds = settings.bounds().filter(DetectionBounds::written);
-    Written written = new Written("cluster").put("name", settings.name());
+    MappingWriter written = new MappingWriter("cluster").put("name", settings.name());
     if (!settings.range().equals(DetectionBounds.USUAL)) {
       // Even the usual one: who names it has it fixed.
       written.map().put("detection", Durations.text(settings.detection()));
@@ -154,7 +136,7 @@ public final class YamlWriter {
               .map(level -> devices(level.devices()))
               .toList();
       Map<String, Object> map =
-          new Written("node")
+          new MappingWriter("node")
               .put("kind", node.kind())
               .put("links", node.links())
               .put("fence", fence)
@@ -190,7 +172,7 @@ public final class YamlWriter {
   }
 
   private Object level(FencingLevel level) {
-    Written written = new Written("fencing level");
+    MappingWriter written = new MappingWriter("fencing level");
     switch (level.target()) {
       case Target.Node node -> written.put("node", node.name());
       case Target.Pattern pattern -> written.put("nodes-matching", pattern.expression());
@@ -205,26 +187,14 @@ public final class YamlWriter {
     for (ResourceDefinition resource : definitions.resources().values()) {
       ResourceId name = ResourceWriter.name(resource);
       Map<String, Object> map = ResourceWriter.resource(resource);
-      wishes.of(name).forEach((key, nodes) -> map.put(key, nodes));
+      map.putAll(wishes.byResource().getOrDefault(name, Map.of()));
       resources.put(name.value(), map);
     }
     return resources;
   }
 
-  /** A mapping where reading it adds nothing, else the list of sets. */
-  private static Object defaults(List<AttributeSet> sets, String id) {
-    Optional<AttributeSet> plain =
-        SetWriter.plain(sets, id, Score.ZERO).filter(set -> sets.size() == 1);
-    return plain.isPresent()
-        ? plain.get().values()
-        : SetWriter.listed(sets, id, UnaryOperator.identity());
-  }
-
   /** The locations, from the first constraint on, that stand at their resources. */
   private record Wishes(int count, Map<ResourceId, Map<String, Map<String, Object>>> byResource) {
-    Map<String, Map<String, Object>> of(ResourceId resource) {
-      return byResource.getOrDefault(resource, Map.of());
-    }
 
     static Wishes of(Definitions definitions) {
       List<ResourceId> order =

@@ -1,5 +1,7 @@
 package ha.model.yaml;
 
+import static ha.model.yaml.ConstraintReader.START;
+
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.definition.Constraint;
@@ -27,12 +29,12 @@ import java.util.function.Predicate;
  * What a resource must come after, and with whom it must run: by groups and by constraints that
  * hold without exception, directly or through other resources.
  */
-final class Ties {
+final class ConstraintGraph {
   /** From each moment to those that are over by then. */
-  private final Cycles<Moment> earlier = new Cycles<>();
+  private final Digraph<ActionTime> earlier = new Digraph<>();
 
   /** From each resource to those that are where it is. */
-  private final Cycles<Reference> company = new Cycles<>();
+  private final Digraph<Reference> company = new Digraph<>();
 
   private final Map<ResourceId, ResourceId> wholes = new HashMap<>();
   private final Map<ResourceId, ResourceId> copied = new HashMap<>();
@@ -45,7 +47,7 @@ final class Ties {
 
   private int sets;
 
-  Ties(Definitions definitions) {
+  ConstraintGraph(Definitions definitions) {
     definitions.resources().values().forEach(this::resource);
     several = definitions.collectiveNames();
     several.forEach((name, members) -> {
@@ -57,7 +59,7 @@ final class Ties {
   }
 
   private void resource(ResourceDefinition resource) {
-    Moment.order(resource, (before, after) -> earlier.edge(after, before));
+    ActionTime.order(resource, (before, after) -> earlier.edge(after, before));
     ResourceDefinition one = resource;
     if (resource instanceof Clone clone) {
       one = clone.child();
@@ -89,7 +91,7 @@ final class Ties {
   }
 
   /** The last thing of a kind that is certain to be over by then. */
-  Optional<Moment> before(Moment moment, Predicate<Moment> wanted) {
+  Optional<ActionTime> before(ActionTime moment, Predicate<ActionTime> wanted) {
     return earlier.nearest(moment, wanted);
   }
 
@@ -123,12 +125,12 @@ final class Ties {
     }
   }
 
-  private Moment begin(ResourceId resource, String action) {
-    return Moment.begin(copied.getOrDefault(resource, resource), action);
+  ActionTime begin(ResourceId resource, String action) {
+    return ActionTime.begin(copied.getOrDefault(resource, resource), action);
   }
 
-  private Moment end(ResourceId resource, String action) {
-    return Moment.end(copied.getOrDefault(resource, resource), action);
+  ActionTime end(ResourceId resource, String action) {
+    return ActionTime.end(copied.getOrDefault(resource, resource), action);
   }
 
   private void constraint(Constraint constraint) {
@@ -155,9 +157,9 @@ final class Ties {
   }
 
   private void order(List<ResourceSet> inOrder) {
-    Optional<Moment> last = Optional.empty();
+    Optional<ActionTime> last = Optional.empty();
     for (ResourceSet set : inOrder) {
-      String action = set.action().orElse(ConstraintReader.START);
+      String action = set.action().orElse(START);
       ResourceId name = nameless();
       around(name, set.members(), action);
       for (int i = 1; set.sequential() && i < set.members().size(); i++) {

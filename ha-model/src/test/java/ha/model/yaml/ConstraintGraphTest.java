@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ways to tie a machine to its file system, and that to its volume. */
-final class TiesTest {
+final class ConstraintGraphTest {
   private static final String RESOURCES =
       """
       cluster: {name: two}

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param index where it stands in the text that was searched
  */
-record LookAlike(char character, int index) {
+record ConfusableCharacter(char character, int index) {
   private static final String DASHES = "\u2010\u2011\u2012\u2013\u2014\u2212";
   private static final String SPACES = "\u00A0\u2007\u202F";
   private static final String QUOTES = "\u201C\u201D\u201E\u2018\u2019\u201A\u00AB\u00BB";
@@ -18,24 +18,24 @@ record LookAlike(char character, int index) {
   private static final String BEFORE_VALUES = ":,[{-";
 
   /** The first one in an unquoted key or value that was probably meant as another character. */
-  static Optional<LookAlike> in(String text, boolean key) {
+  static Optional<ConfusableCharacter> in(String text, boolean key) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       boolean begins = i == 0 || text.charAt(i - 1) == ':';
       if (isOne(c) && (begins || (key && QUOTES.indexOf(c) < 0))) {
-        return Optional.of(new LookAlike(c, i));
+        return Optional.of(new ConfusableCharacter(c, i));
       }
     }
     return Optional.empty();
   }
 
   /** The first one in a line of a file that stands where a key or value begins. */
-  static Optional<LookAlike> inLine(String line) {
+  static Optional<ConfusableCharacter> inLine(String line) {
     char before = ':';
     for (int i = 0; i < line.length() && line.charAt(i) != '#'; i++) {
       char c = line.charAt(i);
       if (isOne(c) && BEFORE_VALUES.indexOf(before) >= 0) {
-        return Optional.of(new LookAlike(c, i));
+        return Optional.of(new ConfusableCharacter(c, i));
       }
       before = c == ' ' ? before : c;
     }

@@ -1,5 +1,6 @@
 package ha.model.yaml;
 
+import ha.model.definition.SourcePosition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,15 +16,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /** A directed graph that can name its cycles, and find what a vertex leads to. */
-final class Cycles<T> {
+final class Digraph<T> {
   private final Map<T, List<T>> edges = new LinkedHashMap<>();
 
   /** An edge that is written somewhere. */
-  interface Edge<T> {
-    T from();
-
-    T to();
-  }
+  record Edge<T>(T from, T to, SourcePosition position) {}
 
   void edge(T from, T to) {
     edges.computeIfAbsent(from, key -> new ArrayList<>(2)).add(to);
@@ -33,27 +30,27 @@ final class Cycles<T> {
    * Adds edges one by one. Those that close a cycle are left out and told of, with a shortest way
    * from their end back to their beginning, both included.
    */
-  <E extends Edge<T>> void add(List<E> more, BiConsumer<List<T>, E> closing) {
-    Cycles<T> all = new Cycles<>();
+  void add(List<Edge<T>> more, BiConsumer<List<T>, Edge<T>> closing) {
+    Digraph<T> all = new Digraph<>();
     edges.forEach((from, targets) -> targets.forEach(to -> all.edge(from, to)));
     more.forEach(edge -> all.edge(edge.from(), edge.to()));
     Set<T> inCycles = all.notBefore();
     if (inCycles.isEmpty()) {
       return; // Nearly always, and all that follows takes its time.
     }
-    Cycles<T> reversed = new Cycles<>();
+    Digraph<T> reversed = new Digraph<>();
     all.edges.forEach((from, targets) -> targets.forEach(to -> reversed.edge(to, from)));
     inCycles.retainAll(reversed.notBefore());
-    Cycles<T> searched = new Cycles<>();
+    Digraph<T> searched = new Digraph<>();
     edges.forEach((from, targets) -> {
       if (inCycles.contains(from)) {
         targets.stream().filter(inCycles::contains).forEach(to -> searched.edge(from, to));
       }
     });
-    for (E edge : more) {
+    for (Edge<T> edge : more) {
       if (inCycles.contains(edge.from()) && inCycles.contains(edge.to())) {
         searched
-            .path(edge.to(), edge.from())
+            .path(edge.to(), edge.from()::equals)
             .ifPresentOrElse(
                 path -> closing.accept(path, edge), () -> searched.edge(edge.from(), edge.to()));
       }
@@ -77,57 +74,34 @@ final class Cycles<T> {
     return new HashSet<>(incoming.keySet());
   }
 
-  private Optional<List<T>> path(T from, T to) {
-    Map<T, T> cameFrom = new LinkedHashMap<>();
-    List<T> frontier = List.of(from);
-    Set<T> seen = new HashSet<>(frontier);
-    while (!frontier.isEmpty()) {
-      List<T> next = new ArrayList<>();
-      for (T vertex : frontier) {
-        if (vertex.equals(to)) {
-          return Optional.of(back(cameFrom, from, to));
+  /** A shortest way to one that is wanted, both ends included; it may be the vertex itself. */
+  private Optional<List<T>> path(T from, Predicate<T> wanted) {
+    Map<T, T> cameFrom = new HashMap<>(Map.of(from, from));
+    Deque<T> open = new ArrayDeque<>(List.of(from));
+    while (!open.isEmpty()) {
+      T vertex = open.remove();
+      if (wanted.test(vertex)) {
+        List<T> back = new ArrayList<>(List.of(vertex));
+        while (!back.getLast().equals(from)) {
+          back.add(cameFrom.get(back.getLast()));
         }
-        for (T target : after(vertex)) {
-          if (seen.add(target)) {
-            cameFrom.put(target, vertex);
-            next.add(target);
-          }
+        return Optional.of(back.reversed());
+      }
+      for (T next : after(vertex)) {
+        if (cameFrom.putIfAbsent(next, vertex) == null) {
+          open.add(next);
         }
       }
-      frontier = next;
     }
     return Optional.empty();
   }
 
   /** The nearest that is wanted of those to which there is a way, the vertex itself included. */
   Optional<T> nearest(T from, Predicate<T> wanted) {
-    Set<T> seen = new HashSet<>(List.of(from));
-    Deque<T> open = new ArrayDeque<>(seen);
-    while (!open.isEmpty()) {
-      T vertex = open.remove();
-      if (wanted.test(vertex)) {
-        return Optional.of(vertex);
-      }
-      after(vertex).stream().filter(seen::add).forEach(open::add);
-    }
-    return Optional.empty();
+    return path(from, wanted).map(List::getLast);
   }
 
   private Collection<T> after(T vertex) {
     return edges.getOrDefault(vertex, List.of());
-  }
-
-  private static <T> List<T> back(Map<T, T> cameFrom, T from, T to) {
-    List<T> path = new ArrayList<>(List.of(to));
-    T vertex = to;
-    while (!vertex.equals(from)) {
-      T before = cameFrom.get(vertex);
-      if (before == null) {
-        throw new IllegalStateException("no way back from " + vertex);
-      }
-      vertex = before;
-      path.add(vertex);
-    }
-    return path.reversed();
   }
 }

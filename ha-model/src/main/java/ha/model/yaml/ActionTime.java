@@ -1,5 +1,7 @@
 package ha.model.yaml;
 
+import static ha.model.yaml.ConstraintReader.START;
+
 import ha.model.ResourceId;
 import ha.model.definition.Constraint;
 import ha.model.definition.ResourceDefinition;
@@ -13,28 +15,28 @@ import java.util.function.BiConsumer;
  * Begin or end of an action; a group's action begins before and ends after its members'. A clone
  * goes by the name of what it copies.
  */
-record Moment(ResourceId resource, String action, boolean end) {
-  static Moment begin(ResourceId resource, String action) {
-    return new Moment(resource, action, false);
+record ActionTime(ResourceId resource, String action, boolean end) {
+  static ActionTime begin(ResourceId resource, String action) {
+    return new ActionTime(resource, action, false);
   }
 
-  static Moment end(ResourceId resource, String action) {
-    return new Moment(resource, action, true);
+  static ActionTime end(ResourceId resource, String action) {
+    return new ActionTime(resource, action, true);
   }
 
   /** Tells of each moment of the resource, and of all in it, which one comes after it. */
-  static void order(ResourceDefinition resource, BiConsumer<Moment, Moment> then) {
+  static void order(ResourceDefinition resource, BiConsumer<ActionTime, ActionTime> then) {
     switch (resource) {
       case Clone clone -> order(clone.child(), then);
       case Group group -> {
         actions(group.id(), then);
-        Moment last = begin(group.id(), ConstraintReader.START);
+        ActionTime last = begin(group.id(), START);
         for (Primitive member : group.members()) {
           actions(member.id(), then);
-          then.accept(last, begin(member.id(), ConstraintReader.START));
-          last = end(member.id(), ConstraintReader.START);
+          then.accept(last, begin(member.id(), START));
+          last = end(member.id(), START);
         }
-        then.accept(last, end(group.id(), ConstraintReader.START));
+        then.accept(last, end(group.id(), START));
       }
       case Primitive primitive -> actions(primitive.id(), then);
       case Bundle bundle -> {
@@ -45,11 +47,11 @@ record Moment(ResourceId resource, String action, boolean end) {
   }
 
   /** Every action ends after it began; promotion follows the start, stopping the demotion. */
-  private static void actions(ResourceId resource, BiConsumer<Moment, Moment> then) {
+  private static void actions(ResourceId resource, BiConsumer<ActionTime, ActionTime> then) {
     for (String action : Constraint.ACTIONS) {
       then.accept(begin(resource, action), end(resource, action));
     }
-    then.accept(end(resource, ConstraintReader.START), begin(resource, "promote"));
+    then.accept(end(resource, START), begin(resource, "promote"));
     then.accept(end(resource, "demote"), begin(resource, "stop"));
   }
 }
