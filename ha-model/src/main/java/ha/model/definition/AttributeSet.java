@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Named values that hold when their rule does. Of several sets that name the same key, the one with
@@ -25,6 +26,18 @@ public record AttributeSet(
   /** A set that always holds. */
   public static AttributeSet always(String id, SortedMap<String, String> values) {
     return new AttributeSet(id, Score.ZERO, Optional.empty(), values);
+  }
+
+  /** A set of one value that always holds. */
+  public static AttributeSet of(String id, Score priority, String name, String value) {
+    return new AttributeSet(id, priority, Optional.empty(), new TreeMap<>(Map.of(name, value)));
+  }
+
+  /** The same with other values. */
+  public AttributeSet changed(Consumer<SortedMap<String, String>> change) {
+    SortedMap<String, String> changed = new TreeMap<>(values);
+    change.accept(changed);
+    return new AttributeSet(id, priority, rule, changed);
   }
 
   /** The values of those sets that hold whatever any rule says. */

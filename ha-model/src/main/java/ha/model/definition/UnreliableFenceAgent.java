@@ -1,7 +1,5 @@
 package ha.model.definition;
 
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -24,42 +22,6 @@ public record UnreliableFenceAgent(Use use, String why, String instead) {
   private static final String SWITCH =
       "take a device that switches the node's power off; where there is none, somebody has to say:"
           + " hactl fence confirm NODE";
-  private static final UnreliableFenceAgent OPENSTACK =
-      new UnreliableFenceAgent(
-          Use.BESIDE_OTHERS,
-          "tells OpenStack that the node is down, and switches nothing",
-          "name it at one level with a device that switches the node's power off");
-
-  private static final List<Map.Entry<String, UnreliableFenceAgent>> KNOWN =
-      List.of(
-          Map.entry("fence_ack_manual", nothing("asks a person, and can be asked nothing", SWITCH)),
-          Map.entry("fence_compute", OPENSTACK),
-          Map.entry(
-              "fence_crosslink", nothing("takes a node that answers no pings for off", SWITCH)),
-          Map.entry(
-              "fence_dummy",
-              new UnreliableFenceAgent(Use.TESTS, "switches nothing; it is for tests", SWITCH)),
-          Map.entry("fence_evacuate", OPENSTACK),
-          Map.entry(
-              "fence_heuristics_ping",
-              nothing(
-                  "only pings, and switches nothing",
-                  "remove it; a witness, or preference at a node, decides who survives")),
-          Map.entry(
-              "fence_legacy",
-              nothing(
-                  "cannot read whether a node is on",
-                  "take the built-in agent ipmi, or the fence agent for that device")),
-          Map.entry("fence_rcd_serial", nothing("can only press the reset button", SWITCH)),
-          Map.entry(
-              "fence_sbd",
-              nothing(
-                  "reads back the message that it wrote, also where no node reads the disk",
-                  "take the built-in agent disk, which knows who reads it: hactl fence disk create"
-                      + " DEVICE --node NAMES")),
-          Map.entry(
-              "fence_watchdog",
-              nothing("does nothing by itself", "take the built-in agent watchdog, or disk")));
 
   private static UnreliableFenceAgent nothing(String why, String instead) {
     return new UnreliableFenceAgent(Use.NOTHING, why, instead);
@@ -67,10 +29,35 @@ public record UnreliableFenceAgent(Use use, String why, String instead) {
 
   /** What speaks against an agent; empty for all that switch, and read what came of it. */
   public static Optional<UnreliableFenceAgent> of(String agent) {
-    return KNOWN.stream()
-        .filter(known -> known.getKey().equals(agent))
-        .findFirst()
-        .map(Map.Entry::getValue);
+    return Optional.ofNullable(
+        switch (agent) {
+          case "fence_ack_manual" -> nothing("asks a person, and can be asked nothing", SWITCH);
+          case "fence_compute", "fence_evacuate" ->
+              new UnreliableFenceAgent(
+                  Use.BESIDE_OTHERS,
+                  "tells OpenStack that the node is down, and switches nothing",
+                  "name it at one level with a device that switches the node's power off");
+          case "fence_crosslink" -> nothing("takes a node that answers no pings for off", SWITCH);
+          case "fence_dummy" ->
+              new UnreliableFenceAgent(Use.TESTS, "switches nothing; it is for tests", SWITCH);
+          case "fence_heuristics_ping" ->
+              nothing(
+                  "only pings, and switches nothing",
+                  "remove it; a witness, or preference at a node, decides who survives");
+          case "fence_legacy" ->
+              nothing(
+                  "cannot read whether a node is on",
+                  "take the built-in agent ipmi, or the fence agent for that device");
+          case "fence_rcd_serial" -> nothing("can only press the reset button", SWITCH);
+          case "fence_sbd" ->
+              nothing(
+                  "reads back the message that it wrote, also where no node reads the disk",
+                  "take the built-in agent disk, which knows who reads it: hactl fence disk create"
+                      + " DEVICE --node NAMES");
+          case "fence_watchdog" ->
+              nothing("does nothing by itself", "take the built-in agent watchdog, or disk");
+          default -> null;
+        });
   }
 
   /** The same, only for agents that are of no use to anybody. */

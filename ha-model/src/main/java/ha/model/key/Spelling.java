@@ -24,10 +24,13 @@ public final class Spelling {
 
   /** The constant that {@code word} spells, which is known to be one. */
   public static <E extends Enum<E>> E constant(Class<E> type, String word) {
-    return Arrays.stream(type.getEnumConstants())
-        .filter(one -> of(one).equals(word))
-        .findFirst()
+    return find(type, word)
         .orElseThrow(() -> new IllegalArgumentException(type + " has no '" + word + "'"));
+  }
+
+  /** The constant that {@code word} spells, if any. */
+  public static <E extends Enum<E>> Optional<E> find(Class<E> type, String word) {
+    return Arrays.stream(type.getEnumConstants()).filter(one -> of(one).equals(word)).findFirst();
   }
 
   /**

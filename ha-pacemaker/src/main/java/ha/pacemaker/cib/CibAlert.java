@@ -40,7 +40,7 @@ public record CibAlert(
     List<CibAlert> all = new ArrayList<>();
     for (XmlElement configuration : cib.all("configuration")) {
       CibReferences references = new CibReferences();
-      index(configuration, references);
+      configuration.walk(references::add);
       CibSets sets =
           new CibSets(
               references, new CibRules(references, new CibDates(zone)), UnaryOperator.identity());
@@ -52,11 +52,6 @@ public record CibAlert(
       }
     }
     return all;
-  }
-
-  private static void index(XmlElement element, CibReferences references) {
-    references.add(element);
-    element.children().forEach(child -> index(child, references));
   }
 
   private static CibAlert one(String id, XmlElement alert, XmlElement to, CibSets sets) {

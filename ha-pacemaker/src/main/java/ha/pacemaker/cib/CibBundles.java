@@ -10,16 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads bundles. */
-final class CibBundles {
+record CibBundles(CibResources resources, CibSets sets) {
   private static final List<String> RUNTIMES = List.of("docker", "podman", "rkt");
-
-  private final CibResources resources;
-  private final CibSets sets;
-
-  CibBundles(CibResources resources, CibSets sets) {
-    this.resources = resources;
-    this.sets = sets;
-  }
 
   /** The bundle; none where it has no container, or no way to reach what shall run in these. */
   Optional<Bundle> bundle(XmlElement e) {
@@ -27,9 +19,8 @@ final class CibBundles {
         e.children().stream().filter(c -> RUNTIMES.contains(c.name())).findFirst();
     Optional<XmlElement> child = e.first("primitive");
     Optional<Network> network = e.first("network").map(CibBundles::network);
-    boolean reachable =
-        network.map(n -> n.rangeStart().isPresent() || n.controlPort().isPresent()).orElse(false);
-    if (runtime.isEmpty() || (child.isPresent() && !reachable)) {
+    if (runtime.isEmpty()
+        || (child.isPresent() && network.filter(Network::canBeReached).isEmpty())) {
       return Optional.empty();
     }
     return Optional.of(
@@ -39,7 +30,7 @@ final class CibBundles {
             network,
             e.inside("storage").stream().map(CibBundles::mount).toList(),
             child.map(resources::primitive),
-            sets.read(e, "meta_attributes", CibOptionNames::resource),
+            sets.options(e),
             e.position()));
   }
 

@@ -8,6 +8,7 @@ import ha.model.definition.Constraint.LossPolicy;
 import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.Reference;
 import ha.model.definition.Constraint.ResourceSet;
+import ha.model.key.Spelling;
 import ha.policy.facts.OperationOptions;
 import ha.policy.options.OptionValues;
 import java.util.ArrayList;
@@ -44,6 +45,20 @@ final class CibConstraints {
     return constraints;
   }
 
+  private static Optional<Boolean> flag(XmlElement e, String attribute) {
+    return e.attribute(attribute).map(text -> OptionValues.flag(text, true));
+  }
+
+  private Reference reference(XmlElement e, String side) {
+    return new Reference(
+        parts.meant(e.required(side)), role(e, side + "-role"), number(e, side + "-instance"));
+  }
+
+  private ActionReference action(XmlElement e, String side, String action) {
+    return new ActionReference(
+        parts.meant(e.required(side)), action, number(e, side + "-instance"));
+  }
+
   private static Optional<Role> role(XmlElement e, String attribute) {
     return e.attribute(attribute).flatMap(OperationOptions::role);
   }
@@ -63,23 +78,15 @@ final class CibConstraints {
     Score score = betweenCollections(e) ? Score.ZERO : CibSets.score(e.attribute("score", "0"));
     if (!e.all("resource_set").isEmpty()) {
       return new Constraint.ColocationSets(
-          e.id(),
-          score,
-          whole(e),
-          e.attribute("influence").map(text -> OptionValues.flag(text, true)),
-          e.position());
+          e.id(), score, whole(e), flag(e, "influence"), e.position());
     }
     return new Constraint.Colocation(
         e.id(),
-        new Reference(
-            parts.meant(e.required("rsc")), role(e, "rsc-role"), number(e, "rsc-instance")),
-        new Reference(
-            parts.meant(e.required("with-rsc")),
-            role(e, "with-rsc-role"),
-            number(e, "with-rsc-instance")),
+        reference(e, "rsc"),
+        reference(e, "with-rsc"),
         score,
         e.attribute("node-attribute", ""),
-        e.attribute("influence").map(text -> OptionValues.flag(text, true)),
+        flag(e, "influence"),
         e.position());
   }
 
@@ -89,23 +96,18 @@ final class CibConstraints {
 
   private Constraint order(XmlElement e) {
     OrderingKind kind = kind(e);
-    Optional<Boolean> symmetrical =
-        e.attribute("symmetrical").map(text -> OptionValues.flag(text, true));
+    Optional<Boolean> symmetrical = flag(e, "symmetrical");
     if (!e.all("resource_set").isEmpty()) {
       return new Constraint.OrderSets(e.id(), kind, symmetrical, whole(e), e.position());
     }
     String firstAction = e.attribute("first-action", "start");
     return new Constraint.Order(
         e.id(),
-        new ActionReference(
-            parts.meant(e.required("first")), firstAction, number(e, "first-instance")),
-        new ActionReference(
-            parts.meant(e.required("then")),
-            e.attribute("then-action", firstAction),
-            number(e, "then-instance")),
+        action(e, "first", firstAction),
+        action(e, "then", e.attribute("then-action", firstAction)),
         kind,
         symmetrical,
-        e.attribute("require-all").map(text -> OptionValues.flag(text, true)),
+        flag(e, "require-all"),
         e.position());
   }
 
@@ -117,12 +119,8 @@ final class CibConstraints {
 
   private static Optional<OrderingKind> named(XmlElement e) {
     return e.attribute("kind")
-        .map(text ->
-            switch (text.toLowerCase(Locale.ROOT)) {
-              case "optional" -> OrderingKind.OPTIONAL;
-              case "serialize" -> OrderingKind.SERIALIZE;
-              default -> OrderingKind.MANDATORY;
-            });
+        .map(text -> text.toLowerCase(Locale.ROOT))
+        .map(text -> Spelling.find(OrderingKind.class, text).orElse(OrderingKind.MANDATORY));
   }
 
   /** Those before one that names part of a clone. */
@@ -165,13 +163,8 @@ final class CibConstraints {
                     Optional.empty(),
                     false)));
     boolean promoted = sets.stream().anyMatch(set -> set.role().equals(Optional.of(Role.PROMOTED)));
-    LossPolicy policy =
-        switch (e.attribute("loss-policy", promoted ? "demote" : "stop")) {
-          case "demote" -> LossPolicy.DEMOTE;
-          case "fence" -> LossPolicy.FENCE;
-          case "freeze" -> LossPolicy.FREEZE;
-          default -> LossPolicy.STOP;
-        };
+    String written = e.attribute("loss-policy", promoted ? "demote" : "stop");
+    LossPolicy policy = Spelling.find(LossPolicy.class, written).orElse(LossPolicy.STOP);
     return new Constraint.Ticket(e.id(), e.required("ticket"), sets, policy, e.position());
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * A CIB with everything that moving over from Pacemaker needs to know of it.
@@ -55,14 +56,9 @@ public record CibDocument(
   }
 
   private static SortedSet<String> templates(XmlElement root) {
-    SortedSet<String> names = new TreeSet<>();
-    for (XmlElement configuration : root.all("configuration")) {
-      for (XmlElement resource : configuration.inside("resources")) {
-        if (resource.name().equals("template")) {
-          names.add(resource.id());
-        }
-      }
-    }
-    return names;
+    return root.configured("resources").stream()
+        .filter(resource -> resource.name().equals("template"))
+        .map(XmlElement::id)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 }

@@ -4,6 +4,7 @@ import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,58 +17,44 @@ import java.util.Set;
  */
 final class CibLeftovers {
   /** Attributes that are read, by element. */
-  private static final Map<String, Set<String>> READ =
-      Map.ofEntries(
-          Map.entry("configuration", Set.of()),
-          Map.entry("crm_config", Set.of()),
-          Map.entry("cluster_property_set", Set.of("score", "id-ref")),
-          Map.entry("nvpair", Set.of("name", "value", "id-ref")),
-          Map.entry("attributes", Set.of()),
-          Map.entry("rule", rule()),
-          Map.entry(
-              "expression", Set.of("attribute", "operation", "value", "type", "value-source")),
-          Map.entry("date_expression", Set.of("operation", "start", "end")),
-          Map.entry("date_spec", calendar()),
-          Map.entry("duration", calendar()),
-          Map.entry("rsc_expression", Set.of("class", "provider", "type")),
-          Map.entry("op_expression", Set.of("name", "interval")),
-          Map.entry("nodes", Set.of()),
-          Map.entry("node", Set.of("uname", "type")),
-          Map.entry("instance_attributes", Set.of("score", "id-ref")),
-          Map.entry("meta_attributes", Set.of("score", "id-ref")),
-          Map.entry("utilization", Set.of("score", "id-ref")),
-          Map.entry("resources", Set.of()),
-          Map.entry("template", Set.of("class", "provider", "type")),
-          Map.entry("primitive", Set.of("class", "provider", "type", "template")),
-          Map.entry("group", Set.of()),
-          Map.entry("clone", Set.of()),
-          Map.entry("master", Set.of()),
-          Map.entry("bundle", Set.of()),
-          Map.entry("docker", container()),
-          Map.entry("podman", container()),
-          Map.entry("rkt", container()),
-          Map.entry("network", network()),
-          Map.entry("port-mapping", Set.of("port", "range", "internal-port")),
-          Map.entry("storage", Set.of()),
-          Map.entry(
-              "storage-mapping", Set.of("source-dir", "source-dir-root", "target-dir", "options")),
-          Map.entry("operations", Set.of("id-ref")),
-          Map.entry("op", Set.of()),
-          Map.entry("constraints", Set.of()),
-          Map.entry("rsc_location", location()),
-          Map.entry("rsc_colocation", colocation()),
-          Map.entry("rsc_order", order()),
-          Map.entry("rsc_ticket", Set.of("rsc", "rsc-role", "ticket", "loss-policy")),
-          Map.entry("resource_set", set()),
-          Map.entry("resource_ref", Set.of()),
-          Map.entry("lifetime", Set.of()),
-          Map.entry("rsc_defaults", Set.of()),
-          Map.entry("op_defaults", Set.of()),
-          Map.entry("fencing-topology", Set.of()),
-          Map.entry("fencing-level", level()),
-          Map.entry("tags", Set.of()),
-          Map.entry("tag", Set.of()),
-          Map.entry("obj_ref", Set.of()));
+  private static final Map<String, Set<String>> READ = new HashMap<>();
+
+  static {
+    read("configuration crm_config attributes nodes resources group clone master bundle", "");
+    read("storage op constraints resource_ref lifetime rsc_defaults op_defaults", "");
+    read("fencing-topology tags tag obj_ref", "");
+    read("cluster_property_set instance_attributes meta_attributes utilization", "score id-ref");
+    read("nvpair", "name value id-ref");
+    read("rule", "score score-attribute boolean-op role id-ref");
+    read("expression", "attribute operation value type value-source");
+    read("date_expression", "operation start end");
+    read(
+        "date_spec duration",
+        "seconds minutes hours days monthdays weekdays yeardays months weeks years weekyears moon");
+    read("rsc_expression template", "class provider type");
+    read("op_expression", "name interval");
+    read("node", "uname type");
+    read("primitive", "class provider type template");
+    read(
+        "docker podman rkt",
+        "image replicas replicas-per-host promoted-max masters network options run-command");
+    read("network", "ip-range-start host-netmask host-interface control-port add-host");
+    read("port-mapping", "port range internal-port");
+    read("storage-mapping", "source-dir source-dir-root target-dir options");
+    read("operations", "id-ref");
+    read("rsc_location", "rsc rsc-pattern role resource-discovery node score");
+    read(
+        "rsc_colocation",
+        "rsc with-rsc rsc-role with-rsc-role rsc-instance with-rsc-instance score node-attribute"
+            + " influence");
+    read(
+        "rsc_order",
+        "first then first-action then-action first-instance then-instance kind score symmetrical"
+            + " require-all");
+    read("rsc_ticket", "rsc rsc-role ticket loss-policy");
+    read("resource_set", "id-ref sequential require-all ordering action role score kind");
+    read("fencing-level", "index devices target target-pattern target-attribute target-value");
+  }
 
   private final List<Leftover> found = new ArrayList<>();
   private final Set<ResourceId> resources = new HashSet<>();
@@ -80,81 +67,14 @@ final class CibLeftovers {
     }
   }
 
-  private static Set<String> rule() {
-    return Set.of("score", "score-attribute", "boolean-op", "role", "id-ref");
+  private static void read(String elements, String attributes) {
+    for (String element : elements.split(" ")) {
+      READ.put(element, Set.of(attributes.split(" ")));
+    }
   }
 
-  private static Set<String> calendar() {
-    return Set.of(
-        "seconds",
-        "minutes",
-        "hours",
-        "days",
-        "monthdays",
-        "weekdays",
-        "yeardays",
-        "months",
-        "weeks",
-        "years",
-        "weekyears",
-        "moon");
-  }
-
-  private static Set<String> container() {
-    return Set.of(
-        "image",
-        "replicas",
-        "replicas-per-host",
-        "promoted-max",
-        "masters",
-        "network",
-        "options",
-        "run-command");
-  }
-
-  private static Set<String> network() {
-    return Set.of("ip-range-start", "host-netmask", "host-interface", "control-port", "add-host");
-  }
-
-  private static Set<String> location() {
-    return Set.of("rsc", "rsc-pattern", "role", "resource-discovery", "node", "score");
-  }
-
-  private static Set<String> colocation() {
-    return Set.of(
-        "rsc",
-        "with-rsc",
-        "rsc-role",
-        "with-rsc-role",
-        "rsc-instance",
-        "with-rsc-instance",
-        "score",
-        "node-attribute",
-        "influence");
-  }
-
-  private static Set<String> order() {
-    return Set.of(
-        "first",
-        "then",
-        "first-action",
-        "then-action",
-        "first-instance",
-        "then-instance",
-        "kind",
-        "score",
-        "symmetrical",
-        "require-all");
-  }
-
-  private static Set<String> set() {
-    return Set.of(
-        "id-ref", "sequential", "require-all", "ordering", "action", "role", "score", "kind");
-  }
-
-  private static Set<String> level() {
-    return Set.of(
-        "index", "devices", "target", "target-pattern", "target-attribute", "target-value");
+  private void leave(XmlElement where, String what) {
+    found.add(new Leftover(where.position(), what));
   }
 
   static List<Leftover> of(XmlElement cib, Definitions definitions) {
@@ -183,39 +103,33 @@ final class CibLeftovers {
       return;
     }
     if (read == null) {
-      found.add(new Leftover(e.position(), described(e)));
+      leave(e, described(e));
       return;
     }
     if (isResource(e) && !resources.contains(CibIds.resource(e.id()))) {
-      found.add(
-          new Leftover(e.position(), e.name() + " " + e.id() + ": nothing in it that can be run"));
+      leave(e, e.name() + " " + e.id() + ": nothing in it that can be run");
       return;
     }
     if (isResource(e) && !CibIds.resource(e.id()).value().equals(e.id())) {
       String here = CibIds.resource(e.id()).value();
-      found.add(new Leftover(e.position(), "the name " + e.id() + ": it is " + here + " here"));
+      leave(e, "the name " + e.id() + ": it is " + here + " here");
     }
     Optional<String> why = passedOver(e);
     if (why.isPresent()) {
-      found.add(new Leftover(e.position(), named(e) + ": " + why.get()));
+      leave(e, named(e) + ": " + why.get());
       return;
     }
     // The attributes of an operation are its options, which are told of where they are taken over.
     boolean all = e.name().equals("op");
     for (String attribute : e.attributes().keySet()) {
       if (!all && !attribute.equals("id") && !read.contains(attribute)) {
-        found.add(
-            new Leftover(
-                e.position(),
-                attribute + "=\"" + e.attributes().get(attribute) + "\" of " + named(e)));
+        leave(e, attribute + "=\"" + e.attributes().get(attribute) + "\" of " + named(e));
       }
     }
     if (e.name().equals("rsc_colocation") || e.name().equals("rsc_order")) {
       e.first("lifetime")
-          .ifPresent(lifetime ->
-              found.add(
-                  new Leftover(
-                      lifetime.position(), "lifetime of " + named(e) + ": it counts always here")));
+          .ifPresent(
+              lifetime -> leave(lifetime, "lifetime of " + named(e) + ": it counts always here"));
     }
     if (e.name().equals("op") || e.name().equals("op_defaults")) {
       withoutEffect(e);
@@ -231,10 +145,8 @@ final class CibLeftovers {
       for (XmlElement pair : set.all("nvpair")) {
         String name = pair.attribute("name", "");
         if (CibSets.ONLY_ATTRIBUTES.contains(name)) {
-          found.add(
-              new Leftover(
-                  pair.position(),
-                  name + " of " + named(operation) + ": only an attribute of op has this effect"));
+          leave(
+              pair, name + " of " + named(operation) + ": only an attribute of op has this effect");
         }
       }
     }
@@ -249,18 +161,12 @@ final class CibLeftovers {
       CibOptionNames.present(name)
           .filter(present -> pairs.stream().anyMatch(p -> present.equals(p.value("name"))))
           .ifPresent(present ->
-              found.add(
-                  new Leftover(
-                      pair.position(),
-                      name + "=" + pair.attribute("value", "") + ": " + present + " counts")));
+              leave(pair, name + "=" + pair.attribute("value", "") + ": " + present + " counts"));
     }
   }
 
   private static boolean isResource(XmlElement e) {
-    return switch (e.name()) {
-      case "primitive", "group", "clone", "master", "bundle" -> true;
-      default -> false;
-    };
+    return Set.of("primitive", "group", "clone", "master", "bundle").contains(e.name());
   }
 
   private static String named(XmlElement e) {

@@ -10,6 +10,7 @@ import ha.model.definition.Constraint.Selector;
 import ha.model.definition.Rule;
 import ha.model.definition.Rule.Combine;
 import ha.model.definition.Rule.Expression;
+import ha.model.key.Spelling;
 import ha.policy.facts.OperationOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,7 @@ final class CibLocations {
 
   private static Selector pattern(String text) {
     boolean negated = text.startsWith("!");
-    return new Selector.Pattern(Posix.inJava(negated ? text.substring(1) : text), negated);
+    return new Selector.Pattern(PosixRegex.inJava(negated ? text.substring(1) : text), negated);
   }
 
   /**
@@ -77,11 +78,8 @@ final class CibLocations {
     // A role beside rules does not count: they have their own.
     Optional<Role> promoted = role.filter(r -> r == Role.PROMOTED && node.isPresent());
     Discovery discovery =
-        switch (e.attribute("resource-discovery", "always")) {
-          case "never" -> Discovery.NEVER;
-          case "exclusive" -> Discovery.EXCLUSIVE;
-          default -> Discovery.ALWAYS;
-        };
+        Spelling.find(Discovery.class, e.attribute("resource-discovery", ""))
+            .orElse(Discovery.ALWAYS);
     Preference preference =
         node.map(name -> ofNode(e, name, role, score)).orElseGet(() -> byRules(e));
     return new Constraint.Location(id, selector, promoted, preference, discovery, e.position());

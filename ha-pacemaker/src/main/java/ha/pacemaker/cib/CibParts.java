@@ -3,10 +3,7 @@ package ha.pacemaker.cib;
 import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.OptionNames;
-import ha.policy.options.AttributeSets;
 import ha.policy.options.OptionValues;
-import ha.policy.options.RuleContext;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,8 +37,7 @@ final class CibParts {
    * @param options the cluster's, which decide whose history counts
    */
   static CibParts of(XmlElement cib, List<AttributeSet> options) {
-    Map<String, String> values = AttributeSets.values(options, RuleContext.at(Instant.EPOCH));
-    boolean fencing = OptionValues.flag(values, OptionNames.Cluster.FENCING, true);
+    boolean fencing = OptionValues.flag(Cib.values(options), OptionNames.Cluster.FENCING, true);
     Set<String> said = new HashSet<>();
     for (XmlElement state : cib.inside("status")) {
       if (state.name().equals("node_state") && (fencing || CibStatus.isHeard(state))) {
@@ -51,9 +47,7 @@ final class CibParts {
       }
     }
     CibParts parts = new CibParts(said);
-    for (XmlElement configuration : cib.all("configuration")) {
-      configuration.inside("resources").forEach(resource -> parts.find(resource, null));
-    }
+    cib.configured("resources").forEach(resource -> parts.find(resource, null));
     return parts;
   }
 

@@ -9,9 +9,7 @@ import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.OptionNames;
 import ha.policy.facts.RemoteNodes;
-import ha.policy.options.AttributeSets;
 import ha.policy.options.OptionValues;
-import ha.policy.options.RuleContext;
 import java.io.InputStream;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -26,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Reads a Pacemaker CIB: its configuration as definitions, its status as a snapshot. */
 public final class CibReader {
@@ -67,7 +66,7 @@ public final class CibReader {
 
   private static Cib read(XmlElement cib, UnaryOperator<String> amounts, Supplier<ZoneId> zone) {
     CibReader reader = new CibReader(cib, amounts, zone);
-    cib.all("configuration").forEach(reader::index);
+    cib.all("configuration").forEach(configuration -> configuration.walk(reader::index));
     return reader.read();
   }
 
@@ -76,9 +75,6 @@ public final class CibReader {
     String template = element.name().equals("primitive") ? element.value("template") : null;
     if (template != null) {
       templates.computeIfAbsent(template, t -> new ArrayList<>()).add(element.id());
-    }
-    for (XmlElement child : element.children()) {
-      index(child);
     }
   }
 
@@ -91,7 +87,7 @@ public final class CibReader {
     String featureSet = cib.attribute("crm_feature_set", "");
     boolean three = FeatureSet.isSince(featureSet, 3, 20);
     List<AttributeSet> options = CibClusterOptions.of(configuration, sets, three);
-    Map<String, String> values = AttributeSets.values(options, RuleContext.at(Instant.EPOCH));
+    Map<String, String> values = Cib.values(options);
     boolean fencing = OptionValues.flag(values, OptionNames.Cluster.FENCING, true);
     CibParts parts = CibParts.of(cib, options);
     SortedMap<NodeName, NodeDefinition> nodes = nodes(configuration);
@@ -105,8 +101,12 @@ public final class CibReader {
                 .read(configuration.inside("constraints")),
             new TreeMap<>(),
             List.of(),
-            resourceDefaults(configuration, values),
-            operationDefaults(configuration, values),
+            defaults(
+                configuration.first("rsc_defaults").map(sets::options),
+                formerly(values, "is-managed-default", OptionNames.Resource.MANAGED)),
+            defaults(
+                configuration.first("op_defaults").map(sets::ofOperation),
+                formerly(values, "default-action-timeout", OptionNames.Operation.TIMEOUT)),
             tags(configuration, parts),
             new TreeMap<>(),
             new TreeMap<>());
@@ -143,36 +143,16 @@ public final class CibReader {
     }
   }
 
-  private List<AttributeSet> resourceDefaults(
-      XmlElement configuration, Map<String, String> options) {
-    List<AttributeSet> all = new ArrayList<>(defaults(configuration, "rsc_defaults", true));
-    formerly(options, "is-managed-default", OptionNames.Resource.MANAGED).ifPresent(all::add);
-    return all;
-  }
-
-  private List<AttributeSet> operationDefaults(
-      XmlElement configuration, Map<String, String> options) {
-    List<AttributeSet> all = new ArrayList<>(defaults(configuration, "op_defaults", false));
-    formerly(options, "default-action-timeout", OptionNames.Operation.TIMEOUT).ifPresent(all::add);
-    return all;
+  private static List<AttributeSet> defaults(
+      Optional<List<AttributeSet>> written, Optional<AttributeSet> former) {
+    return Stream.concat(written.orElse(List.of()).stream(), former.stream()).toList();
   }
 
   /** A default that was an option of the cluster, and counts after all others. */
   private static Optional<AttributeSet> formerly(
       Map<String, String> options, String option, String name) {
     return Optional.ofNullable(options.getOrDefault(option, options.get(option.replace('-', '_'))))
-        .map(value -> new TreeMap<>(Map.of(name, value)))
-        .map(values -> new AttributeSet(option, Score.MINUS_INFINITY, Optional.empty(), values));
-  }
-
-  private List<AttributeSet> defaults(XmlElement configuration, String element, boolean resources) {
-    return configuration
-        .first(element)
-        .map(e ->
-            resources
-                ? sets.read(e, "meta_attributes", CibOptionNames::resource)
-                : sets.ofOperation(e))
-        .orElse(List.of());
+        .map(value -> AttributeSet.of(option, Score.MINUS_INFINITY, name, value));
   }
 
   private SortedMap<NodeName, NodeDefinition> nodes(XmlElement configuration) {
@@ -200,8 +180,7 @@ public final class CibReader {
   }
 
   private List<AttributeSet> attributes(XmlElement node) {
-    List<AttributeSet> attributes =
-        new ArrayList<>(sets.read(node, "instance_attributes", CibOptionNames::same));
+    List<AttributeSet> attributes = new ArrayList<>(sets.parameters(node));
     TreeMap<String, String> id = new TreeMap<>();
     id.put("#id", node.id());
     id.put("#is_dc", Boolean.toString(cib.attribute("dc-uuid", "").equals(node.id())));

@@ -8,11 +8,8 @@ import ha.model.definition.AttributeSet;
 import ha.model.definition.OperationDefinition;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
-import ha.policy.options.AttributeSets;
 import ha.policy.options.OptionValues;
-import ha.policy.options.RuleContext;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,29 +18,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Reads resources. */
-final class CibResources {
+/**
+ * Reads resources.
+ *
+ * @param manyAreUnique whether clones with several instances on a node are globally unique if they
+ *     do not say so, as in Pacemaker 3
+ */
+record CibResources(CibReferences references, CibSets sets, boolean manyAreUnique) {
   /** Attributes of an operation that are no options. */
   private static final Set<String> IDENTIFYING = Set.of("id", "name", "interval");
 
   /** Roles of an operation that say no more than that the resource runs. */
   private static final Set<String> RUNNING = Set.of("started", "unpromoted", "slave");
-
-  private final CibReferences references;
-  private final CibSets sets;
-  private final boolean manyAreUnique;
-
-  /**
-   * @param manyAreUnique whether clones with several instances on a node are globally unique if
-   *     they do not say so, as in Pacemaker 3
-   */
-  CibResources(CibReferences references, CibSets sets, boolean manyAreUnique) {
-    this.references = references;
-    this.sets = sets;
-    this.manyAreUnique = manyAreUnique;
-  }
 
   Map<ResourceId, ResourceDefinition> read(List<XmlElement> elements) {
     Map<ResourceId, ResourceDefinition> resources = new LinkedHashMap<>();
@@ -65,8 +54,7 @@ final class CibResources {
   }
 
   private Optional<ResourceDefinition> clone(XmlElement e, boolean promotable) {
-    List<AttributeSet> options =
-        new ArrayList<>(sets.read(e, "meta_attributes", CibOptionNames::resource));
+    List<AttributeSet> options = new ArrayList<>(sets.options(e));
     if (promotable) {
       options.add(option(e.id(), OptionNames.Resource.PROMOTABLE, "true"));
     }
@@ -78,11 +66,7 @@ final class CibResources {
         ResourceDefinition inner = child.name().equals("group") ? group(child) : primitive(child);
         return Optional.of(
             new ResourceDefinition.Clone(
-                CibIds.resource(e.id()),
-                inner,
-                sets.read(e, "instance_attributes", CibOptionNames::same),
-                options,
-                e.position()));
+                CibIds.resource(e.id()), inner, sets.parameters(e), options, e.position()));
       }
     }
     return Optional.empty();
@@ -90,22 +74,21 @@ final class CibResources {
 
   /** Whether a clone may have several instances on one node, and does not say what these are. */
   private static boolean areMany(List<AttributeSet> options) {
-    Map<String, String> values = AttributeSets.values(options, RuleContext.at(Instant.EPOCH));
+    Map<String, String> values = Cib.values(options);
     return OptionValues.score(values, OptionNames.Resource.CLONE_NODE_MAX, 1) > 1
         && !values.containsKey(OptionNames.Resource.GLOBALLY_UNIQUE);
   }
 
   private static AttributeSet option(String id, String name, String value) {
-    return new AttributeSet(
-        id + "-" + name, Score.INFINITY, Optional.empty(), new TreeMap<>(Map.of(name, value)));
+    return AttributeSet.of(id + "-" + name, Score.INFINITY, name, value);
   }
 
   private ResourceDefinition.Group group(XmlElement e) {
     return new ResourceDefinition.Group(
         CibIds.resource(e.id()),
         e.all("primitive").stream().map(this::primitive).toList(),
-        sets.read(e, "instance_attributes", CibOptionNames::same),
-        sets.read(e, "meta_attributes", CibOptionNames::resource),
+        sets.parameters(e),
+        sets.options(e),
         e.position());
   }
 
@@ -124,9 +107,9 @@ final class CibResources {
     return new ResourceDefinition.Primitive(
         CibIds.resource(e.id()),
         agent(typed),
-        withTemplate(e, template, "instance_attributes"),
+        both(e, template, sets::parameters),
         options(e, template, operations),
-        amounts(e, template),
+        both(e, template, sets::amounts),
         operations,
         template.map(XmlElement::id),
         e.position());
@@ -134,48 +117,32 @@ final class CibResources {
 
   /** What the operation is for; what it does while the resource merely runs needs no role. */
   private static String roleOf(OperationDefinition operation) {
-    return operation.options().stream()
-        .flatMap(set -> Optional.ofNullable(set.values().get(OptionNames.Operation.ROLE)).stream())
-        .findFirst()
+    return AttributeSet.first(operation.options(), OptionNames.Operation.ROLE)
         .filter(role -> !RUNNING.contains(role.toLowerCase(Locale.ROOT)))
         .orElse("");
-  }
-
-  private List<AttributeSet> withTemplate(
-      XmlElement e, Optional<XmlElement> template, String kind) {
-    UnaryOperator<String> names =
-        kind.equals("meta_attributes") ? CibOptionNames::resource : CibOptionNames::same;
-    return both(sets.read(e, kind, names), template.map(t -> sets.read(t, kind, names)));
   }
 
   /** What a resource requires was once said of its start or promotion. */
   private List<AttributeSet> options(
       XmlElement e, Optional<XmlElement> template, List<OperationDefinition> operations) {
-    List<AttributeSet> options = new ArrayList<>(withTemplate(e, template, "meta_attributes"));
+    List<AttributeSet> options = new ArrayList<>(both(e, template, sets::options));
     String requires = OptionNames.Resource.REQUIRES;
     operations.stream()
         .filter(op -> op.name().equals("start") || op.name().equals("promote"))
-        .flatMap(op -> op.options().stream())
-        .flatMap(set -> Optional.ofNullable(set.values().get(requires)).stream())
+        .flatMap(op -> AttributeSet.first(op.options(), requires).stream())
         .findFirst()
-        .map(text -> new TreeMap<>(Map.of(requires, text)))
-        .map(v -> new AttributeSet(e.id() + "-requires", Score.MINUS_INFINITY, Optional.empty(), v))
+        .map(text -> AttributeSet.of(e.id() + "-requires", Score.MINUS_INFINITY, requires, text))
         .ifPresent(options::add);
     return options;
   }
 
-  private List<AttributeSet> amounts(XmlElement e, Optional<XmlElement> template) {
-    return both(sets.amounts(e), template.map(sets::amounts));
-  }
-
+  /** Its own sets of one kind, then the template's. */
   private static List<AttributeSet> both(
-      List<AttributeSet> own, Optional<List<AttributeSet>> inherited) {
-    if (inherited.isEmpty()) {
-      return own;
-    }
-    List<AttributeSet> all = new ArrayList<>(own);
-    all.addAll(inherited.get());
-    return all;
+      XmlElement e, Optional<XmlElement> template, Function<XmlElement, List<AttributeSet>> kind) {
+    List<AttributeSet> own = kind.apply(e);
+    return template.isEmpty()
+        ? own
+        : Stream.concat(own.stream(), kind.apply(template.get()).stream()).toList();
   }
 
   static AgentRef agent(XmlElement e) {
@@ -256,7 +223,7 @@ final class CibResources {
         op.required("name"),
         Durations.readAny(op.attribute("interval", "0")).orElse(Duration.ZERO),
         options,
-        sets.read(op, "instance_attributes", CibOptionNames::same),
+        sets.parameters(op),
         op.position());
   }
 }

@@ -7,6 +7,7 @@ import ha.model.definition.Rule.Comparison;
 import ha.model.definition.Rule.Expression;
 import ha.model.definition.Rule.ValueSource;
 import ha.model.definition.Rule.ValueType;
+import ha.model.key.Spelling;
 import ha.policy.facts.OperationOptions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,13 +85,8 @@ final class CibRules {
           default -> Comparison.EQUAL;
         };
     ValueType type =
-        switch (e.attribute("type", "").toLowerCase(Locale.ROOT)) {
-          case "string" -> ValueType.STRING;
-          case "integer" -> ValueType.INTEGER;
-          case "number" -> ValueType.NUMBER;
-          case "version" -> ValueType.VERSION;
-          default -> ValueType.AUTO;
-        };
+        Spelling.find(ValueType.class, e.attribute("type", "").toLowerCase(Locale.ROOT))
+            .orElse(ValueType.AUTO);
     ValueSource source =
         switch (e.attribute("value-source", "literal")) {
           case "param" -> ValueSource.PARAMETER;

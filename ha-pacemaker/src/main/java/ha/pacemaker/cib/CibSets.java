@@ -11,26 +11,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Reads sets of name-value pairs. */
-final class CibSets {
+/**
+ * Reads sets of name-value pairs.
+ *
+ * @param amount how an amount is read
+ */
+record CibSets(CibReferences references, CibRules rules, UnaryOperator<String> amount) {
   /** The most of anything that Pacemaker can count. */
   private static final long MOST = Integer.MAX_VALUE;
 
-  private final CibReferences references;
-  private final CibRules rules;
-  private final UnaryOperator<String> amounts;
-
   /** Options of operations that Pacemaker does not look for in sets. */
   static final Set<String> ONLY_ATTRIBUTES = Set.of("enabled", "role");
-
-  /**
-   * @param amounts how amounts are read
-   */
-  CibSets(CibReferences references, CibRules rules, UnaryOperator<String> amounts) {
-    this.references = references;
-    this.rules = rules;
-    this.amounts = amounts;
-  }
 
   /** An amount as Pacemaker counts it: what is more than 2³¹ − 1 is taken for that. */
   static String counted(String amount) {
@@ -44,16 +35,22 @@ final class CibSets {
       return sets;
     }
     return sets.stream()
-        .map(set -> {
-          TreeMap<String, String> values = new TreeMap<>(set.values());
-          values.replaceAll((name, amount) -> amounts.apply(amount));
-          return new AttributeSet(set.id(), set.priority(), set.rule(), values);
-        })
+        .map(set -> set.changed(values -> values.replaceAll((_, text) -> amount.apply(text))))
         .toList();
   }
 
+  /** The options of a resource, or of all resources. */
+  List<AttributeSet> options(XmlElement parent) {
+    return read(parent, "meta_attributes", CibOptionNames::resource);
+  }
+
+  /** What an agent is given, or a node's attributes. */
+  List<AttributeSet> parameters(XmlElement parent) {
+    return read(parent, "instance_attributes", CibOptionNames::same);
+  }
+
   /** The sets of one kind within an element; of those with one score, the last counts first. */
-  List<AttributeSet> read(XmlElement parent, String kind, UnaryOperator<String> names) {
+  private List<AttributeSet> read(XmlElement parent, String kind, UnaryOperator<String> names) {
     List<XmlElement> written = parent.all(kind);
     if (written.isEmpty()) {
       return List.of();
@@ -72,9 +69,7 @@ final class CibSets {
   List<AttributeSet> ofOperation(XmlElement parent) {
     List<AttributeSet> sets = new ArrayList<>();
     for (AttributeSet set : read(parent, "meta_attributes", CibOptionNames::same)) {
-      TreeMap<String, String> values = new TreeMap<>(set.values());
-      values.keySet().removeAll(ONLY_ATTRIBUTES);
-      sets.add(new AttributeSet(set.id(), set.priority(), set.rule(), values));
+      sets.add(set.changed(values -> values.keySet().removeAll(ONLY_ATTRIBUTES)));
     }
     return sets;
   }

@@ -34,18 +34,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Reads the status section. */
-final class CibStatus {
+record CibStatus(XmlElement cib, boolean fencing) {
   /** Parameters of a fence device that the cluster reads and its agent does not know. */
   private static final List<String> OF_CLUSTER =
       List.of("pcmk_" + ParameterComparison.ANY, "provides", "stonith-timeout");
-
-  private final XmlElement cib;
-  private final boolean fencing;
-
-  CibStatus(XmlElement cib, boolean fencing) {
-    this.cib = cib;
-    this.fencing = fencing;
-  }
 
   Snapshot read(Set<NodeName> defined, Set<NodeName> remote) {
     SortedMap<NodeName, NodeState> nodes = new TreeMap<>();
@@ -54,10 +46,8 @@ final class CibStatus {
       switch (e.name()) {
         case "node_state" -> {
           NodeName name = CibIds.node(e.attribute("uname", e.id()));
-          if (remote.contains(name)) {
-            nodes.put(name, node(name, e, nodes.size(), true));
-          } else if (defined.contains(name)) {
-            nodes.put(name, node(name, e, nodes.size(), false));
+          if (remote.contains(name) || defined.contains(name)) {
+            nodes.put(name, node(name, e, nodes.size(), remote.contains(name)));
           }
         }
         case "tickets" -> e.all("ticket_state").forEach(t -> tickets.put(t.id(), ticket(t)));
@@ -93,11 +83,9 @@ final class CibStatus {
 
   /** Pacemaker before 1.1.6 keeps starts and stops under names of their own. */
   private static boolean keepsEach(XmlElement node) {
-    return records(node).anyMatch(op -> op.id().endsWith("_start_0"));
-  }
-
-  private static Stream<XmlElement> records(XmlElement node) {
-    return histories(node).flatMap(resource -> resource.all("lrm_rsc_op").stream());
+    return histories(node)
+        .flatMap(resource -> resource.all("lrm_rsc_op").stream())
+        .anyMatch(op -> op.id().endsWith("_start_0"));
   }
 
   /** What a node's state says of resources, one by one. */
@@ -151,10 +139,7 @@ final class CibStatus {
 
   private static Standing withoutFencing(
       boolean shutdown, boolean member, boolean peer, String join) {
-    if (!member || !peer) {
-      return Standing.LEFT;
-    }
-    if (join.equals("member")) {
+    if (member && peer && join.equals("member")) {
       return shutdown ? Standing.LEAVING : Standing.MEMBER;
     }
     return Standing.LEFT;
@@ -217,7 +202,7 @@ final class CibStatus {
     return FeatureSet.isSince(cib.attribute("crm_feature_set", ""), 3, 0, 13);
   }
 
-  private static long number(String text, long otherwise) {
+  static long number(String text, long otherwise) {
     try {
       return Long.parseLong(text.strip());
     } catch (NumberFormatException e) {
@@ -229,17 +214,13 @@ final class CibStatus {
 
   private static List<OperationRecord> history(XmlElement node) {
     List<OperationRecord> history = new ArrayList<>();
-    for (XmlElement lrm : node.all("lrm")) {
-      for (XmlElement resources : lrm.all("lrm_resources")) {
-        for (XmlElement resource : resources.all("lrm_resource")) {
-          ResourceId id = CibIds.resource(resource.id());
-          AgentRef agent = CibResources.agent(resource);
-          Optional<Instant> lockedSince = time(resource, "shutdown-lock");
-          Optional<ResourceId> container = resource.attribute("container").map(CibIds::resource);
-          for (XmlElement op : resource.all("lrm_rsc_op")) {
-            history.add(operation(id, agent, lockedSince, container, op));
-          }
-        }
+    for (XmlElement resource : histories(node).toList()) {
+      ResourceId id = CibIds.resource(resource.id());
+      AgentRef agent = CibResources.agent(resource);
+      Optional<Instant> lockedSince = time(resource, "shutdown-lock");
+      Optional<ResourceId> container = resource.attribute("container").map(CibIds::resource);
+      for (XmlElement op : resource.all("lrm_rsc_op")) {
+        history.add(operation(id, agent, lockedSince, container, op));
       }
     }
     return history;

@@ -3,7 +3,6 @@ package ha.pacemaker.cib;
 import ha.model.DeviceId;
 import ha.model.definition.FencingLevel;
 import ha.model.definition.FencingLevel.Target;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -13,15 +12,10 @@ final class CibTopology {
   private CibTopology() {}
 
   static List<FencingLevel> levels(XmlElement cib) {
-    List<FencingLevel> levels = new ArrayList<>();
-    for (XmlElement configuration : cib.all("configuration")) {
-      for (XmlElement e : configuration.inside("fencing-topology")) {
-        if (e.name().equals("fencing-level")) {
-          level(e).ifPresent(levels::add);
-        }
-      }
-    }
-    return levels;
+    return cib.configured("fencing-topology").stream()
+        .filter(e -> e.name().equals("fencing-level"))
+        .flatMap(e -> level(e).stream())
+        .toList();
   }
 
   private static Optional<FencingLevel> level(XmlElement e) {
@@ -39,7 +33,8 @@ final class CibTopology {
 
   private static Optional<Target> target(XmlElement e) {
     Optional<Target> node = e.attribute("target").map(name -> new Target.Node(CibIds.node(name)));
-    return node.or(() -> e.attribute("target-pattern").map(Posix::inJava).map(Target.Pattern::new))
+    return node.or(
+            () -> e.attribute("target-pattern").map(PosixRegex::inJava).map(Target.Pattern::new))
         .or(() ->
             e.attribute("target-attribute")
                 .map(name -> new Target.Attribute(name, e.attribute("target-value", ""))));

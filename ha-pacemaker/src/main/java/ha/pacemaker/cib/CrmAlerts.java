@@ -14,18 +14,17 @@ final class CrmAlerts {
 
   static XmlElement read(SourcePosition at, CrmWords words) {
     String id = words.take("a name");
-    XmlElement alert = CrmSets.element("alert", at, Map.of("id", id, "path", words.take("a path")));
+    XmlElement alert = new XmlElement("alert", at).set("id", id).set("path", words.take("a path"));
     CrmSets.into(alert, words, SETS, "");
     if (words.accept("select")) {
       alert.add(select(words));
     }
     while (words.accept("to")) {
       boolean braces = words.accept("{");
-      SourcePosition place = words.position();
+
       String name = id + "-" + (alert.all("recipient").size() + 1);
       XmlElement recipient =
-          CrmSets.element(
-              "recipient", place, Map.of("id", name, "value", words.take("a recipient")));
+          words.element("recipient").set("id", name).set("value", words.take("a recipient"));
       CrmSets.into(recipient, words, SETS, "");
       if (braces && !words.accept("}")) {
         throw words.wrong("}");
@@ -38,16 +37,14 @@ final class CrmAlerts {
 
   private static XmlElement select(CrmWords words) {
     SourcePosition at = words.position();
-    XmlElement select = CrmSets.element("select", at, Map.of());
+    XmlElement select = new XmlElement("select", at);
     for (var word = words.match(KIND); word.isPresent(); word = words.match(KIND)) {
-      XmlElement kind = CrmSets.element("select_" + word.get().group(), at, Map.of());
+      XmlElement kind = select.add(new XmlElement("select_" + word.get().group(), at));
       if (words.accept("{")) {
         while (!words.accept("}")) {
-          kind.add(
-              CrmSets.element("attribute", at, Map.of("name", words.take("an attribute or }"))));
+          kind.add(new XmlElement("attribute", at).set("name", words.take("an attribute or }")));
         }
       }
-      select.add(kind);
     }
     return select;
   }

@@ -15,9 +15,8 @@ final class CrmResourceSets {
   private static final Pattern OPENING = Pattern.compile("([(\\[])(.*)");
   private static final Pattern OPTION = Pattern.compile("(sequential|require-all)=(.+)");
 
-  private final String id;
+  private final XmlElement constraint;
   private final String qualifier;
-  private final List<XmlElement> sets = new ArrayList<>();
 
   /** What the set that is being read has in common. */
   private final Map<String, String> common = new LinkedHashMap<>();
@@ -25,16 +24,16 @@ final class CrmResourceSets {
   private final List<XmlElement> members = new ArrayList<>();
 
   /**
-   * @param id of the constraint
+   * @param constraint which gets the sets
    * @param qualifier what is said of a resource after a colon: {@code role} or {@code action}
    */
-  CrmResourceSets(String id, String qualifier) {
-    this.id = id;
+  CrmResourceSets(XmlElement constraint, String qualifier) {
+    this.constraint = constraint;
     this.qualifier = qualifier;
   }
 
   /** Reads until the end or a closing brace. */
-  List<XmlElement> read(CrmWords words) {
+  void read(CrmWords words) {
     SourcePosition at = words.position();
     while (!words.isEmpty() && !words.accept("}")) {
       at = words.position();
@@ -61,7 +60,6 @@ final class CrmResourceSets {
       }
     }
     end(at);
-    return sets;
   }
 
   private void member(String word, SourcePosition at) {
@@ -76,15 +74,15 @@ final class CrmResourceSets {
     if (!said.isEmpty()) {
       common.put(qualifier, said);
     }
-    members.add(CrmSets.element("resource_ref", at, Map.of("id", parts[0])));
+    members.add(new XmlElement("resource_ref", at).set("id", parts[0]));
   }
 
   private void end(SourcePosition at) {
     if (!members.isEmpty()) {
-      common.put("id", id + "-set-" + (sets.size() + 1));
-      XmlElement set = CrmSets.element("resource_set", at, common);
+      XmlElement set = constraint.add(new XmlElement("resource_set", at));
+      common.forEach(set::set);
+      set.set("id", constraint.id() + "-set-" + constraint.children().size());
       members.forEach(set::add);
-      sets.add(set);
     }
     members.clear();
     common.clear();

@@ -2,13 +2,10 @@ package ha.pacemaker.cib;
 
 import ha.model.definition.SourcePosition;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads resources as crm shell writes them, and puts those into others that these name. */
@@ -49,15 +46,18 @@ final class CrmResources {
 
   /** Reads the rest of {@code primitive}, {@code group}, {@code clone} … */
   void read(String command, SourcePosition at, CrmWords words) {
-    XmlElement resource =
+    String kind =
         switch (command) {
-          case "primitive" -> primitive("primitive", at, words);
-          case "rsc_template" -> primitive("template", at, words);
-          case "group" -> holder("group", at, words);
-          case "clone" -> holder("clone", at, words);
-          case "bundle" -> bundle(at, words);
-          default -> holder("master", at, words);
+          case "rsc_template" -> "template";
+          case "ms" -> "master";
+          default -> command;
         };
+    XmlElement resource = new XmlElement(kind, at).set("id", words.take("a name"));
+    switch (kind) {
+      case "primitive", "template" -> primitive(resource, words);
+      case "bundle" -> bundle(resource, words);
+      default -> holder(resource, words);
+    }
     names.once(resource.id(), resource);
     all.put(resource.id(), resource);
   }
@@ -83,51 +83,37 @@ final class CrmResources {
         || (part.name().equals("group") && !holder.name().equals("group"));
   }
 
-  private static XmlElement start(
-      String kind, SourcePosition at, CrmWords words, Map<String, String> more) {
-    Map<String, String> attributes = new LinkedHashMap<>(more);
-    words.match(DESCRIPTION).ifPresent(text -> attributes.put("description", text.group(1)));
-    return CrmSets.element(kind, at, attributes);
+  private static void description(XmlElement resource, CrmWords words) {
+    words.match(DESCRIPTION).ifPresent(text -> resource.set("description", text.group(1)));
   }
 
-  private XmlElement primitive(String kind, SourcePosition at, CrmWords words) {
-    Map<String, String> attributes = new LinkedHashMap<>();
-    attributes.put("id", words.take("a name"));
+  private static void primitive(XmlElement resource, CrmWords words) {
     String type = words.take("an agent, or a template as @NAME");
     String[] agent = type.split(":", 3);
     if (type.startsWith("@")) {
-      attributes.put("template", type.substring(1));
+      resource.set("template", type.substring(1));
     } else {
       String usual = type.startsWith("fence_") ? "stonith" : "ocf";
-      attributes.put("class", agent.length == 1 ? usual : agent[0]);
-      if (attributes.containsValue("ocf")) {
-        attributes.put("provider", agent.length == 3 ? agent[1] : "heartbeat");
+      resource.set("class", agent.length == 1 ? usual : agent[0]);
+      if (resource.attributes().containsValue("ocf")) {
+        resource.set("provider", agent.length == 3 ? agent[1] : "heartbeat");
       }
-      attributes.put("type", agent[agent.length - 1]);
+      resource.set("type", agent[agent.length - 1]);
     }
-    XmlElement resource = start(kind, at, words, attributes);
+    description(resource, words);
     CrmSets.into(resource, words, SETS, PARAMETERS);
     while (words.next().equals("op") || words.next().equals("operations")) {
       operations(resource, words);
       CrmSets.into(resource, words, SETS, "");
     }
-    return resource;
   }
 
   private static void operations(XmlElement resource, CrmWords words) {
-    SourcePosition at = words.position();
-    Map<String, String> attributes = new HashMap<>();
+    XmlElement written = words.element("operations");
     if (words.accept("operations")) {
-      words.match(OPERATIONS_ID).ifPresent(id -> attributes.put(id.group(1), id.group(2)));
+      words.match(OPERATIONS_ID).ifPresent(id -> written.set(id.group(1), id.group(2)));
     }
-    XmlElement list =
-        resource
-            .first("operations")
-            .orElseGet(() -> {
-              XmlElement made = CrmSets.element("operations", at, attributes);
-              resource.add(made);
-              return made;
-            });
+    XmlElement list = resource.first("operations").orElseGet(() -> resource.add(written));
     while (words.next().equals("op")) {
       list.add(operation(resource, list.children().size() + 1, words));
     }
@@ -136,48 +122,43 @@ final class CrmResources {
   private static XmlElement operation(XmlElement resource, int number, CrmWords words) {
     SourcePosition at = words.position();
     words.take("op");
-    Map<String, String> attributes = new LinkedHashMap<>();
-    Map<String, String> parameters = new LinkedHashMap<>();
     String name = words.take("an operation");
-    attributes.put("id", resource.id() + "-" + name + "-" + number);
-    attributes.put("name", name);
-    for (Optional<Matcher> p = words.match(PAIR); p.isPresent(); p = words.match(PAIR)) {
-      String key = p.get().group(1);
-      (OF_OPERATION.contains(key) ? attributes : parameters).put(key, p.get().group(2));
-    }
-    XmlElement operation = CrmSets.element("op", at, attributes);
-    if (!parameters.isEmpty()) {
-      String id = operation.id() + "-own";
-      XmlElement set = CrmSets.element(PARAMETERS, at, Map.of("id", id));
-      parameters.forEach((key, value) ->
-          set.add(CrmSets.element("nvpair", at, Map.of("name", key, "value", value))));
-      operation.add(set);
-    }
+    String id = resource.id() + "-" + name + "-" + number;
+    XmlElement operation = new XmlElement("op", at).set("id", id).set("name", name);
+    Map<String, String> parameters = new LinkedHashMap<>();
+    words.pairs(PAIR, parameters::put);
+    parameters.forEach((key, value) -> {
+      if (OF_OPERATION.contains(key)) {
+        operation.set(key, value);
+      } else {
+        operation
+            .first(PARAMETERS)
+            .orElseGet(() -> operation.add(new XmlElement(PARAMETERS, at).set("id", id + "-own")))
+            .add(new XmlElement("nvpair", at).set("name", key).set("value", value));
+      }
+    });
     CrmSets.into(operation, words, OPERATION_SETS, "");
     return operation;
   }
 
-  private XmlElement holder(String kind, SourcePosition at, CrmWords words) {
-    String id = words.take("a name");
+  private void holder(XmlElement holder, CrmWords words) {
     List<Part> named = new ArrayList<>();
     while (words.next().matches("[^=:]+") && !SETS.containsKey(words.next())) {
       named.add(new Part(words.next(), words.position()));
       words.take("a resource");
     }
-    XmlElement holder = start(kind, at, words, Map.of("id", id));
+    description(holder, words);
     CrmSets.into(holder, words, SETS, PARAMETERS);
     parts.put(holder, named);
-    return holder;
   }
 
-  private XmlElement bundle(SourcePosition at, CrmWords words) {
-    XmlElement bundle = start("bundle", at, words, Map.of("id", words.take("a name")));
+  private void bundle(XmlElement bundle, CrmWords words) {
+    description(bundle, words);
     while (words.next().matches("docker|podman|rkt|network|storage")) {
-      XmlElement part = pairs(words, bundle.id());
+      XmlElement part = bundle.add(pairs(words, bundle.id()));
       while (words.next().matches("(port|storage)-mapping")) {
         part.add(pairs(words, bundle.id() + "-" + (part.children().size() + 1)));
       }
-      bundle.add(part);
     }
     CrmSets.into(bundle, words, SETS, "");
     if (words.accept("primitive")) {
@@ -185,18 +166,13 @@ final class CrmResources {
       words.take("a resource");
     }
     CrmSets.into(bundle, words, SETS, "");
-    return bundle;
   }
 
   /** An element called like the next word, with the pairs after it as its attributes. */
   private static XmlElement pairs(CrmWords words, String owner) {
-    SourcePosition at = words.position();
-    String kind = words.take("a part of a bundle");
-    Map<String, String> attributes = new LinkedHashMap<>();
-    attributes.put("id", owner + "-" + kind);
-    for (Optional<Matcher> p = words.match(PAIR); p.isPresent(); p = words.match(PAIR)) {
-      attributes.put(p.get().group(1), p.get().group(2));
-    }
-    return CrmSets.element(kind, at, attributes);
+    XmlElement part = words.element(words.next());
+    part.set("id", owner + "-" + words.take("a part of a bundle"));
+    words.pairs(PAIR, part::set);
+    return part;
   }
 }

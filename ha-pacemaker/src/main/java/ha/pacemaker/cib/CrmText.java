@@ -39,11 +39,8 @@ final class CrmText {
     CrmText reader = new CrmText(start);
     CrmWords.commands(file, text).forEach(reader::command);
     reader.resources.addTo(reader.section("resources", start));
-    Map<String, String> writer = Map.of("crm_feature_set", reader.featureSet());
-    XmlElement cib = CrmSets.element("cib", start, writer);
-    XmlElement configuration = CrmSets.element("configuration", start, Map.of());
-    reader.sections.values().forEach(configuration::add);
-    cib.add(configuration);
+    XmlElement cib = new XmlElement("cib", start).set("crm_feature_set", reader.featureSet());
+    reader.sections.values().forEach(cib.add(new XmlElement("configuration", start))::add);
     return cib;
   }
 
@@ -63,7 +60,7 @@ final class CrmText {
   }
 
   private XmlElement section(String name, SourcePosition at) {
-    return sections.computeIfAbsent(name, n -> CrmSets.element(n, at, Map.of()));
+    return sections.computeIfAbsent(name, n -> new XmlElement(n, at));
   }
 
   private void command(CrmWords words) {
@@ -101,14 +98,14 @@ final class CrmText {
   private XmlElement node(SourcePosition at, CrmWords words) {
     var id = words.match(NODE_ID);
     String[] name = words.take("a node").split(":", 2);
-    Map<String, String> attributes = new LinkedHashMap<>();
-    attributes.put("id", id.map(m -> m.group(1) == null ? m.group(2) : m.group(1)).orElse(name[0]));
-    attributes.put("uname", name[0]);
+    XmlElement node = new XmlElement("node", at);
+    node.set("id", id.map(m -> m.group(1) == null ? m.group(2) : m.group(1)).orElse(name[0]));
+    node.set("uname", name[0]);
     if (name.length == 2) {
-      attributes.put("type", name[1]);
+      node.set("type", name[1]);
     }
     nodes.add(name[0]);
-    XmlElement node = CrmSets.element("node", at, attributes);
+
     Map<String, String> sets =
         Map.of("attributes", "instance_attributes", "utilization", "utilization");
     CrmSets.into(node, words, sets, "instance_attributes");
@@ -122,10 +119,9 @@ final class CrmText {
 
   private static XmlElement tag(SourcePosition at, CrmWords words) {
     String id = words.take("a name").replaceFirst(":$", "");
-    XmlElement tag = CrmSets.element("tag", at, Map.of("id", id));
+    XmlElement tag = new XmlElement("tag", at).set("id", id);
     while (!words.isEmpty()) {
-      SourcePosition place = words.position();
-      tag.add(CrmSets.element("obj_ref", place, Map.of("id", words.take(""))));
+      tag.add(words.element("obj_ref").set("id", words.take("")));
     }
     return tag;
   }
@@ -149,10 +145,9 @@ final class CrmText {
       level++;
       String devices = words.take("a fence device");
       for (Map<String, String> of : targets) {
-        Map<String, String> attributes = new LinkedHashMap<>(of);
-        attributes.put("index", Integer.toString(level));
-        attributes.put("devices", devices);
-        topology.add(CrmSets.element("fencing-level", at, attributes));
+        XmlElement one = topology.add(new XmlElement("fencing-level", at));
+        of.forEach(one::set);
+        one.set("index", Integer.toString(level)).set("devices", devices);
       }
     }
   }
@@ -168,11 +163,10 @@ final class CrmText {
 
   /** What nothing is made of, by its name only. */
   private static XmlElement passedOver(String kind, SourcePosition at, CrmWords words) {
-    Map<String, String> attributes = new LinkedHashMap<>();
-    attributes.put("id", words.take("a name"));
+    XmlElement named = new XmlElement(kind, at).set("id", words.take("a name"));
     while (!words.isEmpty()) {
       words.take("");
     }
-    return CrmSets.element(kind, at, attributes);
+    return named;
   }
 }

@@ -3,8 +3,8 @@ package ha.pacemaker.cib;
 import ha.model.definition.SourcePosition;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -134,6 +134,18 @@ final class CrmWords {
     return Optional.of(matcher);
   }
 
+  /** Takes words as long as they are like this, and hands on their two groups. */
+  void pairs(Pattern word, BiConsumer<String, String> each) {
+    for (var pair = match(word); pair.isPresent(); pair = match(word)) {
+      each.accept(pair.get().group(1), pair.get().group(2));
+    }
+  }
+
+  /** An element that stands where the next word does. */
+  XmlElement element(String name) {
+    return new XmlElement(name, position());
+  }
+
   /** Takes the last word if it is like this: {@code symmetrical=false}. */
   Optional<Matcher> last(Pattern word) {
     Matcher matcher = word.matcher(isEmpty() ? "" : words.getLast().text());
@@ -144,20 +156,24 @@ final class CrmWords {
     return Optional.of(matcher);
   }
 
-  /** Takes a score, {@code 100:} or {@code -inf:}, or the name of an attribute that has it. */
-  Optional<Map.Entry<String, String>> score() {
-    return match(SCORE)
-        .map(matcher -> {
-          String said = matcher.group(1);
-          String score =
-              switch (said) {
-                case "mandatory", "Mandatory" -> "INFINITY";
-                case "advisory", "Advisory" -> "0";
-                default -> said.replaceFirst("(?i)inf(inity)?$", "INFINITY");
-              };
-          boolean number = score.matches("[+-]?(INFINITY|\\d+)");
-          return Map.entry(number ? "score" : "score-attribute", number ? score : said);
-        });
+  /**
+   * Takes a score, {@code 100:} or {@code -inf:}, or the name of an attribute that has it; whether
+   * there is one.
+   */
+  boolean score(XmlElement into) {
+    String said = match(SCORE).map(matcher -> matcher.group(1)).orElse("");
+    if (said.isEmpty()) {
+      return false;
+    }
+    String score =
+        switch (said) {
+          case "mandatory", "Mandatory" -> "INFINITY";
+          case "advisory", "Advisory" -> "0";
+          default -> said.replaceFirst("(?i)inf(inity)?$", "INFINITY");
+        };
+    boolean number = score.matches("[+-]?(INFINITY|\\d+)");
+    into.set(number ? "score" : "score-attribute", number ? score : said);
+    return true;
   }
 
   /** The failure of a reader that finds something else here. */

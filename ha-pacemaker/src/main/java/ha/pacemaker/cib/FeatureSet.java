@@ -8,19 +8,11 @@ final class FeatureSet {
   static boolean isSince(String version, int... since) {
     String[] parts = version.split("\\.");
     for (int i = 0; i < since.length; i++) {
-      long part = i < parts.length ? number(parts[i]) : 0;
+      long part = i < parts.length ? CibStatus.number(parts[i], 0) : 0;
       if (part != since[i]) {
         return part > since[i];
       }
     }
     return true;
-  }
-
-  private static long number(String text) {
-    try {
-      return Long.parseLong(text.strip());
-    } catch (NumberFormatException e) {
-      return 0;
-    }
   }
 }

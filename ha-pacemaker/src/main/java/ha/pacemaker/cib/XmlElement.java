@@ -5,11 +5,13 @@ import ha.model.system.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An element with its attributes, children and position; text is of no interest here. */
@@ -19,8 +21,8 @@ final class XmlElement {
 
   private final String name;
 
-  /** Name, value, name, value …; all names are interned. */
-  private final String[] pairs;
+  /** Name, value, name, value …; names that were read as XML are interned. */
+  private String[] pairs;
 
   private List<XmlElement> children = List.of();
   private final String file;
@@ -36,11 +38,30 @@ final class XmlElement {
     this.column = column;
   }
 
-  void add(XmlElement child) {
+  /** Without attributes as yet. */
+  XmlElement(String name, SourcePosition at) {
+    this(name, new String[0], at.file(), at.line(), at.column());
+  }
+
+  /** Gives it an attribute, or another value for one that it has. */
+  XmlElement set(String attribute, String value) {
+    int at = 0;
+    while (at < pairs.length && !pairs[at].equals(attribute)) {
+      at += 2;
+    }
+    pairs = Arrays.copyOf(pairs, Math.max(pairs.length, at + 2));
+    pairs[at] = attribute;
+    pairs[at + 1] = value;
+    return this;
+  }
+
+  /** Adds a child, and returns that. */
+  XmlElement add(XmlElement child) {
     if (children.isEmpty()) {
       children = new ArrayList<>(4);
     }
     children.add(child);
+    return child;
   }
 
   /**
@@ -158,5 +179,18 @@ final class XmlElement {
   /** The children of the first child of this name. */
   List<XmlElement> inside(String child) {
     return first(child).map(XmlElement::children).orElse(List.of());
+  }
+
+  /** Of the root: what is in that section of the configuration. */
+  List<XmlElement> configured(String section) {
+    return all("configuration").stream().flatMap(one -> one.inside(section).stream()).toList();
+  }
+
+  /** Hands on itself and everything in it, in the order written. */
+  void walk(Consumer<XmlElement> each) {
+    each.accept(this);
+    for (XmlElement child : children) {
+      child.walk(each);
+    }
   }
 }

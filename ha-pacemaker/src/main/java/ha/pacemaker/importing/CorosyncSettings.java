@@ -64,7 +64,7 @@ final class CorosyncSettings {
     String text = setting.name() + ": " + setting.value();
     if (!isOfDevice(setting) && !setting.name().equals(TOKEN)) {
       String why = REASONS.get(setting.name());
-      notes.leftOut(setting.position(), why == null ? text : text + ": " + why, "");
+      notes.leftOut(setting.position(), why == null ? text : text + ": " + why);
     }
   }
 
@@ -90,7 +90,7 @@ final class CorosyncSettings {
         .filter(setting -> setting.name().equals(TOKEN))
         .findFirst()
         .flatMap(token ->
-            TakenDetection.of(
+            ImportedDetection.of(
                 notes,
                 token.position(),
                 TOKEN + ": " + token.value(),

@@ -68,12 +68,12 @@ final class FenceParameters {
         ofPacemaker(name, value);
       } else if (here.isEmpty()) {
         leftOut(name, value, "agent " + agent + " has no such parameter", "");
-      } else if (Secrets.isOne(name) && inFile) {
+      } else if (SecretParameters.isOne(name) && inFile) {
         taken.put(SecretNames.fileOf(here), value);
-      } else if (Secrets.isOne(name)) {
+      } else if (SecretParameters.isOne(name)) {
         secret(name, here);
       } else if (!here.matches("[A-Za-z_][A-Za-z0-9_.-]*")) {
-        notes.leftOut(position, "'" + name + "' of fence device " + device + " is no name", "");
+        notes.leftOut(position, "'" + name + "' of fence device " + device + " is no name");
       } else {
         taken.put(here, here.equals("privilege") ? value.toLowerCase(Locale.ROOT) : value);
       }
@@ -88,7 +88,7 @@ final class FenceParameters {
   }
 
   private void leftOut(String name, String value, String why, String advice) {
-    String shown = Secrets.isOne(name) ? name : name + "=" + value;
+    String shown = SecretParameters.isOne(name) ? name : name + "=" + value;
     notes.leftOut(position, shown + " of fence device " + device + ": " + why, advice);
   }
 
@@ -130,7 +130,7 @@ final class FenceParameters {
 
   /** How long a device may take; that for off counts first, since nodes are switched off. */
   private void timeout(String name, String value) {
-    Optional<String> time = Durations.readAny(value).flatMap(Spellings::duration);
+    Optional<String> time = Durations.readAny(value).flatMap(ImportedValues::duration);
     if (time.isEmpty() || taken.containsKey(TIMEOUT) || WAITING.contains(agent)) {
       leftOut(name, value, "nodes are switched off, and on again, each with timeout", "");
     } else {

@@ -18,11 +18,11 @@ final class HeartbeatCluster {
   private static final List<String> OF_IPMI =
       List.of("hostname", "ipaddr", "userid", "passwd", "interface");
 
-  private final Sketch sketch;
+  private final DraftDefinitions draft;
   private final List<String> addresses = new ArrayList<>();
 
-  HeartbeatCluster(Sketch sketch) {
-    this.sketch = sketch;
+  HeartbeatCluster(DraftDefinitions draft) {
+    this.draft = draft;
   }
 
   /** Addresses of nodes, without a word on whose they are. */
@@ -35,23 +35,23 @@ final class HeartbeatCluster {
     List<String> values = words.subList(1, words.size());
     String said = String.join(" ", words);
     switch (name) {
-      case "node" -> values.forEach(node -> sketch.node(node, node));
+      case "node" -> values.forEach(node -> draft.node(node, node));
       case "auto_failback" -> {
         if (said.matches("(?i)auto_failback (false|off|no?|0)")) {
-          sketch.stay();
+          draft.stay();
         }
       }
       case "deadtime" ->
-          TakenDetection.of(
-                  sketch.notes, at, said, values.stream().findFirst().flatMap(Durations::readAny))
-              .ifPresent(sketch::detection);
+          ImportedDetection.of(
+                  draft.notes, at, said, values.stream().findFirst().flatMap(Durations::readAny))
+              .ifPresent(draft::detection);
       case "ucast" -> {
         if (values.size() == 2) {
           addresses.add(values.get(1) + " (" + values.getFirst() + ")");
         }
       }
       case "stonith_host" -> device(at, values);
-      default -> sketch.notes.leftOut(at, said, advice(name, values));
+      default -> draft.notes.leftOut(at, said, advice(name, values));
     }
   }
 
@@ -87,23 +87,23 @@ final class HeartbeatCluster {
     Optional<FenceSuccessor> successor = FenceSuccessor.of(plugin);
     if (!plugin.equals(IPMI) || arguments.size() < 2 || successor.isEmpty()) {
       String shown = String.join(" ", values.subList(0, Math.min(2, values.size())));
-      sketch.notes.leftOut(at, ("stonith_host " + shown).strip(), deviceOf(plugin));
+      draft.notes.leftOut(at, ("stonith_host " + shown).strip(), deviceOf(plugin));
       return;
     }
     String node = arguments.getFirst();
-    String device = Sketch.named(node + "-bmc");
+    String device = DraftDefinitions.named(node + "-bmc");
     Map<String, String> parameters = new LinkedHashMap<>();
     for (int i = 1; i < Math.min(arguments.size(), OF_IPMI.size()); i++) {
       String name = OF_IPMI.get(i);
       String here = successor.get().parameters().getOrDefault(name, "");
       if (here.isEmpty()) {
-        sketch.notes.leftOut(
+        draft.notes.leftOut(
             at,
             name + "=" + arguments.get(i) + " of fence device " + device,
             "agent ipmi speaks IPMI 2.0, which is lanplus");
       } else if (name.equals("passwd")) {
         parameters.put(SecretNames.fileOf(here), "secrets/" + device);
-        sketch.notes.toDo(
+        draft.notes.toDo(
             at,
             "the password of fence device " + device + " is not taken over",
             "write it into the file secrets/" + device + " (mode 0600) beside the definitions");
@@ -111,6 +111,6 @@ final class HeartbeatCluster {
         parameters.put(here, arguments.get(i));
       }
     }
-    sketch.device(node, device, successor.get().agent(), parameters);
+    draft.device(node, device, successor.get().agent(), parameters);
   }
 }

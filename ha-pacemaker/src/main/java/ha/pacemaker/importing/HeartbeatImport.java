@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
  * of the commented samples which come with Heartbeat 3.
  */
 public final class HeartbeatImport {
-  private final Sketch sketch = new Sketch("heartbeat");
+  private final DraftDefinitions draft = new DraftDefinitions("heartbeat");
 
   private HeartbeatImport() {}
 
@@ -28,22 +28,22 @@ public final class HeartbeatImport {
    */
   public static Imported of(String file, String haresources, Map<String, String> haCf) {
     HeartbeatImport heartbeat = new HeartbeatImport();
-    HeartbeatCluster cluster = new HeartbeatCluster(heartbeat.sketch);
+    HeartbeatCluster cluster = new HeartbeatCluster(heartbeat.draft);
     haCf.forEach((name, text) -> lines(name, text, cluster::directive));
     lines(file, haresources, heartbeat::group);
     SourcePosition start = new SourcePosition(file, 1, 1);
-    heartbeat.sketch.notes.toDo(
+    heartbeat.draft.notes.toDo(
         start,
         "the addresses of the nodes are not known; their names are written as these",
         "write the address on each network under links"
             + (cluster.addresses().isEmpty()
                 ? ""
                 : "; ucast in ha.cf names " + String.join(", ", cluster.addresses())));
-    if (heartbeat.sketch.nodes().size() < 2) {
-      heartbeat.sketch.notes.toDo(
+    if (heartbeat.draft.nodes().size() < 2) {
+      heartbeat.draft.notes.toDo(
           start, "the other node is not known", "import with --ha-cf, or write it under nodes");
     }
-    return heartbeat.sketch.done(start);
+    return heartbeat.draft.done(start);
   }
 
   /** Hands on the words of each line that says something; a backslash joins it with the next. */
@@ -63,7 +63,7 @@ public final class HeartbeatImport {
 
   private void group(SourcePosition at, List<String> words) {
     String preferred = words.getFirst();
-    sketch.node(preferred, preferred);
+    draft.node(preferred, preferred);
     Map<String, Map<String, Object>> members = new LinkedHashMap<>();
     List<String> volumes = new ArrayList<>();
     for (String word : words.subList(1, words.size())) {
@@ -78,7 +78,7 @@ public final class HeartbeatImport {
       } else if (parts.getFirst().equals("drbddisk") && !arguments.isEmpty()) {
         volumes.add(volume(arguments.getFirst()));
       } else if (parts.getFirst().equals("drbddisk")) {
-        sketch.notes.toDo(
+        draft.notes.toDo(
             at,
             "drbddisk names no volume, which means all that there are",
             "name each in haresources as drbddisk::NAME, and import again");
@@ -89,11 +89,11 @@ public final class HeartbeatImport {
     if (members.isEmpty()) {
       return;
     }
-    String group = sketch.unused(preferred + "-services");
-    sketch.group(group, members, List.of(preferred));
+    String group = draft.unused(preferred + "-services");
+    draft.group(group, members, List.of(preferred));
     for (String volume : volumes) {
-      sketch.together(group, volume + ".promoted");
-      sketch.order(volume + ".promote", group);
+      draft.together(group, volume + ".promoted");
+      draft.order(volume + ".promote", group);
     }
   }
 
@@ -109,25 +109,22 @@ public final class HeartbeatImport {
         parameters.put("interface", part.replaceFirst(":.*", ""));
       }
     }
-    members.put(sketch.unused("ip-" + parts[0]), Sketch.resource("ip", parameters));
+    members.put(draft.unused("ip-" + parts[0]), DraftDefinitions.resource("ip", parameters));
   }
 
   private void fileSystem(List<String> arguments, Map<String, Map<String, Object>> members) {
-    Map<String, String> parameters = new LinkedHashMap<>();
-    List<String> names = List.of("device", "directory", "type", "options");
-    for (int i = 0; i < Math.min(names.size(), arguments.size()); i++) {
-      parameters.put(names.get(i), arguments.get(i));
-    }
+    HeartbeatScript script = HeartbeatScript.FILE_SYSTEM;
     String directory = arguments.get(1).replaceFirst("/+$", "");
     String name = "files-" + directory.substring(directory.lastIndexOf('/') + 1);
-    members.put(sketch.unused(name), Sketch.resource("filesystem", parameters));
+    members.put(
+        draft.unused(name), DraftDefinitions.resource(script.agent(), script.named(arguments)));
   }
 
   private String volume(String resource) {
-    String name = sketch.unused("disk-" + resource);
-    Map<String, Object> volume = Sketch.resource("drbd", Map.of("resource", resource));
+    String name = draft.unused("disk-" + resource);
+    Map<String, Object> volume = DraftDefinitions.resource("drbd", Map.of("resource", resource));
     volume.put("promotable", Map.of("notify", true));
-    sketch.add(name, volume);
+    draft.add(name, volume);
     return name;
   }
 
@@ -141,19 +138,20 @@ public final class HeartbeatImport {
       String agent = known.get().agent();
       boolean domain = agent.equals("xen") && !arguments.isEmpty();
       String name = domain ? arguments.getFirst().replaceAll(".*/|\\.[^./]*$", "") : script;
-      members.put(sketch.unused(name), Sketch.resource(agent, known.get().named(arguments)));
-      sketch.notes.changed(at, "the script " + script + " is agent " + agent + " now", "");
+      members.put(
+          draft.unused(name), DraftDefinitions.resource(agent, known.get().named(arguments)));
+      draft.notes.changed(at, "the script " + script + " is agent " + agent + " now", "");
       return;
     }
-    String unit = "systemd:" + Sketch.named(script);
-    members.put(sketch.unused(script), Sketch.resource(unit, Map.of()));
+    String unit = "systemd:" + DraftDefinitions.named(script);
+    members.put(draft.unused(script), DraftDefinitions.resource(unit, Map.of()));
     if (arguments.isEmpty()) {
-      sketch.notes.changed(
+      draft.notes.changed(
           at,
           "the script " + script + " is " + unit + " now",
           "name the unit that has the processes; for a script of your own take the agent exec");
     } else {
-      sketch.notes.toDo(
+      draft.notes.toDo(
           at,
           "the script "
               + script

@@ -31,6 +31,9 @@ record HeartbeatScript(String agent, List<String> parameters) {
           ocf("ids", "informixdir", "informixserver", "onconfig"),
           ocf("portblock", "protocol", "portno", "action"));
 
+  static final HeartbeatScript FILE_SYSTEM =
+      new HeartbeatScript("filesystem", List.of("device", "directory", "type", "options"));
+
   private static Map.Entry<String, HeartbeatScript> ocf(String type, String... parameters) {
     return Map.entry(type, new HeartbeatScript("ocf:heartbeat:" + type, List.of(parameters)));
   }
@@ -44,7 +47,7 @@ record HeartbeatScript(String agent, List<String> parameters) {
   /** The arguments by the names that they have as parameters. */
   Map<String, String> named(List<String> arguments) {
     Map<String, String> named = new LinkedHashMap<>();
-    for (int i = 0; i < arguments.size(); i++) {
+    for (int i = 0; i < Math.min(arguments.size(), parameters.size()); i++) {
       named.put(parameters.get(i), arguments.get(i));
     }
     return named;

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Takes Pacemaker's alerts over: one of ours for each recipient. */
-final class ImportedAlerts {
+record ImportedAlerts(Notes notes) {
   private static final Keys KEYS = DefinitionKeys.of("alert").and(DefinitionKeys.of("alert agent"));
   private static final String USER = "hacluster";
   private static final Map<String, AlertKind> KINDS =
@@ -32,17 +32,11 @@ final class ImportedAlerts {
           "select_attributes",
           AlertKind.ATTRIBUTE);
 
-  private final Notes notes;
-
-  ImportedAlerts(Notes notes) {
-    this.notes = notes;
-  }
-
   SortedMap<String, AlertDefinition> take(List<CibAlert> alerts) {
     SortedMap<String, AlertDefinition> taken = new TreeMap<>();
     for (CibAlert alert : alerts) {
       if (!OptionValues.flag(alert.options(), "enabled", true)) {
-        notes.leftOut(alert.position(), "alert " + alert.id() + ": it is not enabled", "");
+        notes.leftOut(alert.position(), "alert " + alert.id() + ": it is not enabled");
       } else if (!alert.path().matches("/.*[^/]")) {
         notes.leftOut(
             alert.position(),
@@ -70,12 +64,12 @@ final class ImportedAlerts {
 
   private AlertDefinition one(String name, CibAlert alert) {
     if (alert.ruled()) {
-      notes.leftOut(alert.position(), "values of alert " + name + " that depend on a rule", "");
+      notes.leftOut(alert.position(), "values of alert " + name + " that depend on a rule");
     }
     alert.options().keySet().stream()
         .filter(option -> !Set.of("enabled", "timeout", "timestamp-format").contains(option))
-        .forEach(option ->
-            notes.leftOut(alert.position(), "option " + option + " of alert " + name, ""));
+        .forEach(
+            option -> notes.leftOut(alert.position(), "option " + option + " of alert " + name));
     AlertDefinition.Channel agent =
         new AlertDefinition.ByAgent(
             alert.path(),
@@ -121,9 +115,7 @@ final class ImportedAlerts {
         .forEach((key, value) -> {
           if (!AlertDefinition.ByAgent.isVariable(key)) {
             notes.leftOut(
-                alert.position(),
-                "'" + key + "' of alert " + name + " is no name of a variable",
-                "");
+                alert.position(), "'" + key + "' of alert " + name + " is no name of a variable");
           } else if (SecretNames.isSecret(key) && !value.isEmpty()) {
             String file = "secrets/" + name + "-" + key;
             taken.put(SecretNames.fileOf(key), file);

@@ -9,11 +9,9 @@ import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
 import ha.model.definition.UnreliableFenceAgent;
-import ha.policy.options.AttributeSets;
+import ha.pacemaker.cib.Cib;
 import ha.policy.options.OptionValues;
-import ha.policy.options.RuleContext;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -69,7 +67,7 @@ final class ImportedDevices {
     /** How long a node has before this device fences it. */
     Duration delayOf(NodeName node) {
       SortedMap<String, String> each = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-      each.putAll(NodeValues.read(delay));
+      each.putAll(HostMap.read(delay));
       return Durations.readAny(each.getOrDefault(node.value(), delay)).orElse(Duration.ZERO);
     }
   }
@@ -89,15 +87,15 @@ final class ImportedDevices {
 
   /** Takes a resource that is a fence device. */
   void add(Primitive resource) {
-    RuleContext always = RuleContext.at(Instant.EPOCH);
-    Map<String, String> options = AttributeSets.values(resource.options(), always);
+
+    Map<String, String> options = Cib.values(resource.options());
     SourcePosition position = resource.position();
     String named = "fence device " + resource.id();
     if ("stopped".equalsIgnoreCase(options.get(OptionNames.Resource.TARGET_ROLE))) {
-      notes.leftOut(position, named + ": it was switched off (target-role=Stopped)", "");
+      notes.leftOut(position, named + ": it was switched off (target-role=Stopped)");
       return;
     }
-    SortedMap<String, String> given = AttributeSets.values(resource.parameters(), always);
+    SortedMap<String, String> given = Cib.values(resource.parameters());
     DeviceId id = new DeviceId(resource.id().value());
     notes.changed(
         position,
@@ -141,7 +139,7 @@ final class ImportedDevices {
   private Map<String, String> served(
       SortedMap<String, String> given, String named, SourcePosition position) {
     Map<String, String> served = new LinkedHashMap<>();
-    NodeValues.read(given.getOrDefault(MAP, ""))
+    HostMap.read(given.getOrDefault(MAP, ""))
         .forEach((node, plug) -> served.put(defined(node), plug));
     words(given.getOrDefault(LIST, "")).forEach(node -> served.putIfAbsent(defined(node), ""));
     if (served.isEmpty()) {

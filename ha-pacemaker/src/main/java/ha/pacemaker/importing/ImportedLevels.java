@@ -9,23 +9,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** The levels in which fence devices are used. */
-final class ImportedLevels {
+record ImportedLevels(Notes notes, ImportedDevices devices) {
   private static final int MOST_LEVELS = 9;
-
-  private final Notes notes;
-  private final ImportedDevices devices;
-
-  ImportedLevels(Notes notes, ImportedDevices devices) {
-    this.notes = notes;
-    this.devices = devices;
-  }
 
   /** The levels of all nodes: as the topology says, else each device by itself. */
   List<FencingLevel> of(List<FencingLevel> topology, Collection<NodeName> nodes) {
@@ -45,7 +34,7 @@ final class ImportedLevels {
         places.putIfAbsent(of.name(), level.position());
       } else if (level.target() instanceof Target.Node of) {
         notes.leftOut(
-            level.position(), "fencing level for node " + of.name() + ", which is not defined", "");
+            level.position(), "fencing level for node " + of.name() + ", which is not defined");
       } else if (level.index() < 1 || level.index() > MOST_LEVELS) {
         notes.leftOut(level.position(), "fencing level " + level.index(), "levels are 1 to 9");
       } else {
@@ -53,7 +42,7 @@ final class ImportedLevels {
       }
     }
     if (others.isEmpty()) {
-      missing(nodes, ofNodes.keySet()).forEach(node -> ofNodes.put(node, usual(node)));
+      nodes.forEach(node -> ofNodes.computeIfAbsent(node, this::usual));
     }
     List<FencingLevel> levels = new ArrayList<>();
     ofNodes.forEach((node, byIndex) ->
@@ -68,17 +57,10 @@ final class ImportedLevels {
       if (devices.devices().containsKey(device)) {
         known.add(device);
       } else {
-        notes.leftOut(
-            level.position(), "device " + device + " in a fencing level: there is none", "");
+        notes.leftOut(level.position(), "device " + device + " in a fencing level: there is none");
       }
     }
     return known;
-  }
-
-  private static SortedSet<NodeName> missing(Collection<NodeName> all, Set<NodeName> found) {
-    SortedSet<NodeName> missing = new TreeSet<>(all);
-    missing.removeAll(found);
-    return missing;
   }
 
   /** Each device that can fence the node, the one with the greatest priority first. */

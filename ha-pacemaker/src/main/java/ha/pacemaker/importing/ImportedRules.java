@@ -17,27 +17,18 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Rules with the ids that our files give them, and without what these cannot say. */
-final class ImportedRules {
+/**
+ * Rules with the ids that our files give them, and without what these cannot say.
+ *
+ * @param nodeIds names of nodes by Pacemaker's ids of them
+ */
+record ImportedRules(Notes notes, Map<String, String> nodeIds) {
   /** Holds always, also where no node is looked at. */
   private static final Expression TRUE =
       new Expression.DateRange(Optional.of(Instant.EPOCH), Optional.empty());
 
   private static final Keys FIELDS = DefinitionKeys.of("calendar").without("zone");
   private static final Keys SPANS = DefinitionKeys.of("calendar duration");
-
-  private final Notes notes;
-  private final Map<String, String> nodeIds;
-
-  /**
-   * Rules of one file.
-   *
-   * @param nodeIds names of nodes by Pacemaker's ids of them
-   */
-  ImportedRules(Notes notes, Map<String, String> nodeIds) {
-    this.notes = notes;
-    this.nodeIds = nodeIds;
-  }
 
   /** Whether a condition by itself keeps the rule from ever holding, as the reader writes it. */
   static boolean neverHolds(Rule rule) {
@@ -66,9 +57,8 @@ final class ImportedRules {
       case Expression.DateRange range -> range(range, place);
       case Expression.DateDuration span -> span(span, place);
       case Expression.DateSpec spec -> calendar(spec, place);
-      case Expression.Window window -> window;
-      case Expression.ResourceMatch match -> match;
-      case Expression.OperationMatch match -> match;
+      case Expression.Window _, Expression.ResourceMatch _, Expression.OperationMatch _ ->
+          expression;
     };
   }
 
@@ -105,7 +95,7 @@ final class ImportedRules {
       return new Expression.Attribute(
           a.attribute(),
           a.comparison(),
-          a.value().map(Options::renamed),
+          a.value().map(ImportedOptions::renamed),
           a.type(),
           a.valueSource());
     }
@@ -142,7 +132,7 @@ final class ImportedRules {
     SortedMap<String, Long> known = new TreeMap<>(span.duration());
     known.keySet().retainAll(SPANS.names());
     if (known.size() < span.duration().size()) {
-      notes.leftOut(place, "a rule's duration has parts that are none: " + span.duration(), "");
+      notes.leftOut(place, "a rule's duration has parts that are none: " + span.duration());
     }
     if (known.values().stream().anyMatch(amount -> amount < 0)) {
       notes.changed(place, "a rule has a duration below zero: it never holds", "");

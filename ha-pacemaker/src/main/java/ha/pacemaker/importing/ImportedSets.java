@@ -3,6 +3,7 @@ package ha.pacemaker.importing;
 import ha.model.Score;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.SourcePosition;
+import ha.pacemaker.cib.CibPositions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,24 +15,27 @@ import java.util.TreeMap;
  * Sets of values in the shortest form that says the same: in the order in which they count, those
  * that always hold joined, with the ids that our files give them.
  */
-final class ImportedSets {
-  private final ImportedRules rules;
+record ImportedSets(ImportedRules rules, CibPositions positions) {
 
-  ImportedSets(ImportedRules rules) {
-    this.rules = rules;
+  /** One value of the set with that id, and where it is written. */
+  record Pair(String set, String name, String value, SourcePosition position) {
+    /** For notes. */
+    String of(String owner) {
+      return name + "=" + value + " of " + owner;
+    }
   }
 
   /** How one value is taken over. */
   @FunctionalInterface
   interface ValueTaker {
     /** Puts it into {@code into} as our files say it, or makes a note. */
-    void take(AttributeSet from, String name, String value, SortedMap<String, String> into);
+    void take(Pair pair, SortedMap<String, String> into);
   }
 
   /** Sets of which the first stands plainly beside other keys, the others in a list. */
   List<AttributeSet> beside(
       List<AttributeSet> sets, String id, Score priority, SourcePosition place, ValueTaker taker) {
-    List<AttributeSet> joined = joined(sets, taker);
+    List<AttributeSet> joined = joined(sets, place, taker);
     List<AttributeSet> named = new ArrayList<>();
     int listed = 0;
     for (AttributeSet set : joined) {
@@ -45,7 +49,7 @@ final class ImportedSets {
   /** Sets that are a mapping if there is one that always holds, and a list otherwise. */
   List<AttributeSet> alone(
       List<AttributeSet> sets, String id, SourcePosition place, ValueTaker taker) {
-    List<AttributeSet> joined = joined(sets, taker);
+    List<AttributeSet> joined = joined(sets, place, taker);
     if (joined.size() == 1 && joined.getFirst().rule().isEmpty()) {
       return List.of(named(joined.getFirst(), id, Score.ZERO, place));
     }
@@ -62,17 +66,25 @@ final class ImportedSets {
   }
 
   /** In the order in which they count; their priorities say no more after that. */
-  private static List<AttributeSet> joined(List<AttributeSet> sets, ValueTaker taker) {
+  private List<AttributeSet> joined(
+      List<AttributeSet> sets, SourcePosition place, ValueTaker taker) {
     List<AttributeSet> ranked = new ArrayList<>(sets);
     ranked.sort(Comparator.comparing(AttributeSet::priority).reversed());
     List<AttributeSet> joined = new ArrayList<>();
     for (AttributeSet set : ranked) {
       SortedMap<String, String> values = new TreeMap<>();
-      set.values().forEach((name, value) -> taker.take(set, name, value, values));
+      set.values()
+          .forEach((name, value) -> {
+            SourcePosition position = positions.pair(set.id(), name).orElse(place);
+            taker.take(new Pair(set.id(), name, value, position), values);
+          });
       if (values.isEmpty()) {
         continue;
       }
-      boolean always = set.rule().isEmpty() || isEmpty(set);
+      boolean always =
+          set.rule()
+              .map(rule -> rule.expressions().isEmpty() && rule.role().isEmpty())
+              .orElse(true);
       if (always && !joined.isEmpty() && joined.getLast().rule().isEmpty()) {
         values.putAll(joined.removeLast().values());
       }
@@ -80,11 +92,5 @@ final class ImportedSets {
           new AttributeSet(set.id(), Score.ZERO, always ? Optional.empty() : set.rule(), values));
     }
     return joined;
-  }
-
-  private static boolean isEmpty(AttributeSet set) {
-    return set.rule()
-        .map(rule -> rule.expressions().isEmpty() && rule.role().isEmpty())
-        .orElse(true);
   }
 }

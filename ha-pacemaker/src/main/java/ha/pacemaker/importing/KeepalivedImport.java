@@ -22,7 +22,7 @@ public final class KeepalivedImport {
   private static final Map<String, String> PARAMETERS =
       Map.of("dev", "interface", "label", "label");
 
-  private final Sketch sketch = new Sketch("keepalived");
+  private final DraftDefinitions draft = new DraftDefinitions("keepalived");
   private final Map<String, String> groups = new LinkedHashMap<>();
 
   /** A line, and what is in the braces behind it. */
@@ -122,13 +122,13 @@ public final class KeepalivedImport {
         case "global_defs", "vrrp_instance" -> {}
         case "vrrp_sync_group" -> together(block);
         case "include" ->
-            sketch.notes.toDo(block.at(), block.said() + " is not read", "import that file too");
+            draft.notes.toDo(block.at(), block.said() + " is not read", "import that file too");
         case "vrrp_script", "vrrp_track_process", "vrrp_track_file" ->
             leftOut(block, "put what it checks into the group of the address, as a resource");
         default -> leftOut(block, "");
       }
     }
-    return sketch.done(start);
+    return draft.done(start);
   }
 
   private static Stream<Block> named(List<Block> blocks, String name) {
@@ -136,22 +136,22 @@ public final class KeepalivedImport {
   }
 
   private void leftOut(Block block, String advice) {
-    sketch.notes.leftOut(block.at(), block.said(), advice);
+    draft.notes.leftOut(block.at(), block.said(), advice);
   }
 
   /** The nodes are named only where they speak to each other by address. */
   private void nodes(SourcePosition start, List<Block> blocks, String here) {
     List<Block> instances = named(blocks, "vrrp_instance").toList();
     Stream<Block> own = instances.stream().flatMap(i -> i.inside("unicast_src_ip"));
-    sketch.node(here, own.map(Block::value).findFirst().orElse(here));
+    draft.node(here, own.map(Block::value).findFirst().orElse(here));
     instances.stream()
         .flatMap(instance -> instance.inside("unicast_peer"))
         .flatMap(peers -> peers.inside().stream())
-        .forEach(peer -> sketch.node("node-" + peer.name(), peer.name()));
-    if (sketch.nodes().size() < 2) {
-      sketch.node("other-node", "other-node");
+        .forEach(peer -> draft.node("node-" + peer.name(), peer.name()));
+    if (draft.nodes().size() < 2) {
+      draft.node("other-node", "other-node");
     }
-    sketch.notes.toDo(
+    draft.notes.toDo(
         start,
         "the file does not say what the nodes are called",
         "call them under nodes as uname -n does, and write the address of each on each network");
@@ -172,7 +172,7 @@ public final class KeepalivedImport {
             preferred.add(here);
           }
         }
-        case "nopreempt" -> sketch.stay();
+        case "nopreempt" -> draft.stay();
         case "track_script", "track_process", "track_file" ->
             leftOut(line, "put what it checks into the group of the address, as a resource");
         case "track_interface" -> leftOut(line, "each address looks at its own interface");
@@ -184,17 +184,17 @@ public final class KeepalivedImport {
     }
     if (!ofVrrp.isEmpty()) {
       String settings = instance.value() + ": " + String.join(", ", ofVrrp);
-      sketch.notes.leftOut(instance.at(), settings, "VRRP is not spoken here");
+      draft.notes.leftOut(instance.at(), settings, "VRRP is not spoken here");
     }
     if (preferred.isEmpty()) {
-      sketch.notes.toDo(
+      draft.notes.toDo(
           instance.at(),
           "which node " + instance.value() + " prefers is not in this node's file",
           "write prefers: {NODE: 100} where it matters");
     }
     if (!members.isEmpty()) {
-      String name = sketch.unused(instance.value());
-      sketch.group(name, members, preferred);
+      String name = draft.unused(instance.value());
+      draft.group(name, members, preferred);
       groups.put(instance.value(), name);
     }
   }
@@ -203,8 +203,8 @@ public final class KeepalivedImport {
   private void address(Block line, String network, Map<String, Map<String, Object>> members) {
     Map<String, String> parameters = new LinkedHashMap<>();
     String[] address = line.name().split("/", 2);
-    String name = Sketch.named("ip-" + address[0]);
-    if (!sketch.unused(name).equals(name)) {
+    String name = DraftDefinitions.named("ip-" + address[0]);
+    if (!draft.unused(name).equals(name)) {
       leftOut(line, "the address is there already");
       return;
     }
@@ -221,7 +221,7 @@ public final class KeepalivedImport {
         parameters.put(parameter, line.words().get(i + 1));
       }
     }
-    members.put(name, Sketch.resource("ip", parameters));
+    members.put(name, DraftDefinitions.resource("ip", parameters));
   }
 
   /** Instances of one group change their node together. */
@@ -233,6 +233,6 @@ public final class KeepalivedImport {
             .flatMap(line -> line.words().stream())
             .flatMap(name -> Optional.ofNullable(groups.get(name)).stream())
             .toList();
-    names.stream().skip(1).forEach(name -> sketch.together(name, names.getFirst()));
+    names.stream().skip(1).forEach(name -> draft.together(name, names.getFirst()));
   }
 }

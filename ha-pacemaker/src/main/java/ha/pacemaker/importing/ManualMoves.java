@@ -31,7 +31,7 @@ final class ManualMoves {
       Optional<Instant> end = end(move);
       String text = "constraint " + move.id() + " was left by a manual move or ban";
       if (end.filter(e -> !e.isAfter(now)).isPresent()) {
-        notes.leftOut(move.position(), text + ", and ended at " + end.get(), "");
+        notes.leftOut(move.position(), text + ", and ended at " + end.get());
         continue;
       }
       kept.add(move);

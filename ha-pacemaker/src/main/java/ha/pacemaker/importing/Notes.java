@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Collects notes; the same one at the same place is kept once. */
-public final class Notes {
+final class Notes {
   private static final Comparator<ImportNote> ORDER =
       Comparator.comparing(ImportNote::kind)
           .thenComparing(note -> note.position().file())
@@ -17,20 +17,24 @@ public final class Notes {
 
   private final Set<ImportNote> all = new LinkedHashSet<>();
 
-  public void toDo(SourcePosition position, String text, String advice) {
+  void toDo(SourcePosition position, String text, String advice) {
     all.add(new ImportNote(ImportNote.Kind.TO_DO, position, text, advice));
   }
 
-  public void leftOut(SourcePosition position, String text, String advice) {
+  void leftOut(SourcePosition position, String text, String advice) {
     all.add(new ImportNote(ImportNote.Kind.LEFT_OUT, position, text, advice));
   }
 
-  public void changed(SourcePosition position, String text, String advice) {
+  void leftOut(SourcePosition position, String text) {
+    leftOut(position, text, "");
+  }
+
+  void changed(SourcePosition position, String text, String advice) {
     all.add(new ImportNote(ImportNote.Kind.CHANGED, position, text, advice));
   }
 
   /** All, by kind, then by place. */
-  public List<ImportNote> sorted() {
+  List<ImportNote> sorted() {
     List<ImportNote> sorted = new ArrayList<>(all);
     sorted.sort(ORDER);
     return sorted;

@@ -40,9 +40,9 @@ public final class PacemakerImport {
 
   private final ImportedSets sets;
   private final ImportedRules rules;
-  private final Options options;
+  private final ImportedOptions options;
   private final ImportedDevices fence;
-  private final Resources resources;
+  private final ImportedResources resources;
 
   private PacemakerImport(CibDocument document, Optional<CorosyncConf> corosync) {
     this.document = document;
@@ -51,10 +51,10 @@ public final class PacemakerImport {
     this.start = document.start();
     this.nodeIds = nodeIds(written);
     this.rules = new ImportedRules(notes, nodeIds);
-    this.sets = new ImportedSets(rules);
-    this.options = new Options(notes, document.positions());
+    this.sets = new ImportedSets(rules, document.positions());
+    this.options = new ImportedOptions(notes, document.positions());
     this.fence = new ImportedDevices(notes, written.nodes().keySet());
-    this.resources = new Resources(notes, sets, options, document.positions(), fence);
+    this.resources = new ImportedResources(notes, sets, options, fence);
   }
 
   /**
@@ -79,13 +79,13 @@ public final class PacemakerImport {
   }
 
   private Imported run(Instant now) {
-    document.leftovers().forEach(left -> notes.leftOut(left.position(), left.text(), ""));
+    document.leftovers().forEach(left -> notes.leftOut(left.position(), left.text()));
     PacemakerLeftovers.note(written, notes);
     resources.take(written.resources().values());
     watchdogs();
     SortedMap<NodeName, NodeDefinition> nodes = nodes();
     SortedMap<String, List<ResourceId>> tags = tags();
-    Constraints constraints = new Constraints(notes, rules, known(nodes, tags));
+    ImportedConstraints constraints = new ImportedConstraints(notes, rules, known(nodes, tags));
     Definitions definitions =
         new Definitions(
             new CorosyncSettings(notes, corosync).take(clusterName()),
@@ -99,12 +99,12 @@ public final class PacemakerImport {
                 written.resourceDefaults(),
                 "resource-defaults",
                 start,
-                options.ofResource(new Options.Owner("the defaults", start), true)),
+                options.ofResource("the defaults", false, true)),
             sets.alone(
                 written.operationDefaults(),
                 "operation-defaults",
                 start,
-                options.ofOperation(new Options.Owner("the defaults of operations", start))),
+                options.ofOperation("the defaults of operations")),
             tags,
             new TreeMap<>(),
             new ImportedAlerts(notes).take(document.alerts()));
@@ -129,7 +129,7 @@ public final class PacemakerImport {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private Constraints.Known known(
+  private ImportedConstraints.Known known(
       SortedMap<NodeName, NodeDefinition> nodes, SortedMap<String, List<ResourceId>> tags) {
     Set<ResourceId> names = new HashSet<>(resources.names());
     Set<ResourceId> promotable = new HashSet<>(resources.promotable());
@@ -141,7 +141,7 @@ public final class PacemakerImport {
     fence.devices().keySet().forEach(device -> devices.add(new ResourceId(device.value())));
     Set<NodeName> all = ReachedNodes.of(resources.taken().values());
     all.addAll(nodes.keySet());
-    return new Constraints.Known(names, promotable, all, devices);
+    return new ImportedConstraints.Known(names, promotable, all, devices);
   }
 
   // ---- cluster
@@ -162,11 +162,7 @@ public final class PacemakerImport {
   private List<AttributeSet> clusterOptions() {
     List<AttributeSet> all =
         sets.beside(
-            written.clusterOptions(),
-            "cluster-options",
-            Score.ZERO,
-            start,
-            options.ofCluster(start));
+            written.clusterOptions(), "cluster-options", Score.ZERO, start, options::ofCluster);
     notes.changed(
         start,
         "where Pacemaker's defaults are others than ours, they are written under cluster",
@@ -213,10 +209,9 @@ public final class PacemakerImport {
   }
 
   /** Attributes that Pacemaker knows of itself begin with {@code #}. */
-  private static void attribute(
-      AttributeSet from, String name, String value, SortedMap<String, String> into) {
-    if (!name.equals("#id") && !name.equals("#is_dc")) {
-      into.put(name, value);
+  private static void attribute(ImportedSets.Pair pair, SortedMap<String, String> into) {
+    if (!pair.name().equals("#id") && !pair.name().equals("#is_dc")) {
+      into.put(pair.name(), pair.value());
     }
   }
 
@@ -261,7 +256,7 @@ public final class PacemakerImport {
             if (resources.names().contains(member)) {
               here.add(member);
             } else if (!template) {
-              notes.leftOut(position, member + " in tag " + tag + ": it is no resource here", "");
+              notes.leftOut(position, member + " in tag " + tag + ": it is no resource here");
             }
           }
           if (!here.isEmpty() && (!template || used.contains(tag))) {

@@ -1,9 +1,12 @@
 package ha.pacemaker.report;
 
+import static ha.pacemaker.report.JsonLine.object;
+
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.definition.Definitions;
+import ha.model.key.Spelling;
 import ha.model.plan.Decision;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
@@ -15,9 +18,7 @@ import ha.policy.placement.ShutdownLocks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -51,8 +52,7 @@ public final class CorpusJson {
   }
 
   private String line(String test, SimulatedAfter simulated, Plan plan, List<String> assumptions) {
-    Map<String, Object> line = new LinkedHashMap<>();
-    line.put("test", test);
+    Map<String, Object> line = object("test", test);
     line.put("after", Map.of("multiset", multiset(plan, simulated)));
     line.put("actions", actions(plan));
     line.put("graph", plan.actions().stream().map(action -> operation(plan, action)).toList());
@@ -66,10 +66,7 @@ public final class CorpusJson {
 
   /** The line for an input that could not be read. */
   public static String error(String test, String message) {
-    Map<String, Object> line = new LinkedHashMap<>();
-    line.put("test", test);
-    line.put("error", message);
-    return JsonLine.write(line);
+    return JsonLine.write(object("test", test, "error", message));
   }
 
   private Map<String, Object> multiset(Plan plan, SimulatedAfter simulated) {
@@ -81,7 +78,7 @@ public final class CorpusJson {
       stopped.merge(base, p.node().isEmpty() ? 1 : 0, Integer::sum);
       p.node().ifPresent(node -> places.add(List.of(names.place(plan, node), word(p.role()))));
     }
-    for (Placement p : simulated.ghosts()) {
+    for (Placement p : simulated.remnants()) {
       p.node()
           .ifPresent(node ->
               active
@@ -89,12 +86,8 @@ public final class CorpusJson {
                   .add(List.of(names.place(plan, node), word(p.role()))));
     }
     Map<String, Object> multiset = new TreeMap<>();
-    active.forEach((base, places) -> {
-      Map<String, Object> entry = new LinkedHashMap<>();
-      entry.put("active", places);
-      entry.put("stopped", stopped.getOrDefault(base, 0));
-      multiset.put(base, entry);
-    });
+    active.forEach((base, places) ->
+        multiset.put(base, object("active", places, "stopped", stopped.getOrDefault(base, 0))));
     return multiset;
   }
 
@@ -112,7 +105,10 @@ public final class CorpusJson {
     RoleChanges roles = new RoleChanges(plan);
     for (Decision decision : plan.decisions()) {
       if (decision.kind() == Decision.Kind.STOP && !decision.blocked()) {
-        stops(decision).forEach(actions::add);
+        // A resource that is active more than once stops more than once.
+        for (NodeName node : decision.activeOn()) {
+          action(decision, Optional.of(node), false).ifPresent(actions::add);
+        }
       } else {
         boolean recovers = decision.kind() == Decision.Kind.RECOVER;
         action(decision, decision.from(), recovers && roles.of(decision)).ifPresent(actions::add);
@@ -133,34 +129,15 @@ public final class CorpusJson {
   }
 
   private Map<String, Object> fenced(NodeName node, PlannedAction.FenceMode mode, Reason reason) {
-    Map<String, Object> entry = new LinkedHashMap<>();
-    entry.put("action", "fence");
-    entry.put("mode", word(mode));
-    entry.put("node", node.value());
-    entry.put("reason", reason.text());
-    return entry;
-  }
-
-  private String word(PlannedAction.FenceMode mode) {
-    return mode.name().toLowerCase(Locale.ROOT);
-  }
-
-  /** A resource that is active more than once stops more than once. */
-  private List<Object> stops(Decision decision) {
-    List<Object> stops = new ArrayList<>();
-    for (NodeName node : decision.activeOn()) {
-      action(decision, Optional.of(node), false).ifPresent(stops::add);
-    }
-    return stops;
+    return object(
+        "action", "fence", "mode", Spelling.of(mode), "node", node, "reason", reason.text());
   }
 
   private Optional<Object> action(Decision d, Optional<NodeName> from, boolean changesRole) {
     if (d.kind() == Decision.Kind.STAY || d.kind() == Decision.Kind.REMAIN_STOPPED) {
       return Optional.empty();
     }
-    Map<String, Object> entry = new LinkedHashMap<>();
-    entry.put("action", d.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-    entry.put("resource", d.resource().value());
+    Map<String, Object> entry = object("action", Spelling.of(d.kind()), "resource", d.resource());
     entry.put("base", names.base(d.resource()));
     Optional<NodeName> to = d.to();
     boolean both =
@@ -200,7 +177,8 @@ public final class CorpusJson {
           entry("resource", op.operation(), names.base(op.resource()), op.node(), op.interval());
       case PlannedAction.CancelRecurring c ->
           entry("resource", "cancel", names.base(c.resource()), c.node(), c.interval());
-      case PlannedAction.Fence f -> entry("fence", word(f.mode()), "", f.node(), Duration.ZERO);
+      case PlannedAction.Fence f ->
+          entry("fence", Spelling.of(f.mode()), "", f.node(), Duration.ZERO);
       case PlannedAction.ReleaseNode r ->
           entry("cluster", "do_shutdown", "", r.node(), Duration.ZERO);
       case PlannedAction.ForgetHistory f ->
@@ -209,20 +187,12 @@ public final class CorpusJson {
               : entry("resource", "delete", nameOf(plan, f.resource()), f.node(), Duration.ZERO);
       case PlannedAction.ClearFailures c ->
           entry("cluster", "clear_failcount", names.base(c.resource()), c.node(), Duration.ZERO);
-      case PlannedAction.Milestone m -> {
-        Map<String, Object> entry = new LinkedHashMap<>();
-        if (m.guest().isPresent()) {
-          entry.put("kind", "fence");
-          entry.put("op", word(m.mode().orElse(PlannedAction.FenceMode.OFF)));
-          entry.put("node", m.guest().get().value());
-          entry.put("pseudo", true);
-        } else {
-          entry.put("kind", "pseudo");
-          entry.put("op", m.operation());
-          entry.put("resource", m.resource().value());
-        }
-        yield entry;
+      case PlannedAction.Milestone m when m.guest().isPresent() -> {
+        String mode = Spelling.of(m.mode().orElse(PlannedAction.FenceMode.OFF));
+        yield object("kind", "fence", "op", mode, "node", m.guest().get(), "pseudo", true);
       }
+      case PlannedAction.Milestone m ->
+          object("kind", "pseudo", "op", m.operation(), "resource", m.resource());
     };
   }
 
@@ -239,9 +209,7 @@ public final class CorpusJson {
 
   private Map<String, Object> entry(
       String kind, String op, String base, NodeName node, Duration interval) {
-    Map<String, Object> entry = new LinkedHashMap<>();
-    entry.put("kind", kind);
-    entry.put("op", op);
+    Map<String, Object> entry = object("kind", kind, "op", op);
     if (!base.isEmpty()) {
       entry.put("base", base);
     }

@@ -1,11 +1,21 @@
 package ha.pacemaker.report;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Writes maps, lists, strings, numbers and booleans as JSON on one line. */
 final class JsonLine {
   private JsonLine() {}
+
+  /** An object of name, value, name, value …, in that order; more can be put into it. */
+  static Map<String, Object> object(Object... pairs) {
+    Map<String, Object> object = new LinkedHashMap<>();
+    for (int i = 0; i < pairs.length; i += 2) {
+      object.put((String) pairs[i], pairs[i + 1]);
+    }
+    return object;
+  }
 
   static String write(Object value) {
     StringBuilder out = new StringBuilder();

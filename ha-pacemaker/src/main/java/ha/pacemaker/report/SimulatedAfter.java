@@ -12,11 +12,9 @@ import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OperationRecord.Status;
 import ha.model.snapshot.Snapshot;
+import ha.pacemaker.cib.Cib;
 import ha.policy.facts.HistoryReader;
-import ha.policy.options.AttributeSets;
 import ha.policy.options.OptionValues;
-import ha.policy.options.RuleContext;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -60,19 +58,14 @@ final class SimulatedAfter {
   }
 
   private void promotable(ResourceDefinition definition) {
-    if (definition instanceof ResourceDefinition.Clone clone
-        && OptionValues.flag(
-            AttributeSets.values(clone.options(), RuleContext.at(Instant.EPOCH)),
-            OptionNames.Resource.PROMOTABLE,
-            false)) {
-      if (clone.child() instanceof ResourceDefinition.Group group) {
-        group.members().forEach(member -> promotable.add(member.id()));
-      } else {
-        promotable.add(clone.child().id());
-      }
-    } else if (definition instanceof ResourceDefinition.Bundle bundle
-        && bundle.container().promotedMax() > 0) {
-      bundle.child().ifPresent(child -> promotable.add(child.id()));
+    boolean is =
+        definition instanceof ResourceDefinition.Bundle bundle
+            ? bundle.container().promotedMax() > 0
+            : definition instanceof ResourceDefinition.Clone
+                && OptionValues.flag(
+                    Cib.values(definition.options()), OptionNames.Resource.PROMOTABLE, false);
+    if (is) {
+      definition.primitives().forEach(primitive -> promotable.add(primitive.id()));
     }
   }
 
@@ -108,25 +101,25 @@ final class SimulatedAfter {
     }
   }
 
-  List<Placement> ghosts() {
-    List<Placement> ghosts = new ArrayList<>();
+  List<Placement> remnants() {
+    List<Placement> remnants = new ArrayList<>();
     for (Decision decision : plan.decisions()) {
       boolean stops = decision.kind() == Decision.Kind.STOP && !decision.blocked();
       for (NodeName node : decision.activeOn()) {
         boolean leaves = stops || !decision.to().map(node::equals).orElse(true);
         if (leaves) {
           if (endedGuests.contains(node)) {
-            ghosts.add(ghost(decision, node, roleBefore(decision)));
-          } else if (cancelledAfterStop(decision, node) || stoppedWhileStarting(decision, node)) {
-            ghosts.add(ghost(decision, node, Role.STARTED));
+            remnants.add(remnant(decision, node, roleBefore(decision)));
+          } else if (in(cancelled, decision, node) || stoppedWhileStarting(decision, node)) {
+            remnants.add(remnant(decision, node, Role.STARTED));
           }
         }
       }
     }
-    return ghosts;
+    return remnants;
   }
 
-  private static Placement ghost(Decision decision, NodeName node, Role role) {
+  private static Placement remnant(Decision decision, NodeName node, Role role) {
     return new Placement(decision.resource(), decision.base(), Optional.of(node), role);
   }
 
@@ -139,10 +132,6 @@ final class SimulatedAfter {
 
   private boolean stoppedWhileStarting(Decision decision, NodeName node) {
     return in(stopped, decision, node) && in(starting, decision, node);
-  }
-
-  private boolean cancelledAfterStop(Decision decision, NodeName node) {
-    return in(cancelled, decision, node);
   }
 
   /** Histories may know an instance by the name without its number. */

@@ -27,10 +27,10 @@ class FenceImportTest {
   /** Spellings that Pacemaker's own reader takes. */
   @Test
   void whatADeviceCallsTheNodesIsReadAsPacemakerDoes() {
-    assertThat(NodeValues.read("alice:1;bob=2,3 carol:a=b\\tdave:4".replace("\\t", "\t")))
+    assertThat(HostMap.read("alice:1;bob=2,3 carol:a=b\\tdave:4".replace("\\t", "\t")))
         .containsExactly(
             entry("alice", "1"), entry("bob", "2,3"), entry("carol", "a=b"), entry("dave", "4"));
-    assertThat(NodeValues.read(" ;alice;bob:;:5; carol:My\\ VM\\;1;"))
+    assertThat(HostMap.read(" ;alice;bob:;:5; carol:My\\ VM\\;1;"))
         .containsExactly(entry("carol", "My VM;1"));
   }
 

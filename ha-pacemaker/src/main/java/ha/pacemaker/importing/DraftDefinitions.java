@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Definitions in the making, spelled as in their file, and the notes about them. */
-final class Sketch {
+final class DraftDefinitions {
   /** More than a resource wants to stay where it is. */
   private static final int PREFERRED = 100;
 
@@ -29,7 +29,7 @@ final class Sketch {
   private final Set<String> taken = new HashSet<>();
   private final List<Map<String, Object>> constraints = new ArrayList<>();
 
-  Sketch(String name) {
+  DraftDefinitions(String name) {
     cluster.put("name", name);
   }
 

@@ -5,11 +5,11 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Which parameters of agents hold secrets. */
-final class Secrets {
+final class SecretParameters {
   /** Keys that fence agents take, and that are called like other keys. */
   private static final Set<String> KEYS = Set.of("auth_key", "hexadecimal_kg");
 
-  private Secrets() {}
+  private SecretParameters() {}
 
   /** Whether the value of this parameter is one. */
   static boolean isOne(String parameter) {

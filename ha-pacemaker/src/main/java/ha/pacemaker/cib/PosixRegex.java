@@ -4,10 +4,10 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Regular expressions as Pacemaker reads them. */
-final class Posix {
+final class PosixRegex {
   private static final Pattern KIND = Pattern.compile("\\[:([a-z])([a-z]+):]");
 
-  private Posix() {}
+  private PosixRegex() {}
 
   /**
    * The same expression for Java, which writes {@code [[:alpha:]]} as {@code [\p{Alpha}]} and knows

@@ -10,28 +10,22 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Values of options as our files spell them. */
-final class Spellings {
-  private Spellings() {}
+final class ImportedValues {
+  private ImportedValues() {}
 
   /** The value that the option has here; empty if it says nothing that can be understood. */
   static Optional<String> of(Key option, String value) {
     String text = value.strip();
     return switch (option.kind()) {
       case Kind.Flag flag -> flag.readKindly(text);
-      case Kind.Span _ -> Durations.readAny(text).flatMap(Spellings::duration);
+      case Kind.Span _ -> Durations.readAny(text).flatMap(ImportedValues::duration);
       case Kind.Whole _ -> count(text);
       case Kind.Limit _ -> isInfinite(text) ? Optional.of(Score.INFINITY.toString()) : count(text);
       case Kind.Preference score -> score(text).map(Score::toString);
       case Kind.Word known -> word(known.words(), text);
-      case Kind.Capacity _ -> nonEmpty(text);
-      case Kind.Form _ -> nonEmpty(text);
-      case Kind.Text _ -> nonEmpty(text);
-      case Kind.Structure _ -> nonEmpty(text);
+      case Kind.Capacity _, Kind.Form _, Kind.Text _, Kind.Structure _ ->
+          Optional.of(text).filter(t -> !t.isEmpty());
     };
-  }
-
-  private static Optional<String> nonEmpty(String text) {
-    return Optional.of(text).filter(t -> !t.isEmpty());
   }
 
   /** As text that {@link ha.model.Durations} reads. */

@@ -12,11 +12,9 @@ import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.definition.ResourceDefinition.Group;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
-import ha.pacemaker.cib.CibPositions;
-import ha.policy.options.AttributeSets;
+import ha.pacemaker.cib.Cib;
+import ha.pacemaker.importing.ImportedSets.Pair;
 import ha.policy.options.OptionValues;
-import ha.policy.options.RuleContext;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -26,48 +24,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 
 /** Takes over resources; those that are fence devices go their own way. */
-final class Resources {
+final class ImportedResources {
   private static final Set<String> STANDARDS = Set.of("ocf", "systemd", "lsb", "service", "fence");
 
   private final Notes notes;
   private final ImportedSets sets;
-  private final Options options;
-  private final CibPositions positions;
+  private final ImportedOptions options;
+
   private final ImportedDevices fence;
   private final Map<ResourceId, ResourceDefinition> taken = new LinkedHashMap<>();
   private final Set<ResourceId> promotable = new HashSet<>();
   private final Set<ResourceId> names = new HashSet<>();
   private final Map<String, SourcePosition> templates = new HashMap<>();
 
-  Resources(
-      Notes notes,
-      ImportedSets sets,
-      Options options,
-      CibPositions positions,
-      ImportedDevices fence) {
+  ImportedResources(
+      Notes notes, ImportedSets sets, ImportedOptions options, ImportedDevices fence) {
+
     this.notes = notes;
     this.sets = sets;
     this.options = options;
-    this.positions = positions;
+
     this.fence = fence;
   }
 
   void take(Collection<ResourceDefinition> definitions) {
     for (ResourceDefinition definition : definitions) {
-      Optional<ResourceDefinition> here =
-          switch (definition) {
-            case Primitive primitive -> primitive(primitive, false).map(p -> p);
-            case Group group -> group(group, false).map(g -> g);
-            case Clone clone -> clone(clone).map(c -> c);
-            case Bundle bundle -> Optional.of(bundle(bundle));
-          };
-      here.ifPresent(resource -> {
-        taken.put(resource.id(), resource);
-        collect(resource, names);
-      });
+      resource(definition, false).ifPresent(here -> taken.put(here.id(), here));
     }
+    taken.values().forEach(resource -> collect(resource, names));
     templates.forEach((template, position) ->
         notes.changed(
             position,
@@ -94,13 +81,23 @@ final class Resources {
     resource.withParts().forEach(part -> into.add(part.id()));
   }
 
+  private Optional<? extends ResourceDefinition> resource(ResourceDefinition r, boolean cloned) {
+    return switch (r) {
+      case Primitive primitive -> primitive(primitive, cloned);
+      case Group group -> group(group, cloned);
+      case Clone clone -> clone(clone);
+      case Bundle bundle -> Optional.of(bundle(bundle));
+    };
+  }
+
   private Optional<Primitive> primitive(Primitive p, boolean cloned) {
     if (ImportedDevices.isOne(p)) {
       fence.add(p);
       return Optional.empty();
     }
     String id = p.id().value();
-    p.fromTemplate().ifPresent(t -> templates.putIfAbsent(t, positions.of(t).orElse(p.position())));
+    p.fromTemplate()
+        .ifPresent(t -> templates.putIfAbsent(t, sets.positions().of(t).orElse(p.position())));
     return Optional.of(
         new Primitive(
             p.id(),
@@ -115,38 +112,32 @@ final class Resources {
 
   /** The options of a resource, which notes call by its kind and name. */
   private List<AttributeSet> options(String kind, ResourceDefinition r, boolean cloned) {
-    Options.Owner owner = new Options.Owner(kind + r.id(), r instanceof Group, r.position());
-    return sets.beside(
-        r.options(),
-        r.id() + "-options",
-        Score.ZERO,
-        r.position(),
-        options.ofResource(owner, cloned));
+    var taker = options.ofResource(kind + r.id(), r instanceof Group, cloned);
+    return sets.beside(r.options(), r.id() + "-options", Score.ZERO, r.position(), taker);
   }
 
   private List<AttributeSet> parameters(
       List<AttributeSet> written, String id, SourcePosition place) {
-    return sets.alone(
-        written,
-        id + "-with",
-        place,
-        (from, name, value, into) -> {
-          SourcePosition position = positions.pair(from.id(), name).orElse(place);
-          String good = name.replaceAll("[^A-Za-z0-9_.-]", "_");
-          if (Secrets.isOne(name)) {
-            notes.toDo(
-                position,
-                "the secret " + name + " of resource " + id + " is not taken over",
-                "use the agent's parameter that names a file, if it has one");
-          } else if (!good.matches("[A-Za-z_].*")) {
-            notes.leftOut(position, "'" + name + "' of resource " + id + " is no name", "");
-          } else {
-            if (!good.equals(name)) {
-              notes.changed(position, "parameter '" + name + "' is " + good + " now", "");
-            }
-            into.put(good, value);
-          }
-        });
+    return sets.alone(written, id + "-with", place, (pair, into) -> parameter(id, pair, into));
+  }
+
+  private void parameter(String id, Pair pair, SortedMap<String, String> into) {
+    String name = pair.name();
+    SourcePosition position = pair.position();
+    String good = name.replaceAll("[^A-Za-z0-9_.-]", "_");
+    if (SecretParameters.isOne(name)) {
+      notes.toDo(
+          position,
+          "the secret " + name + " of resource " + id + " is not taken over",
+          "use the agent's parameter that names a file, if it has one");
+    } else if (!good.matches("[A-Za-z_].*")) {
+      notes.leftOut(position, "'" + name + "' of resource " + id + " is no name");
+    } else {
+      if (!good.equals(name)) {
+        notes.changed(position, "parameter '" + name + "' is " + good + " now", "");
+      }
+      into.put(good, pair.value());
+    }
   }
 
   /** Capacities of a node or resource. */
@@ -155,16 +146,12 @@ final class Resources {
         written,
         id + "-utilization",
         place,
-        (from, name, value, into) -> {
-          String text = value.strip();
+        (pair, into) -> {
+          String text = pair.value().strip();
           if (text.matches("\\d{1,18}")) {
-            into.put(name, Long.toString(Long.parseLong(text)));
+            into.put(pair.name(), Long.toString(Long.parseLong(text)));
           } else {
-            SourcePosition position = positions.pair(from.id(), name).orElse(place);
-            notes.leftOut(
-                position,
-                "utilization " + name + "=" + value + " of " + id + " is no whole number",
-                "");
+            notes.leftOut(pair.position(), "utilization " + pair.of(id) + " is no whole number");
           }
         });
   }
@@ -193,19 +180,17 @@ final class Resources {
   private List<OperationDefinition> operations(Primitive p) {
     List<OperationDefinition> taken = new ArrayList<>();
     for (OperationDefinition op : p.operations()) {
-      long same = p.operations().stream().filter(o -> alike(o, op)).count();
-      Optional<OperationDefinition> first =
-          p.operations().stream().filter(o -> alike(o, op)).findFirst();
+      List<OperationDefinition> same = p.operations().stream().filter(o -> alike(o, op)).toList();
       String named = "operation " + op.name() + " of resource " + p.id();
       if (!OperationDefinition.NAMES.contains(op.name())) {
-        notes.leftOut(op.position(), named + ": the cluster never runs it", "");
-      } else if (same > 1 && !op.interval().isZero()) {
+        notes.leftOut(op.position(), named + ": the cluster never runs it");
+      } else if (same.size() > 1 && !op.interval().isZero()) {
         notes.toDo(
             op.position(),
             named + " has an interval twice, so that Pacemaker runs neither",
             "write each with an interval of its own");
-      } else if (same > 1 && !first.equals(Optional.of(op))) {
-        notes.leftOut(op.position(), named + " is there twice; the first counts", "");
+      } else if (!same.getFirst().equals(op)) {
+        notes.leftOut(op.position(), named + " is there twice; the first counts");
       } else {
         taken.add(operation(p, op, named));
       }
@@ -219,7 +204,7 @@ final class Resources {
 
   private OperationDefinition operation(Primitive p, OperationDefinition op, String named) {
     String id = OperationDefinition.standardId(p.id().value(), op.name(), op.interval());
-    Options.Owner owner = new Options.Owner(named, op.position());
+
     return new OperationDefinition(
         id,
         op.name(),
@@ -229,7 +214,7 @@ final class Resources {
             id + "-options",
             Score.INFINITY,
             op.position(),
-            options.ofOperation(owner)),
+            options.ofOperation(named)),
         parameters(op.parameters(), id, op.position()),
         op.position());
   }
@@ -240,7 +225,7 @@ final class Resources {
         g.members().stream().flatMap(member -> primitive(member, cloned).stream()).toList();
     if (members.isEmpty()) {
       if (g.members().isEmpty()) {
-        notes.leftOut(g.position(), "group " + id + " is empty", "");
+        notes.leftOut(g.position(), "group " + id + " is empty");
       }
       return Optional.empty();
     }
@@ -255,13 +240,7 @@ final class Resources {
 
   private Optional<Clone> clone(Clone c) {
     String id = c.id().value();
-    Optional<ResourceDefinition> child =
-        switch (c.child()) {
-          case Primitive primitive -> primitive(primitive, true).map(p -> p);
-          case Group group -> group(group, true).map(g -> g);
-          case Clone inner -> Optional.empty();
-          case Bundle inner -> Optional.empty();
-        };
+    Optional<? extends ResourceDefinition> child = resource(c.child(), true);
     if (child.isEmpty()) {
       return Optional.empty();
     }
@@ -272,8 +251,7 @@ final class Resources {
             parameters(c.parameters(), id, c.position()),
             options("clone ", c, true),
             c.position());
-    Map<String, String> values =
-        AttributeSets.values(here.options(), RuleContext.at(Instant.EPOCH));
+    Map<String, String> values = Cib.values(here.options());
     if (OptionValues.flag(values, OptionNames.Resource.PROMOTABLE, false)) {
       collect(here, promotable);
     }

@@ -23,17 +23,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /** Takes over constraints, without what they say of things that are not there. */
-final class Constraints {
-
-  private final Notes notes;
-  private final ImportedRules rules;
-  private final Known known;
-
-  Constraints(Notes notes, ImportedRules rules, Known known) {
-    this.notes = notes;
-    this.rules = rules;
-    this.known = known;
-  }
+record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
 
   /**
    * Names that constraints may use.
@@ -65,8 +55,10 @@ final class Constraints {
     return taken;
   }
 
-  private void leftOut(Constraint constraint, String why) {
-    notes.leftOut(constraint.position(), "constraint " + constraint.id() + ": " + why, "");
+  /** Makes a note, and is what is left of the constraint. */
+  private <T> Optional<T> leftOut(Constraint constraint, String why) {
+    notes.leftOut(constraint.position(), "constraint " + constraint.id() + ": " + why);
+    return Optional.empty();
   }
 
   private boolean has(Constraint constraint, ResourceId resource) {
@@ -119,9 +111,8 @@ final class Constraints {
           Pattern.compile(pattern.expression());
           yield Optional.of(pattern);
         } catch (PatternSyntaxException e) {
-          leftOut(
+          yield leftOut(
               l, "'" + pattern.expression() + "' is no regular expression: " + e.getDescription());
-          yield Optional.empty();
         }
       }
     };
@@ -136,13 +127,10 @@ final class Constraints {
 
   private Optional<Preference> preference(Location l) {
     return switch (l.preference()) {
-      case Preference.OfNode of -> {
-        boolean there = known.nodes().contains(of.node());
-        if (!there) {
-          leftOut(l, "there is no node " + of.node());
-        }
-        yield there ? Optional.of(of) : Optional.empty();
-      }
+      case Preference.OfNode of ->
+          known.nodes().contains(of.node())
+              ? Optional.of(of)
+              : leftOut(l, "there is no node " + of.node());
       case Preference.ByRule by -> {
         List<Preference.ScoredRule> scored = new ArrayList<>();
         for (Preference.ScoredRule rule : by.rules()) {
@@ -177,23 +165,20 @@ final class Constraints {
       return Optional.empty();
     }
     if (c.dependent().resource().equals(c.with().resource())) {
-      leftOut(c, c.with().resource() + " stands there against itself");
-      return Optional.empty();
+      return leftOut(c, c.with().resource() + " stands there against itself");
     }
     if (!suits(c.with().resource(), c.with().role())
         || !suits(c.dependent().resource(), c.dependent().role())) {
-      leftOut(
+      return leftOut(
           c,
           "it is for a role that a resource of it never has"
               + (c.score().isInfinite()
                   ? ", so that " + c.dependent().resource() + " never ran with Pacemaker"
                   : ""));
-      return Optional.empty();
     }
     if (c.score().value() == 0) {
-      leftOut(
+      return leftOut(
           c, "Pacemaker gives it no effect: its score is 0, or it is between tags or templates");
-      return Optional.empty();
     }
     return Optional.of(
         new Colocation(
@@ -225,17 +210,15 @@ final class Constraints {
       return Optional.empty();
     }
     if (o.first().equals(o.then())) {
-      leftOut(o, o.then().resource() + " stands there against itself");
-      return Optional.empty();
+      return leftOut(o, o.then().resource() + " stands there against itself");
     }
     for (ActionReference end : List.of(o.first(), o.then())) {
       if (!Constraint.ACTIONS.contains(end.action())) {
-        leftOut(o, "'" + end.action() + "' is nothing that can be ordered");
-        return Optional.empty();
+        return leftOut(o, "'" + end.action() + "' is nothing that can be ordered");
       }
       if (!suits(end.resource(), end.action())) {
-        leftOut(o, end.resource() + " is not promotable, so " + end.action() + " never happens");
-        return Optional.empty();
+        return leftOut(
+            o, end.resource() + " is not promotable, so " + end.action() + " never happens");
       }
     }
     return Optional.of(o);
@@ -292,17 +275,12 @@ final class Constraints {
   // ---- ticket
 
   private Optional<Ticket> ticket(Ticket t) {
-    List<ResourceSet> sets = new ArrayList<>();
-    for (ResourceSet set : t.resources()) {
-      List<ResourceId> members = members(t, set);
-      if (!members.isEmpty()) {
-        sets.add(ResourceSet.plain(t.id() + "-set-" + (sets.size() + 1), members, set.role()));
-      }
-    }
-    if (sets.isEmpty()) {
-      leftOut(t, "no resource is left in it");
-      return Optional.empty();
-    }
-    return Optional.of(new Ticket(t.id(), t.ticket(), sets, t.lossPolicy(), t.position()));
+    List<ResourceSet> sets =
+        sets(t, t.resources()).stream()
+            .map(set -> ResourceSet.plain(set.id(), set.members(), set.role()))
+            .toList();
+    return sets.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Ticket(t.id(), t.ticket(), sets, t.lossPolicy(), t.position()));
   }
 }

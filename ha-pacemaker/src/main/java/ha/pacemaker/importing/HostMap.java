@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
  * end at a semicolon or blank, a value begins after the first colon or equals sign, and before
  * 3.0.2 a backslash took any character as it is. What is none of that is passed over.
  */
-final class NodeValues {
+final class HostMap {
   private static final Pattern ENTRY =
       Pattern.compile("(?<![^;\\s])((?:\\\\.|[^\\\\;\\s:=])+)[:=]((?:\\\\.|[^\\\\;\\s])+)");
   private static final Pattern ESCAPED = Pattern.compile("\\\\(.)");
 
-  private NodeValues() {}
+  private HostMap() {}
 
   /** The values by node, in the order written. */
   static Map<String, String> read(String text) {

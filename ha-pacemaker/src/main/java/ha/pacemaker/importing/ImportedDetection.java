@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** The silence after which a node is lost, from the setting of another cluster manager. */
-public final class TakenDetection {
-  private TakenDetection() {}
+final class ImportedDetection {
+  private ImportedDetection() {}
 
   /**
    * What to write as {@code detection}, if the silence was chosen to be longer than ours.
@@ -16,7 +16,7 @@ public final class TakenDetection {
    * @param said the setting as it is written
    * @param silence empty if it is no duration
    */
-  public static Optional<String> of(
+  static Optional<String> of(
       Notes notes, SourcePosition at, String said, Optional<Duration> silence) {
     String usual = Durations.text(ClusterSettings.named("").detection());
     Optional<String> longer =
@@ -29,7 +29,7 @@ public final class TakenDetection {
                 at,
                 said + " is detection: " + text + " now",
                 "every takeover begins so much later; " + usual + " is usual here"),
-        () -> notes.leftOut(at, said + ": detection is " + usual, ""));
+        () -> notes.leftOut(at, said + ": detection is " + usual));
     return longer;
   }
 }

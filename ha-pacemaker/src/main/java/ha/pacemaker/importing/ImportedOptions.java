@@ -1,0 +1,146 @@
+package ha.pacemaker.importing;
+
+import ha.model.definition.DefinitionKeys;
+import ha.model.definition.OptionNames;
+import ha.model.key.Key;
+import ha.model.key.Keys;
+import ha.pacemaker.cib.CibOptionNames;
+import ha.pacemaker.cib.CibPositions;
+import ha.pacemaker.importing.ImportedSets.Pair;
+import ha.pacemaker.importing.ImportedSets.ValueTaker;
+import ha.policy.options.OptionValues;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/** Takes over options. */
+record ImportedOptions(Notes notes, CibPositions positions) {
+  private static final String OWN = "Pacemaker writes it for itself";
+
+  /** Why options of Pacemaker's cluster have no meaning here. */
+  private static final Map<String, String> REASONS =
+      Map.ofEntries(
+          Map.entry("cluster-infrastructure", OWN),
+          Map.entry("dc-version", OWN),
+          Map.entry("last-lrm-refresh", OWN),
+          Map.entry("cluster-recheck-interval", "time rules are followed when they change"),
+          Map.entry("have-watchdog", OWN),
+          Map.entry(
+              "fencing-watchdog-timeout",
+              "watchdog-timeout in the nodes' had.yaml, and margin of the fence device, say it"),
+          Map.entry("fencing-max-attempts", "a node is fenced at most ten times an hour"),
+          Map.entry(
+              OptionNames.Cluster.PRIORITY_FENCING_DELAY,
+              "the side where what runs is of greater priority has a head start of fence-delay"),
+          Map.entry("enable-acl", "who may do what follows from the socket's owner and group"),
+          Map.entry("dc-deadtime", "startup-wait and detection under cluster: say it"),
+          Map.entry("election-timeout", "startup-wait and detection under cluster: say it"),
+          Map.entry("cluster-delay", "clocks of the nodes need not agree"),
+          Map.entry("remove-after-stop", "what is deleted is forgotten once it has stopped"));
+
+  /** What groups of ours are anyway. */
+  private static final Set<String> OF_GROUPS = Set.of("ordered", "collocated");
+
+  private static final String OTHERWISE = "nothing here corresponds to it";
+
+  /** Takes an option of the cluster; its name is none of them. */
+  void ofCluster(Pair pair, SortedMap<String, String> into) {
+    String name = pair.name();
+    Optional<Key> known = DefinitionKeys.CLUSTER_OPTIONS.find(name);
+    if (known.isPresent() && !REASONS.containsKey(name)) {
+      taken(known.get(), pair, "cluster").ifPresent(text -> into.put(name, text));
+    } else if (!name.equals("cluster-name")) {
+      String written = positions.written(pair.set(), name) + "=" + pair.value();
+      notes.leftOut(
+          pair.position(),
+          "cluster option " + written + ": " + REASONS.getOrDefault(name, OTHERWISE));
+    }
+  }
+
+  /**
+   * Takes options of a resource; of those of clones only where they mean something.
+   *
+   * @param owner whose they are, for notes: {@code resource web}
+   */
+  ValueTaker ofResource(String owner, boolean group, boolean cloned) {
+    return (pair, into) -> {
+      String name = pair.name();
+      Optional<Key> ofClone = DefinitionKeys.CLONE_OPTIONS.find(name);
+      Optional<Key> known =
+          DefinitionKeys.RESOURCE_OPTIONS.find(name).or(() -> ofClone.filter(_ -> cloned));
+      if (known.isPresent()) {
+        taken(known.get(), pair, owner).ifPresent(text -> into.put(name, text));
+      } else if (OF_GROUPS.contains(name) && group) {
+        ofGroup(pair, owner);
+      } else if (ofClone.isPresent()) {
+        notes.leftOut(pair.position(), name + " of " + owner + ": it is no clone");
+      } else {
+        own(pair, into, owner);
+      }
+    };
+  }
+
+  /** Takes options of an operation. */
+  ValueTaker ofOperation(String owner) {
+    return (pair, into) -> {
+      String here = pair.name().replace('_', '-');
+      Optional<Key> known = DefinitionKeys.OPERATION_OPTIONS.find(here);
+      if (known.isPresent()) {
+        taken(known.get(), pair, owner).ifPresent(text -> into.put(here, text));
+      } else {
+        notes.leftOut(
+            pair.position(),
+            pair.of(owner) + ": an operation has no parameters here",
+            "if the agent needs it, write it under with, for all operations");
+      }
+    };
+  }
+
+  private void ofGroup(Pair pair, String owner) {
+    if (OptionValues.flag(pair.value(), true)) {
+      notes.leftOut(pair.position(), pair.name() + " of " + owner + ": every group is that");
+    } else {
+      String how = pair.name().equals("ordered") ? "started in order" : "on one node";
+      notes.toDo(
+          pair.position(),
+          pair.of(owner) + ": members of a group are always " + how,
+          "make them single resources with the constraints that you want");
+    }
+  }
+
+  /** What an option of a resource is called here, if it was called {@code name} by Pacemaker. */
+  static String renamed(String name) {
+    String here = CibOptionNames.resource(name);
+    boolean known =
+        DefinitionKeys.RESOURCE_OPTIONS.find(here).isPresent()
+            || DefinitionKeys.CLONE_OPTIONS.find(here).isPresent();
+    return known ? here : Keys.OWN_PREFIX + name;
+  }
+
+  private void own(Pair pair, SortedMap<String, String> into, String owner) {
+    String name = pair.name();
+    if (pair.value().isEmpty() || !name.matches("[A-Za-z0-9_.-]+")) {
+      notes.leftOut(pair.position(), "option '" + name + "' of " + owner + " cannot be kept");
+      return;
+    }
+    String here = Keys.OWN_PREFIX + name;
+    notes.changed(
+        pair.position(),
+        pair.of(owner) + " is no option that the cluster knows",
+        "kept as " + here + " for the agent; remove it if it was a slip");
+    into.put(here, pair.value());
+  }
+
+  private Optional<String> taken(Key option, Pair pair, String owner) {
+    Optional<String> text = ImportedValues.of(option, pair.value());
+    if (text.isEmpty()) {
+      String said = option.name() + "='" + pair.value() + "' of " + owner;
+      notes.leftOut(
+          pair.position(),
+          said + " says nothing that can be understood",
+          "it is now as if it were not there: " + option.standard());
+    }
+    return text;
+  }
+}
