@@ -188,7 +188,7 @@ final class ResourceReader {
             .read(
                 fields.take("operations"),
                 new OperationReader.Owner(name, agent, promotable, position)),
-        fields.take("template").flatMap(Yaml::asText),
+        fields.take("template").flatMap(Yaml::asText).filter(t -> DefinedNames.good(t, 255)),
         position);
   }
 

@@ -327,4 +327,14 @@ class YamlReaderTest {
         .extracting(Finding::fix)
         .contains("write fence: [db-1] at node 'db 1'");
   }
+
+  @Test
+  void templateThatCannotBeANameIsToldOf() {
+    ReadResult result =
+        new YamlReader().read("test.yaml", BASE + "resources: {web: {template: x y}}");
+
+    assertThat(result.findings())
+        .extracting(Finding::message)
+        .containsExactly("there is no template 'x y'");
+  }
 }
