@@ -68,9 +68,9 @@ final class FenceParameters {
         ofPacemaker(name, value);
       } else if (here.isEmpty()) {
         leftOut(name, value, "agent " + agent + " has no such parameter", "");
-      } else if (SecretParameters.isOne(name) && inFile) {
+      } else if (ImportedSecrets.isOne(name) && inFile) {
         taken.put(SecretNames.fileOf(here), value);
-      } else if (SecretParameters.isOne(name)) {
+      } else if (ImportedSecrets.isOne(name)) {
         secret(name, here);
       } else if (!here.matches("[A-Za-z_][A-Za-z0-9_.-]*")) {
         notes.leftOut(position, "'" + name + "' of fence device " + device + " is no name");
@@ -88,7 +88,7 @@ final class FenceParameters {
   }
 
   private void leftOut(String name, String value, String why, String advice) {
-    String shown = SecretParameters.isOne(name) ? name : name + "=" + value;
+    String shown = ImportedSecrets.isOne(name) ? name : name + "=" + value;
     notes.leftOut(position, shown + " of fence device " + device + ": " + why, advice);
   }
 

@@ -125,7 +125,7 @@ final class ImportedResources {
     String name = pair.name();
     SourcePosition position = pair.position();
     String good = name.replaceAll("[^A-Za-z0-9_.-]", "_");
-    if (SecretParameters.isOne(name)) {
+    if (ImportedSecrets.isOne(name)) {
       notes.toDo(
           position,
           "the secret " + name + " of resource " + id + " is not taken over",

@@ -5,11 +5,11 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Which parameters of agents hold secrets. */
-final class SecretParameters {
+final class ImportedSecrets {
   /** Keys that fence agents take, and that are called like other keys. */
   private static final Set<String> KEYS = Set.of("auth_key", "hexadecimal_kg");
 
-  private SecretParameters() {}
+  private ImportedSecrets() {}
 
   /** Whether the value of this parameter is one. */
   static boolean isOne(String parameter) {
