@@ -198,18 +198,7 @@ class ApplyTest extends CommandTest {
   void whatWasChangedHasToRun() throws IOException {
     answer(DIFF, PlanSummary.EMPTY);
     ClusterStatus before = Samples.healthy();
-    ResourceStatus mail =
-        new ResourceStatus(
-            new ResourceId("mail"),
-            ResourceStatus.Kind.PRIMITIVE,
-            "process",
-            Role.STARTED,
-            true,
-            "",
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of());
+    ResourceStatus mail = mailThatRunsNowhere();
     StatusProblem problem =
         new StatusProblem(
             Problem.Severity.WARNING,
@@ -254,6 +243,20 @@ class ApplyTest extends CommandTest {
             """)
         .containsOnlyOnce("No space left on device");
     itsOwnDefinitionIsNotExcused();
+  }
+
+  private static ResourceStatus mailThatRunsNowhere() {
+    return new ResourceStatus(
+        new ResourceId("mail"),
+        ResourceStatus.Kind.PRIMITIVE,
+        "process",
+        Role.STARTED,
+        true,
+        "",
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of());
   }
 
   private void itsOwnDefinitionIsNotExcused() {
