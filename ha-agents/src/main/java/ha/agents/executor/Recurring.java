@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** An operation that goes on until it is cancelled. */
 final class Recurring {
-  private static final int GRAIN_SHARE = 20;
+  private static final int GRAIN_SHARE = 10;
   private static final Duration COARSEST_GRAIN = Duration.ofSeconds(1);
 
   /** One change seldom comes alone. */

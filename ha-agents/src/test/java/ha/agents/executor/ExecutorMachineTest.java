@@ -39,7 +39,7 @@ class ExecutorMachineTest {
     executor.pass(Duration.ofMillis(200));
     executor.order("monitor b", TEN, 0);
     executor.pass(Duration.ofSeconds(12));
-    assertThat(executor.news()).contains("11.5 monitor a", "11.5 monitor b");
+    assertThat(executor.news()).contains("12.0 monitor a", "12.0 monitor b");
   }
 
   /** Of four places one is left for whatever changes something. */

@@ -1,6 +1,7 @@
 package ha.membership.links;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.jgroups.Address;
@@ -35,8 +36,10 @@ final class HaTransport extends TP {
     queue.setMaxSize(bundleBytes);
     queue.setCapacity(BUNDLER_QUEUE);
     bundler = queue;
-    // JGroups has some ten timers a second, and in JDK 25 each timed wait of a virtual thread
-    // wakes three others. Daemon threads, since a daemon that was stopped waits for nobody.
+    // This clock is for connections that expire, and none does.
+    setTimeServiceInterval(Duration.ofHours(1).toMillis());
+    // In JDK 25 each timed wait of a virtual thread wakes three others. Daemon threads, since a
+    // daemon that was stopped waits for nobody.
     useVirtualThreads(false);
     setThreadFactory(new DefaultThreadFactory("jgroups", true, true));
     setLogDiscardMessages(false);

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.conf.ClassConfigurator;
@@ -15,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * JGroups' reliable unicast, which repeats all that is not acknowledged ten times a second, for
- * ever. This one does so less and less often while nothing gets through, and only a little of it.
+ * ever. This one does so less and less often while nothing gets through, and only a little of it;
+ * and while nothing is on its way, its timer wakes nobody.
  */
 final class PatientUnicast extends UNICAST3 {
   private static final Duration LONGEST_SENDING = Duration.ofSeconds(10);
@@ -27,16 +30,49 @@ final class PatientUnicast extends UNICAST3 {
   private final Map<Address, Patience> newest = new ConcurrentHashMap<>();
   private final Map<Address, Patience> asked = new ConcurrentHashMap<>();
   private final Map<Address, Patience> asking = new ConcurrentHashMap<>();
+  private final AtomicBoolean roundIsDue = new AtomicBoolean();
 
   PatientUnicast() {
     // What others know it by, in every message.
     setId(ClassConfigurator.getProtocolId(UNICAST3.class));
   }
 
+  /** Messages call for rounds; none comes by itself. */
+  @Override
+  public void startRetransmitTask() {}
+
+  private void callForRound() {
+    if (running && roundIsDue.compareAndSet(false, true)) {
+      var _ = timer.schedule(this::round, xmit_interval, TimeUnit.MILLISECONDS, sends_can_block);
+    }
+  }
+
+  /** Acknowledges what came, asks for what is missing, repeats what is not acknowledged. */
+  private void round() {
+    roundIsDue.set(false);
+    if (getNumUnackedMessages() > 0 || getXmitTableMissingMessages() > 0) {
+      callForRound();
+    }
+    triggerXmit();
+  }
+
+  @Override
+  public @Nullable Object down(Message message) {
+    try {
+      return super.down(message);
+    } finally {
+      callForRound();
+    }
+  }
+
   /** Daemons of older versions look for a group of JGroups; nothing of that is for us. */
   @Override
   public @Nullable Object up(Message message) {
-    return message.getHeader(id) == null ? null : super.up(message);
+    try {
+      return message.getHeader(id) == null ? null : super.up(message);
+    } finally {
+      callForRound();
+    }
   }
 
   @Override
@@ -46,7 +82,11 @@ final class PatientUnicast extends UNICAST3 {
         all.remove();
       }
     }
-    super.up(batch);
+    try {
+      super.up(batch);
+    } finally {
+      callForRound();
+    }
   }
 
   /** The newest message was not acknowledged: again, so that the peer notices what it lacks. */

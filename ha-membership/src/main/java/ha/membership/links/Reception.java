@@ -133,7 +133,10 @@ final class Reception {
       return;
     }
     IncomingSession.Id id = new IncomingSession.Id(salt, data[Datagram.SEAL], pair);
-    IncomingSession session = proven.getOrDefault(id, unproven.get(id));
+    IncomingSession session = proven.get(id);
+    if (session == null) {
+      session = unproven.get(id);
+    }
     boolean unknown = session == null;
     if (session == null) {
       if (!budget(source).take(now)) {

@@ -35,6 +35,9 @@ final class Wire implements AutoCloseable {
   private static final long TICK_NANOS = Duration.ofMillis(200).toNanos();
   private static final int TICKS_PER_SECOND = 5;
 
+  /** For so long a tick waits for a datagram that wakes the thread anyway. */
+  private static final long TICK_SLACK_NANOS = TICK_NANOS / 2;
+
   /** Among many nodes the links to so many peers are looked after in a tick, in turns. */
   private static final int PEERS_PER_TICK = 2;
 
@@ -55,6 +58,7 @@ final class Wire implements AutoCloseable {
   private volatile SortedMap<NodeName, Peer> peers = Collections.emptySortedMap();
   private volatile boolean closed;
   private long ticks;
+  private long nextTick;
 
   private Wire(LinksConfig config, PeerIdentity self, ThreadFactory threads, WireEvents events)
       throws LinksException {
@@ -239,19 +243,10 @@ final class Wire implements AutoCloseable {
   }
 
   private void run() {
-    long nextTick = System.nanoTime();
+    nextTick = System.nanoTime();
     while (!closed) {
       try {
-        long now = System.nanoTime();
-        if (now - nextTick >= 0) {
-          tick(now);
-          nextTick = now + TICK_NANOS;
-        }
-        long wait = Math.min(nextTick - now, watchProcesses(now));
-        selector.select(this::ready, Math.max(1, wait / 1_000_000 + 1));
-        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-          task.run();
-        }
+        turn();
       } catch (IOException | RuntimeException e) {
         LOG.error("the links go on after an error that should not happen", e);
       } catch (Error e) {
@@ -260,6 +255,19 @@ final class Wire implements AutoCloseable {
       }
     }
     release();
+  }
+
+  private void turn() throws IOException {
+    long now = System.nanoTime();
+    if (now - nextTick >= 0) {
+      tick(now);
+      nextTick = now + TICK_NANOS - Math.min(now - nextTick, TICK_SLACK_NANOS);
+    }
+    long wait = Math.min(nextTick + TICK_SLACK_NANOS - now, watchProcesses(now));
+    selector.select(this::ready, Math.max(1, wait / 1_000_000 + 1));
+    for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+      task.run();
+    }
   }
 
   private void ready(SelectionKey key) {
