@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The leader's fencings: at most one for a node, retried with growing pauses until the node is off
@@ -44,6 +45,9 @@ final class LeaderFencings {
 
   /** Lives that were read off in this term. */
   private final TreeMap<NodeName, Incarnation> off = new TreeMap<>();
+
+  /** Nodes that are not owed their power any more, though the record may not say so yet. */
+  private final Set<NodeName> restored = new TreeSet<>();
 
   private final PendingEntries entries;
   private long lastRequest;
@@ -100,7 +104,8 @@ final class LeaderFencings {
       return;
     }
     for (NodeName node : record.attributes().keySet()) {
-      boolean owed = OwedPower.isOwed(record, node) && !members.contains(node);
+      boolean owed =
+          OwedPower.isOwed(record, node) && !members.contains(node) && !restored.contains(node);
       if (owed && !isHandsOff("maintenance/" + node, view, step.now()) && !open.containsKey(node)) {
         Incarnation life = record.node(node).incarnation();
         want(node, life, FenceMode.ON, "whoever fenced it has left it off", step);
@@ -162,6 +167,7 @@ final class LeaderFencings {
       case FenceProgress.OffConfirmed e -> {
         fencing.confirmed = true;
         off.put(node, fencing.incarnation);
+        restored.remove(node);
         tell(node, Kind.DONE, "off, " + e.how(), step);
         entries.append(confirmation(fencing, e, step.wall()), step);
       }
@@ -207,8 +213,10 @@ final class LeaderFencings {
         : List.of(confirmed);
   }
 
+  /** The plan that takes over what the node ran does not wait for this. */
   void powerEnded(NodeName node, Optional<String> staysOff, Step step) {
-    entries.append(OwedPower.ended(step.wall(), node, staysOff), step);
+    restored.add(node);
+    entries.note(List.of(OwedPower.ended(step.wall(), node, staysOff)), step);
   }
 
   private static Duration pause(int attempts) {

@@ -1,6 +1,5 @@
 package ha.daemon.controller;
 
-import ha.membership.agreement.AgreementEvent;
 import ha.model.Term;
 import ha.model.ledger.LedgerEntry;
 import java.util.List;
@@ -21,15 +20,14 @@ final class PendingEntries {
 
   void append(List<LedgerEntry> entries, Step step) {
     if (!entries.isEmpty()) {
-      note(entries, step);
-      tokens.add(lastToken);
+      tokens.add(step.append(++lastToken, entries));
     }
   }
 
-  /** Entries for people to read: nothing waits for them, and nothing follows from them. */
+  /** Entries from which no plan follows, so that none waits for them. */
   void note(List<LedgerEntry> entries, Step step) {
     if (!entries.isEmpty()) {
-      step.add(new ControllerEffect.ForAgreement(new AgreementEvent.Append(++lastToken, entries)));
+      var _ = step.append(++lastToken, entries);
     }
   }
 

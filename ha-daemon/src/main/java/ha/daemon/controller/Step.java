@@ -2,9 +2,11 @@ package ha.daemon.controller;
 
 import ha.api.ProgressPage.Kind;
 import ha.api.ProgressPage.ProgressEvent;
+import ha.membership.agreement.AgreementEvent;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.ledger.LedgerEntry;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,8 +18,11 @@ import java.util.Queue;
 final class Step {
   private final List<ControllerEffect> effects = new ArrayList<>();
   private final Queue<ControllerMessage> toSelf = new ArrayDeque<>();
+  private final List<LedgerEntry> entries = new ArrayList<>();
   private final NodeName self;
   private final Now now;
+  private long token;
+  private int entriesAt;
 
   Step(NodeName self, Now now) {
     this.self = self;
@@ -41,7 +46,27 @@ final class Step {
   }
 
   List<ControllerEffect> effects() {
-    return effects;
+    List<ControllerEffect> all = new ArrayList<>(effects);
+    if (!entries.isEmpty()) {
+      all.add(
+          entriesAt, new ControllerEffect.ForAgreement(new AgreementEvent.Append(token, entries)));
+    }
+    return all;
+  }
+
+  /**
+   * Entries for the ledger. Those of one step go as one batch, in the place and with the token of
+   * the first: each batch costs every member a message and a write to its disk.
+   *
+   * @return the token of the batch
+   */
+  long append(long proposed, List<LedgerEntry> more) {
+    if (entries.isEmpty()) {
+      token = proposed;
+      entriesAt = effects.size();
+    }
+    entries.addAll(more);
+    return token;
   }
 
   void add(ControllerEffect effect) {

@@ -118,6 +118,43 @@ final class FencingTest {
     assertThat(Stage.entries(again)).isEmpty();
   }
 
+  /** Among many nodes each round through the ledger takes as long as the fence itself. */
+  @Test
+  void takingOverDoesNotWaitUntilItIsRecordedThatTheNodeIsOnAgain() {
+    Fence fence = fenced();
+    alice.plan = Samples.plan(Samples.operation(WEB, "start", ALICE));
+    alice.commits = false;
+    List<ControllerEffect> off = progress(fence, OFF);
+    progress(fence, new FenceProgress.OnEnded(true, "on"));
+
+    List<ControllerEffect> recorded =
+        alice.committed(Stage.forAgreement(AgreementEvent.Append.class, off).getFirst());
+
+    assertThat(Stage.runs(recorded)).hasSize(1);
+    assertThat(OwedPower.isOwed(alice.controller().record(), BOB)).isTrue();
+    assertThat(Stage.of(Fence.class, alice.all)).containsExactly(fence);
+  }
+
+  @Test
+  void whatOneStepRecordsIsOneBatch() {
+    Stage leader = new Stage(ALICE, Samples.yaml(List.of(ALICE, BOB, CAROL), ""));
+    leader.plan =
+        Samples.plan(
+            new PlannedAction.Fence(BOB, FenceMode.REBOOT, Reason.of("lost", "bob is lost")),
+            new PlannedAction.Fence(CAROL, FenceMode.REBOOT, Reason.of("lost", "carol is lost")));
+    leader.commit(new LedgerEntry.NodeLost(Samples.EPOCH, BOB, new Incarnation(1), "not heard"));
+    leader.commit(new LedgerEntry.NodeLost(Samples.EPOCH, CAROL, new Incarnation(1), "not heard"));
+    leader.lead(ALICE);
+    leader.pass(Duration.ofSeconds(21));
+
+    assertThat(Stage.forAgreement(AgreementEvent.Append.class, leader.all))
+        .singleElement()
+        .satisfies(batch ->
+            assertThat(batch.entries())
+                .hasSize(2)
+                .hasOnlyElementsOfType(LedgerEntry.FenceOrdered.class));
+  }
+
   /** The daemon that fenced died between off and on; by the record the node is off. */
   @Test
   void whoeverLeadsNextSwitchesTheNodeOn() {
