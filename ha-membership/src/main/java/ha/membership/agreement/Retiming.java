@@ -23,6 +23,9 @@ final class Retiming {
   /** Who has committed the log up to here has the same detection as this node. */
   private long changedAt;
 
+  /** The longest detection that one may have who has not. */
+  private Duration formerMost = Duration.ZERO;
+
   Retiming(AgreementState state) {
     this.state = state;
   }
@@ -30,6 +33,7 @@ final class Retiming {
   void take(ClusterSettings settings) {
     if (!settings.detection().equals(state.settings.detection())) {
       changedAt = state.journal.commit();
+      formerMost = state.settings.range().most();
       state.say(
           "Detection is %s from now on, the lease %s."
               .formatted(Durations.text(settings.detection()), Durations.text(settings.lease())));
@@ -65,19 +69,18 @@ final class Retiming {
    * Of two nodes: how much later this one takes the loss of the other to have been. Ranks tell two
    * apart only if they count from the same moment. So who cannot be sure that both have the same
    * detection counts from after the longest that there can be, and after all turns of one that is
-   * sure. Where the two really differ, neither is sure.
+   * sure. Where the two really differ, at least the one that has changed is not sure.
    */
   Duration doubt(NodeName other) {
     PeerMessage.Beat beat = state.peers.of(other).beat;
     boolean behind = beat != null && beat.commit() < changedAt;
     ClusterSettings settings = state.settings;
-    if (!settings.range().leaveChoice() || (!behind && coming().findAny().isEmpty())) {
+    boolean expects = settings.range().leaveChoice() && coming().findAny().isPresent();
+    if (!behind && !expects) {
       return Duration.ZERO;
     }
-    return settings
-        .range()
-        .most()
-        .minus(settings.detection())
-        .plus(settings.fenceDelay().multipliedBy(ALL_RANKS));
+    Duration most = settings.range().most();
+    Duration longest = behind && formerMost.compareTo(most) > 0 ? formerMost : most;
+    return longest.minus(settings.detection()).plus(settings.fenceDelay().multipliedBy(ALL_RANKS));
   }
 }

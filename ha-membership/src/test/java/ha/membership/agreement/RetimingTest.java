@@ -2,28 +2,35 @@ package ha.membership.agreement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.model.definition.ClusterSettings;
 import ha.model.definition.DetectionBounds;
 import ha.model.detection.Experience;
 import ha.model.ledger.LedgerEntry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The leader is cut off at the moment when it alone knows that the detection has changed. */
 final class RetimingTest {
   private static World cutWhenChangedTo(Duration detection, String... nodes) {
     World world = new World(5, Set.of(), nodes);
+    Duration former = world.settings.detection();
+    Experience experience = new Experience(former, detection, List.of());
+    return cutWhenCommitted(
+        world,
+        new LedgerEntry.DetectionReviewed(World.EPOCH, experience, former, detection, ""),
+        world.settings.with(detection, DetectionBounds.leaseOf(detection)));
+  }
+
+  private static World cutWhenCommitted(World world, LedgerEntry entry, ClusterSettings next) {
     world.startAll();
     world.run(Duration.ofSeconds(2));
     Host leader = world.leader().orElseThrow();
-    Duration former = world.settings.detection();
-    Experience experience = new Experience(former, detection, List.of());
-    LedgerEntry entry =
-        new LedgerEntry.DetectionReviewed(World.EPOCH, experience, former, detection, "");
-    AgreementEvent changed =
-        new AgreementEvent.SettingsChanged(
-            world.settings.with(detection, DetectionBounds.leaseOf(detection)));
+    AgreementEvent changed = new AgreementEvent.SettingsChanged(next);
     world.watcher =
         (host, effect) -> {
           if (effect instanceof AgreementEffect.Committed one
@@ -51,5 +58,23 @@ final class RetimingTest {
     World world = cutWhenChangedTo(Duration.ofSeconds(2), "alice", "bob");
     assertThat(world.violations).isEmpty();
     assertThat(world.all()).filteredOn(host -> host.powered).hasSize(1);
+  }
+
+  /** The other has an entry in its log of which it does not know what it will mean. */
+  @ParameterizedTest
+  @CsvSource({"1s, 2s", "2s, 1s", "1s, 3s", "3s, 1s"})
+  void ofTwoOneSurvivesWhereAPersonWroteIt(String before, String after) {
+    World world =
+        cutWhenCommitted(
+            new World(5, Set.of(), written(before), World.electorate("alice", "bob")),
+            new LedgerEntry.Noted(World.EPOCH, "other times", Optional.empty(), Optional.empty()),
+            written(after));
+    assertThat(world.violations).isEmpty();
+    assertThat(world.all()).filteredOn(host -> host.powered).hasSize(1);
+  }
+
+  private static ClusterSettings written(String detection) {
+    return ClusterSettings.of(
+        "test", key -> Optional.of(detection).filter(_ -> key.equals("detection")));
   }
 }
