@@ -55,7 +55,7 @@ final class AgentChecks {
                 + "'",
             "let the image start what is to run, and remove run");
       } else {
-        reached(primitive);
+        remoteNodes(primitive);
       }
     }
   }
@@ -168,7 +168,7 @@ final class AgentChecks {
     }
   }
 
-  private void reached(Primitive primitive) {
+  private void remoteNodes(Primitive primitive) {
     if (primitive.agent().toString().equals(DefinedNames.REMOTE_AGENT)) {
       notRun(
           primitive.position(),

@@ -25,7 +25,7 @@ final class DefinedNames {
   final Set<String> templates = new LinkedHashSet<>();
 
   /** Nodes that are reached through a resource. */
-  final Set<String> reached = new LinkedHashSet<>();
+  final Set<String> remoteNodes = new LinkedHashSet<>();
 
   /** Nodes that say anything of how they are fenced, be it right or wrong. */
   final Set<String> withFence = new LinkedHashSet<>();
@@ -59,7 +59,7 @@ final class DefinedNames {
     parts.addAll(resource.entries("group"));
     for (Yaml.Entry part : parts) {
       define(part.key(), part.position());
-      reached(part.key(), part.value());
+      remoteNodes(part.key(), part.value());
     }
     if (resource.get(BundleReader.CONTAINERS).orElse(null) instanceof Yaml.Mapping containers) {
       bundle(entry.key(), containers, resource.entries(BundleReader.RUN));
@@ -79,7 +79,7 @@ final class DefinedNames {
   private void bundle(String name, Yaml containers, List<Yaml.Entry> run) {
     int most = count(containers, "replicas").orElse(1);
     for (int i = 0; i < most; i++) {
-      reached.add(name + "-" + i);
+      remoteNodes.add(name + "-" + i);
     }
     for (Yaml.Entry child : run) {
       define(child.key(), child.position());
@@ -95,11 +95,11 @@ final class DefinedNames {
   }
 
   /** Nodes that come with a resource: one reached through it, or a guest in it. */
-  private void reached(String name, Yaml resource) {
+  private void remoteNodes(String name, Yaml resource) {
     if (resource.text("agent").equals(Optional.of(REMOTE_AGENT))) {
-      reached.add(name);
+      remoteNodes.add(name);
     }
-    resource.text(OptionNames.Resource.REMOTE_NODE).ifPresent(reached::add);
+    resource.text(OptionNames.Resource.REMOTE_NODE).ifPresent(remoteNodes::add);
   }
 
   /** Whether the option is set, plainly or in any of the listed sets. */

@@ -78,7 +78,7 @@ final class ReadContext {
 
   Optional<NodeName> node(String name, SourcePosition position) {
     boolean known =
-        names.reached.contains(name) || isDefined("node", name, "nodes", names.nodes, position);
+        names.remoteNodes.contains(name) || isDefined("node", name, "nodes", names.nodes, position);
     return known && DefinedNames.good(name, 63)
         ? Optional.of(new NodeName(name))
         : Optional.empty();

@@ -1,5 +1,6 @@
 package ha.pacemaker.importing;
 
+import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.definition.AgentRef;
@@ -14,6 +15,7 @@ import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
 import ha.pacemaker.cib.Cib;
 import ha.pacemaker.importing.ImportedSets.Pair;
+import ha.policy.facts.RemoteNodes;
 import ha.policy.options.OptionValues;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Takes over resources; those that are fence devices go their own way. */
 final class ImportedResources {
@@ -74,6 +78,30 @@ final class ImportedResources {
   /** Those that can be promoted, with everything in them. */
   Set<ResourceId> promotable() {
     return promotable;
+  }
+
+  /** Nodes that come with a resource: one reached through it, or guests in it. */
+  Set<NodeName> remoteNodes() {
+    Set<NodeName> nodes = new TreeSet<>();
+    for (ResourceDefinition resource : taken.values()) {
+      if (resource instanceof Bundle bundle) {
+        for (int i = 0; i < bundle.container().replicas(); i++) {
+          nodes.add(new NodeName(bundle.id() + "-" + i));
+        }
+      } else {
+        resource.primitives().forEach(primitive -> remoteNodes(primitive, nodes));
+      }
+    }
+    return nodes;
+  }
+
+  private static void remoteNodes(Primitive primitive, Set<NodeName> into) {
+    if (RemoteNodes.connects(primitive.agent())) {
+      into.add(new NodeName(primitive.id().value()));
+    }
+    primitive.options().stream()
+        .flatMap(set -> Stream.ofNullable(set.values().get(OptionNames.Resource.REMOTE_NODE)))
+        .forEach(guest -> into.add(new NodeName(guest)));
   }
 
   /** Adds the resource and everything in it. */

@@ -139,7 +139,7 @@ public final class PacemakerImport {
     }
     Set<ResourceId> devices = new HashSet<>();
     fence.devices().keySet().forEach(device -> devices.add(new ResourceId(device.value())));
-    Set<NodeName> all = ReachedNodes.of(resources.taken().values());
+    Set<NodeName> all = resources.remoteNodes();
     all.addAll(nodes.keySet());
     return new ImportedConstraints.Known(names, promotable, all, devices);
   }
