@@ -142,7 +142,7 @@ public record ThisMachine(Path config) implements FutureNode {
 
   @Override
   public List<Concern> managers(Definitions definitions) {
-    return OtherManagers.here(Optional.of(definitions));
+    return OtherManagers.here(definitions);
   }
 
   @Override

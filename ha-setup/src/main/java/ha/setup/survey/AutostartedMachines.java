@@ -26,12 +26,8 @@ final class AutostartedMachines {
 
   private AutostartedMachines() {}
 
-  /**
-   * Looks for them.
-   *
-   * @param known what is managed is known, so that others are nobody's concern
-   */
-  static List<Concern> of(FactSource source, boolean known, List<Primitive> resources) {
+  /** Those among the resources; others are nobody's concern. */
+  static List<Concern> of(FactSource source, List<Primitive> resources) {
     Set<String> managed = new HashSet<>();
     for (Primitive resource : resources) {
       if (AGENTS.contains(resource.agent().toString())) {
@@ -43,16 +39,16 @@ final class AutostartedMachines {
     }
     List<Concern> found = new ArrayList<>();
     for (Path link : source.in("/etc/xen/auto")) {
-      if (!known || managed.contains(plain(link)) || managed.contains(plain(target(link)))) {
-        found.add(twice(known, "xendomains", plain(link), "rm /etc/xen/auto/" + last(link)));
+      if (managed.contains(plain(link)) || managed.contains(plain(target(link)))) {
+        found.add(twice("xendomains", plain(link), "rm /etc/xen/auto/" + last(link)));
       }
     }
     LIBVIRT.forEach((driver, address) -> {
       for (Path link : source.in("/etc/libvirt/" + driver + "/autostart")) {
         String name = plain(link);
-        if (link.toString().endsWith(".xml") && (!known || managed.contains(name))) {
+        if (link.toString().endsWith(".xml") && managed.contains(name)) {
           String remedy = "virsh -c " + address + " autostart --disable " + name;
-          found.add(twice(known, "libvirt", name, remedy));
+          found.add(twice("libvirt", name, remedy));
         }
       }
     });
@@ -67,11 +63,9 @@ final class AutostartedMachines {
     return found;
   }
 
-  private static Concern twice(boolean managed, String who, String name, String remedy) {
+  private static Concern twice(String who, String name, String remedy) {
     String cause = who + " starts the virtual machine " + name + " at boot";
-    return managed
-        ? Concern.refuses(cause + ", and so would the cluster, perhaps elsewhere", remedy)
-        : Concern.warns(cause + ", which it must not if the cluster is to manage it", remedy);
+    return Concern.refuses(cause + ", and so would the cluster, perhaps elsewhere", remedy);
   }
 
   private static Path target(Path link) {

@@ -32,10 +32,10 @@ public final class OtherManagers {
       return new Manager(unit, false, false, of, does, "systemctl disable " + unit);
     }
 
-    boolean matters(Optional<Definitions> definitions) {
-      return definitions.isEmpty()
-          || definitions.get().primitives().stream()
-              .anyMatch(resource -> resource.agent().toString().matches(of));
+    /** Who may do anything matters also to a cluster that has no resource yet. */
+    boolean matters(List<Primitive> resources) {
+      return of.equals(ANY)
+          || resources.stream().anyMatch(resource -> resource.agent().toString().matches(of));
     }
   }
 
@@ -93,24 +93,21 @@ public final class OtherManagers {
   /**
    * Looks for them; takes some seconds at most.
    *
-   * @param definitions what the cluster will manage; without them only other cluster managers, and
-   *     what would start virtual machines, are looked for
+   * @param definitions what the cluster will manage
    */
-  public static List<Concern> here(Optional<Definitions> definitions) {
-    return of(FactSource.here(), definitions);
+  public static List<Concern> here(Definitions definitions) {
+    return of(FactSource.here(), definitions.primitives());
   }
 
-  static List<Concern> of(FactSource source, Optional<Definitions> definitions) {
-    List<Primitive> resources = definitions.map(Definitions::primitives).orElse(List.of());
-    List<Concern> concerns = new ArrayList<>(units(source, definitions, resources));
-    concerns.addAll(AutostartedMachines.of(source, definitions.isPresent(), resources));
+  static List<Concern> of(FactSource source, List<Primitive> resources) {
+    List<Concern> concerns = new ArrayList<>(units(source, resources));
+    concerns.addAll(AutostartedMachines.of(source, resources));
     concerns.addAll(BootMounts.of(source, resources));
     concerns.addAll(DrbdPromotion.of(source, resources));
     return concerns;
   }
 
-  private static List<Concern> units(
-      FactSource source, Optional<Definitions> definitions, List<Primitive> resources) {
+  private static List<Concern> units(FactSource source, List<Primitive> resources) {
     Map<String, List<String>> managed = new LinkedHashMap<>();
     for (Primitive resource : resources) {
       units(resource)
@@ -140,8 +137,8 @@ public final class OtherManagers {
       if (i < MANAGERS.size()) {
         Manager manager = MANAGERS.get(i);
         boolean runs = manager.always && state.filter(UnitState::up).isPresent();
-        if ((boots || runs) && manager.matters(definitions)) {
-          found.add(manager(manager, runs, definitions.isPresent()));
+        if ((boots || runs) && manager.matters(resources)) {
+          found.add(manager(manager, runs));
         }
       } else if (boots) {
         List<String> of = managed.getOrDefault(names.get(i), List.of());
@@ -167,13 +164,12 @@ public final class OtherManagers {
     };
   }
 
-  private static Concern manager(Manager manager, boolean runs, boolean known) {
+  private static Concern manager(Manager manager, boolean runs) {
     String cause =
         manager.unit + (runs ? " runs here: it " : " starts at boot: it ") + manager.does;
     return manager.rules
         ? Concern.refuses(cause, manager.remedy)
-        : Concern.warns(
-            cause, manager.remedy + (known ? "" : "; leave it if the cluster is not to do that"));
+        : Concern.warns(cause, manager.remedy);
   }
 
   private static Concern startedTwice(String unit, List<String> resources, UnitState state) {

@@ -2,12 +2,10 @@ package ha.setup.survey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.model.definition.Definitions;
 import ha.model.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,17 +29,20 @@ class OtherManagersTest {
       WantedBy=graphical.target multi-user.target
       """;
 
-  private static final String RESOURCES =
+  private static final String NO_RESOURCES =
       """
       cluster: {name: shop}
-      nodes:
-        alice: {links: [10.0.0.1]}
-        bob: {links: [10.0.0.2]}
-      resources:
-        disk: {agent: drbd, with: {resource: r0}, promotable: true}
-        files: {agent: filesystem, with: {device: /dev/drbd0, directory: /srv/xen, type: ext4}}
-        web: {agent: xen, with: {config: /srv/xen/web.cfg}}
+      nodes: {alice: {links: [10.0.0.1]}, bob: {links: [10.0.0.2]}}
       """;
+
+  private static final String RESOURCES =
+      NO_RESOURCES
+          + """
+          resources:
+            disk: {agent: drbd, with: {resource: r0}, promotable: true}
+            files: {agent: filesystem, with: {device: /dev/drbd0, directory: /srv/xen, type: ext4}}
+            web: {agent: xen, with: {config: /srv/xen/web.cfg}}
+          """;
 
   private final FakeMachine machine;
 
@@ -58,24 +59,21 @@ class OtherManagersTest {
   }
 
   private List<Concern> found(String yaml) {
-    Optional<Definitions> definitions =
-        yaml.isEmpty()
-            ? Optional.empty()
-            : new YamlReader().lenient().read("test", yaml).definitions();
-    assertThat(definitions.isEmpty()).isEqualTo(yaml.isEmpty());
-    return OtherManagers.of(machine.source(), definitions);
+    return OtherManagers.of(
+        machine.source(),
+        new YamlReader().lenient().read("test", yaml).definitions().orElseThrow().primitives());
   }
 
   @Test
   void nobodyElseIsNoConcern() {
-    assertThat(found("")).isEmpty();
+    assertThat(found(NO_RESOURCES)).isEmpty();
   }
 
   @Test
-  void pacemakerThatRunsIsRefused() {
+  void pacemakerThatRunsIsRefusedAlsoWhereNoServiceIsGivenYet() {
     units(RUNNING, "");
 
-    assertThat(found(""))
+    assertThat(found(NO_RESOURCES))
         .singleElement()
         .satisfies(c -> {
           assertThat(c.gravity()).isEqualTo(Concern.Gravity.REFUSES);
@@ -89,15 +87,14 @@ class OtherManagersTest {
     String rest = Stream.generate(() -> ABSENT).limit(5).collect(Collectors.joining("\n"));
     machine.says("systemctl show", drbd + "\n" + SCRIPT + "\n" + rest);
 
-    assertThat(found(""))
-        .singleElement()
-        .satisfies(c ->
-            assertThat(c.remedy())
-                .isEqualTo("systemctl disable drbd; leave it if the cluster is not to do that"));
+    assertThat(found(RESOURCES)).extracting(Concern::remedy).contains("systemctl disable drbd");
     machine.says(
         "systemctl show",
         drbd + "\n" + SCRIPT.replaceAll("WantedBy=.*", "WantedBy=") + "\n" + rest);
-    assertThat(found("")).as("disabled, and up until the next boot").isEmpty();
+    assertThat(found(RESOURCES))
+        .as("disabled, and up until the next boot")
+        .extracting(Concern::remedy)
+        .doesNotContain("systemctl disable drbd");
     machine.says("systemctl show", drbd + "\n" + SCRIPT + "\n" + rest);
     assertThat(
             found(
@@ -131,7 +128,7 @@ class OtherManagersTest {
   void withoutSystemdNothingIsPromised() {
     machine.programs().clear();
 
-    assertThat(found(""))
+    assertThat(found(NO_RESOURCES))
         .singleElement()
         .satisfies(c -> assertThat(c.gravity()).isEqualTo(Concern.Gravity.UNSEEN));
   }
@@ -155,7 +152,7 @@ class OtherManagersTest {
     machine.file(
         "/etc/pve/ha/resources.cfg", "vm: 501\n\tstate started\n\nct: 102\n\tstate stopped\n");
 
-    assertThat(found(""))
+    assertThat(found(NO_RESOURCES))
         .extracting(Concern::remedy)
         .containsExactly(
             "ha-manager remove vm:501, if the cluster is to manage it",
