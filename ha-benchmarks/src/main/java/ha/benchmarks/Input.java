@@ -10,7 +10,6 @@ import ha.pacemaker.cib.CibReader;
 import ha.policy.Scheduler;
 import ha.policy.whatif.Injection;
 import ha.policy.whatif.WhatIf;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +45,7 @@ public class Input {
   }
 
   private static Cib parsed(String name, byte[] xml) {
-    return CibReader.read(name, new ByteArrayInputStream(xml));
+    return CibReader.read(name, xml);
   }
 
   private static Instant at(Cib cib) {

@@ -19,7 +19,6 @@ import ha.pacemaker.cib.Cib;
 import ha.pacemaker.cib.CibReader;
 import ha.pacemaker.cib.FileFormat;
 import ha.policy.whatif.WhatIf;
-import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -74,8 +73,7 @@ final class SituationFiles {
             FileFormat.CIB,
             FileFormat.CRM_SHELL);
     try {
-      var in = new ByteArrayInputStream(read.content());
-      Cib cib = CibReader.read(read.label(), in, context.surroundings().zone());
+      Cib cib = CibReader.read(read.label(), read.content(), context.surroundings().zone());
       Instant at = date.or(cib::executionDate).orElse(now);
       // What crm configure show prints has no state.
       boolean stateless = FileFormat.of(read.content()).equals(Optional.of(FileFormat.CRM_SHELL));

@@ -2,7 +2,6 @@ package ha.pacemaker.cib;
 
 import ha.model.definition.FencingLevel;
 import ha.model.definition.SourcePosition;
-import java.io.ByteArrayInputStream;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.List;
@@ -43,7 +42,7 @@ public record CibDocument(
    * @throws IllegalArgumentException that says where and why, if it cannot be read
    */
   public static CibDocument read(String file, byte[] xml, Supplier<ZoneId> zone) {
-    XmlElement root = XmlElement.parse(file, new ByteArrayInputStream(xml));
+    XmlElement root = XmlElement.parse(file, xml);
     Cib cib = CibReader.asWritten(root, zone);
     return new CibDocument(
         cib,

@@ -10,7 +10,6 @@ import ha.model.definition.NodeDefinition;
 import ha.model.definition.OptionNames;
 import ha.policy.facts.RemoteNodes;
 import ha.policy.options.OptionValues;
-import java.io.InputStream;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -46,17 +45,17 @@ public final class CibReader {
    * @param file its name, for positions
    * @throws IllegalArgumentException that says where and why, if it cannot be read
    */
-  public static Cib read(String file, InputStream in) {
-    return read(file, in, () -> ZoneOffset.UTC);
+  public static Cib read(String file, byte[] xml) {
+    return read(file, xml, () -> ZoneOffset.UTC);
   }
 
   /**
-   * As {@link #read(String, InputStream)}, on nodes in another time zone.
+   * As {@link #read(String, byte[])}, on nodes in another time zone.
    *
    * @param zone asked only if a rule depends on it
    */
-  public static Cib read(String file, InputStream in, Supplier<ZoneId> zone) {
-    return read(XmlElement.parse(file, in), CibSets::counted, zone);
+  public static Cib read(String file, byte[] xml, Supplier<ZoneId> zone) {
+    return read(XmlElement.parse(file, xml), CibSets::counted, zone);
   }
 
   /** Reads a document as its author meant it: with amounts that Pacemaker cannot count. */

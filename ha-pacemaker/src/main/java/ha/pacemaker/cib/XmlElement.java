@@ -2,8 +2,6 @@ package ha.pacemaker.cib;
 
 import ha.model.definition.SourcePosition;
 import ha.model.system.TextFile;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -71,17 +69,11 @@ final class XmlElement {
    * @throws IllegalArgumentException with file, line and column if the document is not well-formed,
    *     too deep or too large
    */
-  static XmlElement parse(String file, InputStream in) {
-    return parse(file, in, LARGEST);
+  static XmlElement parse(String file, byte[] xml) {
+    return parse(file, xml, LARGEST);
   }
 
-  static XmlElement parse(String file, InputStream in, int largest) {
-    byte[] xml;
-    try {
-      xml = in.readNBytes(largest + 1);
-    } catch (IOException e) {
-      throw new IllegalArgumentException(file + ": cannot be read: " + e.getMessage(), e);
-    }
+  static XmlElement parse(String file, byte[] xml, int largest) {
     if (xml.length > largest) {
       throw new IllegalArgumentException(
           file + ": larger than " + largest + " bytes, which no CIB is");

@@ -13,7 +13,6 @@ import ha.policy.facts.NodeStandings;
 import ha.policy.facts.Resource;
 import ha.policy.options.AttributeSets;
 import ha.policy.options.RuleContext;
-import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -34,7 +33,7 @@ class CibReaderTest {
         </resources></configuration></cib>
         """;
 
-    assertThatThrownBy(() -> CibReader.read("f", new ByteArrayInputStream(cib.getBytes(UTF_8))))
+    assertThatThrownBy(() -> CibReader.read("f", cib.getBytes(UTF_8)))
         .hasMessageStartingWith("f:3:19: web is there twice, first on line 2; ");
   }
 
@@ -253,8 +252,7 @@ class CibReaderTest {
   }
 
   private static Cib document(String cib, ZoneId zone) {
-    return CibReader.read(
-        "cib.xml", new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)), () -> zone);
+    return CibReader.read("cib.xml", cib.getBytes(StandardCharsets.UTF_8), () -> zone);
   }
 
   private static List<OperationDefinition> operations(Cib cib) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.model.plan.PlanText;
 import ha.policy.Scheduler;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -42,11 +41,8 @@ final class CibScenarioTest {
   }
 
   private static String plan(Path file) throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
-      Cib cib = CibReader.read(String.valueOf(file.getFileName()), in);
-      return PlanText.of(
-          Scheduler.decide(
-              cib.definitions(), cib.snapshot(), Instant.parse("2026-01-01T00:00:00Z")));
-    }
+    Cib cib = CibReader.read(String.valueOf(file.getFileName()), Files.readAllBytes(file));
+    return PlanText.of(
+        Scheduler.decide(cib.definitions(), cib.snapshot(), Instant.parse("2026-01-01T00:00:00Z")));
   }
 }

@@ -3,7 +3,6 @@ package ha.pacemaker.cib;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,8 +49,7 @@ class HardenedXmlTest {
 
   @Test
   void sizeIsBounded() {
-    assertThatThrownBy(
-            () -> XmlElement.parse("cib.xml", new ByteArrayInputStream(new byte[11]), 10))
+    assertThatThrownBy(() -> XmlElement.parse("cib.xml", new byte[11], 10))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("larger than 10 bytes");
   }
@@ -69,16 +67,13 @@ class HardenedXmlTest {
   void elementsAreWhereTheyBegin() {
     XmlElement root =
         XmlElement.parse(
-            "cib.xml",
-            new ByteArrayInputStream(
-                "<cib>\n  <a\n    id=\"x\"/> <b/>\n</cib>".getBytes(StandardCharsets.UTF_8)));
+            "cib.xml", "<cib>\n  <a\n    id=\"x\"/> <b/>\n</cib>".getBytes(StandardCharsets.UTF_8));
 
     assertThat(root.children().get(0).position()).hasToString("cib.xml:2:3");
     assertThat(root.children().get(1).position()).hasToString("cib.xml:3:14");
   }
 
   private static Cib read(String xml) {
-    return CibReader.read(
-        "cib.xml", new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8)));
+    return CibReader.read("cib.xml", xml.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -6,7 +6,6 @@ import ha.policy.facts.DecisionFacts;
 import ha.policy.facts.DefinedResources;
 import ha.policy.facts.HistoryReader;
 import ha.policy.facts.NodeStandings;
-import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -71,7 +70,7 @@ class HistoryInContainersTest {
   @Test
   void whatIsLeftInAFormerContainerTakesNoCopyFromTheOthers() {
     byte[] text = CIB.replace("STARTED", STARTED).getBytes(StandardCharsets.UTF_8);
-    Cib cib = CibReader.read("cib.xml", new ByteArrayInputStream(text));
+    Cib cib = CibReader.read("cib.xml", text);
     DecisionFacts s = new DecisionFacts(cib.definitions(), cib.snapshot(), Instant.EPOCH);
     NodeStandings.read(s);
     DefinedResources.read(s);

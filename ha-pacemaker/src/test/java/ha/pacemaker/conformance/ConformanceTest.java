@@ -61,13 +61,11 @@ final class ConformanceTest {
     Path corpus = corpus();
     try (Stream<Path> files = Files.list(corpus.resolve("xml"))) {
       for (Path file : files.sorted().toList()) {
-        try (InputStream in = Files.newInputStream(file)) {
-          Cib cib = CibReader.read(file.toString(), in);
-          Instant now = cib.executionDate().orElse(SOME_DAY);
-          assertThat(Scheduler.decide(cib.definitions(), cib.snapshot(), now))
-              .as("%s", file.getFileName())
-              .matches(ConformanceTest::comesToItsEnd);
-        }
+        Cib cib = CibReader.read(file.toString(), Files.readAllBytes(file));
+        Instant now = cib.executionDate().orElse(SOME_DAY);
+        assertThat(Scheduler.decide(cib.definitions(), cib.snapshot(), now))
+            .as("%s", file.getFileName())
+            .matches(ConformanceTest::comesToItsEnd);
       }
     }
   }
@@ -124,15 +122,13 @@ final class ConformanceTest {
 
   private static String simulate(String name, Path file, Optional<Instant> date)
       throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
-      Cib cib = CibReader.read(file.toString(), in);
-      Instant now = date.or(cib::executionDate).orElse(SOME_DAY);
-      return CorpusJson.line(
-          name,
-          cib.definitions(),
-          cib.snapshot(),
-          Scheduler.decide(cib.definitions(), cib.snapshot(), now));
-    }
+    Cib cib = CibReader.read(file.toString(), Files.readAllBytes(file));
+    Instant now = date.or(cib::executionDate).orElse(SOME_DAY);
+    return CorpusJson.line(
+        name,
+        cib.definitions(),
+        cib.snapshot(),
+        Scheduler.decide(cib.definitions(), cib.snapshot(), now));
   }
 
   private static Properties recorded() throws IOException {

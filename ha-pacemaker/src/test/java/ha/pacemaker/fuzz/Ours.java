@@ -4,7 +4,6 @@ import ha.pacemaker.cib.Cib;
 import ha.pacemaker.cib.CibReader;
 import ha.pacemaker.report.CorpusJson;
 import ha.policy.Scheduler;
-import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import org.w3c.dom.Document;
@@ -23,7 +22,7 @@ final class Ours {
     ObjectMapper mapper = new ObjectMapper();
     try {
       byte[] text = Xml.text(cib).getBytes(StandardCharsets.UTF_8);
-      Cib read = CibReader.read("cib.xml", new ByteArrayInputStream(text));
+      Cib read = CibReader.read("cib.xml", text);
       Instant now = read.executionDate().orElse(SOME_DAY);
       return mapper.readTree(
           CorpusJson.line(
