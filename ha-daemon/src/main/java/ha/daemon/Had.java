@@ -44,13 +44,25 @@ public final class Had {
   public static void main(String[] args) {
     // Right for a heap as small as ours. To find it out Jetty would start all of JMX.
     System.setProperty("org.eclipse.jetty.util.referencesPerCacheLine", "16");
-    int code = run(List.of(args), System.out, System.err);
+    int code = FAILED;
+    try {
+      code = run(List.of(args), System.out, System.err);
+    } catch (IOException | NodeConfigReader.InvalidNodeConfig | LinksException | CannotStart e) {
+      System.err.println("had: " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
     if (code != OK) {
       System.exit(code);
     }
   }
 
-  private static int run(List<String> args, PrintStream out, PrintStream err) {
+  private static int run(List<String> args, PrintStream out, PrintStream err)
+      throws IOException,
+          NodeConfigReader.InvalidNodeConfig,
+          LinksException,
+          CannotStart,
+          InterruptedException {
     Path config = Path.of("/etc/had/had.yaml");
     boolean witness = false;
     for (int i = 0; i < args.size(); i++) {
@@ -62,7 +74,7 @@ public final class Had {
           return OK;
         }
         case "--rehearse" -> {
-          return rehearse(err);
+          return CacheTraining.run();
         }
         case "--config", "--create-key" -> {
           if (i + 1 == args.size()) {
@@ -70,7 +82,7 @@ public final class Had {
             return USAGE;
           }
           if (args.get(i).equals("--create-key")) {
-            return createKey(Path.of(args.get(i + 1)), out, err);
+            return createKey(Path.of(args.get(i + 1)), out);
           }
           config = Path.of(args.get(++i));
         }
@@ -81,52 +93,22 @@ public final class Had {
         }
       }
     }
-    return serve(config, witness, err);
+    return serve(NodeConfigReader.read(config, finding -> err.println("had: " + finding)), witness);
   }
 
-  private static int createKey(Path file, PrintStream out, PrintStream err) {
-    try {
-      KeyFile.create(file);
-      out.println("made " + file + "; copy it to every node, owner root, mode 0600");
-      return OK;
-    } catch (LinksException e) {
-      err.println("had: " + e.getMessage());
-      return FAILED;
-    }
+  private static int createKey(Path file, PrintStream out) throws LinksException {
+    KeyFile.create(file);
+    out.println("made " + file + "; copy it to every node, owner root, mode 0600");
+    return OK;
   }
 
-  private static int rehearse(PrintStream err) {
-    try {
-      return CacheTraining.run();
-    } catch (IOException | NodeConfigReader.InvalidNodeConfig | LinksException | CannotStart e) {
-      err.println("had: " + e.getMessage());
-      return FAILED;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return FAILED;
-    }
-  }
-
-  private static int run(NodeConfig config, boolean witness)
+  private static int serve(NodeConfig config, boolean witness)
       throws CannotStart, InterruptedException {
     try {
-      return Daemon.run(config, witness);
+      return Daemon.prepare(config, witness).serve();
     } catch (CannotStart e) {
       ExitReasonFile.tell(config.socket(), String.valueOf(e.getMessage()));
       throw e;
-    }
-  }
-
-  private static int serve(Path file, boolean witness, PrintStream err) {
-    try {
-      NodeConfig config = NodeConfigReader.read(file, finding -> err.println("had: " + finding));
-      return run(config, witness);
-    } catch (NodeConfigReader.InvalidNodeConfig | CannotStart e) {
-      err.println("had: " + e.getMessage());
-      return FAILED;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return FAILED;
     }
   }
 }

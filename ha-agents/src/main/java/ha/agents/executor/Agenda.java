@@ -2,7 +2,6 @@ package ha.agents.executor;
 
 import ha.model.MonoTime;
 import ha.model.ResourceId;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -30,14 +29,7 @@ final class Agenda {
 
   /** Those whose moment has come. */
   List<ResourceId> due(MonoTime now) {
-    List<ResourceId> resources = new ArrayList<>();
-    for (Due due : inOrder) {
-      if (now.before(due.moment())) {
-        break;
-      }
-      resources.add(due.resource());
-    }
-    return resources;
+    return inOrder.stream().takeWhile(due -> !now.before(due.moment())).map(Due::resource).toList();
   }
 
   Optional<MonoTime> soonest() {

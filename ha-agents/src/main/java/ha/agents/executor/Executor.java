@@ -10,6 +10,7 @@ import ha.agents.ResourceAgent;
 import ha.agents.SecretFiles;
 import ha.agents.SecretParameters;
 import ha.agents.command.Commands;
+import ha.agents.command.MonoClock;
 import ha.agents.command.Pressure;
 import ha.agents.executor.OperationResult.Finished;
 import ha.agents.executor.OperationResult.Forcing;
@@ -37,20 +38,19 @@ public final class Executor implements AutoCloseable {
 
   private final ExecutorSettings settings;
   private final ExecutorMachine machine;
-  private final Watching watching = new Watching(event -> tell(step(event)));
-  private MonitorSchedule.Pending alarm = () -> {};
-  private long alarms;
-  private final AtomicReference<Pressed> pressed;
+  private final Watching watching = new Watching(this::take);
+  private final Alarm alarm = new Alarm("operations");
+  private final AtomicReference<Pressed> pressed =
+      new AtomicReference<>(new Pressed(Pressure.now(), now()));
 
   public Executor(ExecutorSettings settings) {
     this.settings = settings;
     this.machine = new ExecutorMachine(settings.limit());
-    this.pressed = new AtomicReference<>(new Pressed(Pressure.now(), settings.clock().now()));
   }
 
   /** Runs an operation when its turn comes. Each order is to be given once. */
   public void run(OperationRequest request) {
-    tellLater(step(new ExecutorEvent.Ordered(request)));
+    order(new ExecutorEvent.Ordered(request));
   }
 
   /**
@@ -78,13 +78,13 @@ public final class Executor implements AutoCloseable {
 
   /** From now on, orders of an older term are refused. */
   public void termBegan(Term term) {
-    tellLater(step(new ExecutorEvent.TermBegan(term)));
+    order(new ExecutorEvent.TermBegan(term));
   }
 
   /** Ends a recurring operation; a run under way ends unreported. Whether there was one. */
   public synchronized boolean cancelRecurring(OperationKey operation) {
     boolean recurs = machine.recurs(operation);
-    tellLater(step(new ExecutorEvent.RecurringCancelled(operation)));
+    order(new ExecutorEvent.RecurringCancelled(operation));
     return recurs;
   }
 
@@ -93,7 +93,7 @@ public final class Executor implements AutoCloseable {
    * that have run before go on: they only look.
    */
   public void cancelQueued(String reason) {
-    tellLater(step(new ExecutorEvent.QueueCancelled(reason)));
+    order(new ExecutorEvent.QueueCancelled(reason));
   }
 
   /** Tells whoever watches something that a node is off for certain. */
@@ -107,16 +107,16 @@ public final class Executor implements AutoCloseable {
    */
   @Override
   public void close() {
-    tellLater(step(new ExecutorEvent.Closed()));
+    order(new ExecutorEvent.Closed());
     watching.close();
-    settings.schedule().close();
+    alarm.close();
   }
 
   // ---- what the machine says -------------------------------------------------------------------
 
   /** Begins what is to begin; what is to be told is left to the caller. */
   private synchronized List<ExecutorEffect> step(ExecutorEvent event) {
-    List<ExecutorEffect> effects = machine.step(event, now(), settings.wall().instant());
+    List<ExecutorEffect> effects = machine.step(event, now(), Instant.now());
     for (ExecutorEffect effect : effects) {
       switch (effect) {
         case ExecutorEffect.Run(Job job) ->
@@ -125,26 +125,22 @@ public final class Executor implements AutoCloseable {
                 .start(() -> execute(job));
         case ExecutorEffect.EndWatch(ResourceId resource) -> watching.end(resource);
         case ExecutorEffect.WakeAt(MonoTime moment) -> wakeAt(moment);
-        case ExecutorEffect.Begin ignored -> {}
-        case ExecutorEffect.Tell ignored -> {}
+        case ExecutorEffect.Begin _, ExecutorEffect.Tell _ -> {}
       }
     }
     return effects;
   }
 
   private void wakeAt(MonoTime moment) {
-    alarm.cancel();
     try {
-      alarm =
-          settings
-              .schedule()
-              .after(
-                  "operations " + ++alarms,
-                  moment.since(now()),
-                  () -> tell(step(new ExecutorEvent.Woken())));
+      alarm.set(moment.since(now()), () -> take(new ExecutorEvent.Woken()));
     } catch (RuntimeException e) {
       LOG.error("Bug: nothing recurs any more", e);
     }
+  }
+
+  private void take(ExecutorEvent event) {
+    tell(step(event));
   }
 
   private void tell(List<ExecutorEffect> effects) {
@@ -164,22 +160,23 @@ public final class Executor implements AutoCloseable {
     }
   }
 
-  /** Never on the thread of whoever orders, which may hold locks of its own. */
-  private void tellLater(List<ExecutorEffect> effects) {
+  /** Nothing is told on the thread of whoever orders, which may hold locks of its own. */
+  private void order(ExecutorEvent event) {
+    List<ExecutorEffect> effects = step(event);
     if (!effects.isEmpty()) {
       Thread.startVirtualThread(() -> tell(effects));
     }
   }
 
-  private MonoTime now() {
-    return settings.clock().now();
+  private static MonoTime now() {
+    return MonoClock.SYSTEM.now();
   }
 
   // ---- agents ----------------------------------------------------------------------------------
 
   private void execute(Job job) {
     MonoTime began = now();
-    Instant wall = settings.wall().instant();
+    Instant wall = Instant.now();
     Optional<Errand> hanging = Optional.empty();
     try {
       PlannedAction.Operation action = job.request().action();
@@ -218,7 +215,7 @@ public final class Executor implements AutoCloseable {
       call = SecretFiles.read(ordered, agent, settings.secrets());
     } catch (SecretFile.Unusable e) {
       String why = String.valueOf(e.getMessage());
-      end(job, new Failed(Kind.INVALID_PARAMETER, why), "", "", wall, began);
+      end(job, AgentResult.invalid(why), "", "", wall, began);
       return Optional.empty();
     }
     Optional<Invocation.Ended> ended = Invocation.call(agent, call, () -> isAdmitted(job));
@@ -240,10 +237,9 @@ public final class Executor implements AutoCloseable {
   }
 
   /** A repeat goes on in the term that there is, whoever ordered it. */
-  private Term term(Job job) {
+  private synchronized Term term(Job job) {
     Term term = job.request().term();
-    Term newest = newestTerm();
-    return job.repeat() && newest.newerThan(term) ? newest : term;
+    return job.repeat() && machine.newestTerm().newerThan(term) ? machine.newestTerm() : term;
   }
 
   /** What the agent is asked, with all of its time before it. */
@@ -269,7 +265,7 @@ public final class Executor implements AutoCloseable {
         action.migrationTarget(),
         settings.attributes(),
         commands,
-        settings.clock());
+        MonoClock.SYSTEM);
   }
 
   /** A script has to be run to say what it suggests, the first time. */
@@ -299,10 +295,6 @@ public final class Executor implements AutoCloseable {
     return last.hanging();
   }
 
-  private synchronized Term newestTerm() {
-    return machine.newestTerm();
-  }
-
   /** The last gate before the agent. */
   private boolean isAdmitted(Job job) {
     boolean permitted = job.repeat() || settings.permitted().test(job.request());
@@ -315,13 +307,11 @@ public final class Executor implements AutoCloseable {
       Job job, AgentResult result, String output, String remark, Instant wall, MonoTime began) {
     LOG.debug("{}: {}", job.request(), result);
     Finished end = new Finished(job.request(), result, output, wall, now().since(began), remark);
-    tell(step(new ExecutorEvent.Ended(job, end)));
+    take(new ExecutorEvent.Ended(job, end));
   }
 
   private void release(Job job, Optional<Errand> hanging) {
-    tell(
-        step(
-            new ExecutorEvent.Released(job, hanging.map(t -> job.request().action().operation()))));
+    take(new ExecutorEvent.Released(job, hanging.map(t -> job.request().action().operation())));
     if (hanging.isPresent()) {
       LOG.error("The agent hangs in {}; nothing runs beside it", job.request());
       Thread.startVirtualThread(() -> awaitEnd(job, hanging.get()));
@@ -331,7 +321,7 @@ public final class Executor implements AutoCloseable {
   private void awaitEnd(Job job, Errand stuck) {
     try {
       stuck.join();
-      tell(step(new ExecutorEvent.HangingEnded(job.request().resource())));
+      take(new ExecutorEvent.HangingEnded(job.request().resource()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -256,7 +256,7 @@ public final class ExecutorMachine {
 
   /** Those that have not run yet were ordered for the time after the operation. */
   private void endMonitors(ResourceLane lane) {
-    lane.recurring.stream().filter(r -> r.runs() > 0).toList().forEach(lane::cancel);
+    lane.recurring.stream().filter(Recurring::hasRun).toList().forEach(lane::cancel);
     effects.add(new ExecutorEffect.EndWatch(lane.resource));
   }
 

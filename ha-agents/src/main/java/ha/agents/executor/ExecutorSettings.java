@@ -2,11 +2,9 @@ package ha.agents.executor;
 
 import ha.agents.Agents;
 import ha.agents.AttributeSink;
-import ha.agents.command.MonoClock;
 import ha.model.NodeName;
 import ha.model.plan.PlannedAction;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -29,35 +27,11 @@ public record ExecutorSettings(
     Agents agents,
     NodeName node,
     AttributeSink attributes,
-    MonitorSchedule schedule,
-    MonoClock clock,
-    InstantSource wall,
     Path secrets,
     int limit,
     Predicate<OperationRequest> permitted,
     Function<PlannedAction.Operation, SortedMap<String, String>> parameters,
     Consumer<OperationResult> told) {
-  /** The usual: twice as many agents as processors, four at least; our own clocks. */
-  public static ExecutorSettings of(
-      Agents agents,
-      NodeName node,
-      AttributeSink attributes,
-      MonitorSchedule schedule,
-      Path secrets,
-      Predicate<OperationRequest> permitted,
-      Function<PlannedAction.Operation, SortedMap<String, String>> parameters,
-      Consumer<OperationResult> told) {
-    return new ExecutorSettings(
-        agents,
-        node,
-        attributes,
-        schedule,
-        MonoClock.SYSTEM,
-        InstantSource.system(),
-        secrets,
-        Math.max(4, 2 * Runtime.getRuntime().availableProcessors()),
-        permitted,
-        parameters,
-        told);
-  }
+  /** Twice as many agents as processors, four at least. */
+  public static final int USUAL_LIMIT = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
 }

@@ -7,6 +7,7 @@ import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.Promoted;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentResult.Unknown;
+import ha.agents.OcfCodes;
 import ha.model.MonoTime;
 import ha.model.OperationKey;
 import java.time.Duration;
@@ -24,7 +25,7 @@ final class Recurring {
   private Optional<AgentResult> first = Optional.empty();
   private Optional<AgentResult> last = Optional.empty();
   private Optional<MonoTime> next = Optional.empty();
-  private long runs;
+  private boolean hasRun;
   private int timeouts;
   private boolean again;
   private boolean cancelled;
@@ -70,8 +71,8 @@ final class Recurring {
     next = Optional.empty();
   }
 
-  long runs() {
-    return runs;
+  boolean hasRun() {
+    return hasRun;
   }
 
   /**
@@ -91,26 +92,20 @@ final class Recurring {
       first = Optional.of(result);
     }
     last = Optional.of(result);
-    if (counted) {
-      runs++;
-    }
+    hasRun |= counted;
     return changed || failure(result);
   }
 
   private static boolean alike(AgentResult one, AgentResult other) {
-    return one.getClass() == other.getClass()
-        && ha.agents.OcfCodes.exitCode(one) == ha.agents.OcfCodes.exitCode(other);
+    return one.getClass() == other.getClass() && OcfCodes.exitCode(one) == OcfCodes.exitCode(other);
   }
 
   /** "Not running" is none where it was so from the beginning: it was ordered for a stopped one. */
   private boolean failure(AgentResult result) {
     return switch (result) {
-      case Ok ok -> false;
-      case Promoted promoted -> false;
-      case NotRunning n -> first.filter(NotRunning.class::isInstance).isEmpty();
-      case Failed failed -> true;
-      case TimedOut timedOut -> true;
-      case Unknown unknown -> true;
+      case Ok _, Promoted _ -> false;
+      case NotRunning _ -> first.filter(NotRunning.class::isInstance).isEmpty();
+      case Failed _, TimedOut _, Unknown _ -> true;
     };
   }
 

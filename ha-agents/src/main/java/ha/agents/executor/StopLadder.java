@@ -90,9 +90,7 @@ final class StopLadder {
       case AgentResult.Failed f -> new AgentResult.Failed(f.kind(), f.code(), reason);
       case AgentResult.TimedOut ignored -> new AgentResult.TimedOut(reason);
       case AgentResult.Unknown ignored -> new AgentResult.Unknown(reason);
-      case Ok ok -> ok;
-      case AgentResult.Promoted promoted -> promoted;
-      case NotRunning notRunning -> notRunning;
+      case Ok _, AgentResult.Promoted _, NotRunning _ -> forced;
     };
   }
 

@@ -14,13 +14,11 @@ import ha.agents.executor.ExecutorSettings;
 import ha.agents.executor.OperationResult;
 import ha.agents.executor.OperationResult.Finished;
 import ha.agents.executor.PlainOrders;
-import ha.agents.executor.VirtualThreadSchedule;
 import ha.model.NodeName;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.Standing;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,9 +62,6 @@ class DrbdChangesTest {
                 Agents.of(List.of(new BuiltInProvider(directory.resolve("system"))), settings),
                 new NodeName("alice"),
                 attributes,
-                new VirtualThreadSchedule(),
-                MonoClock.SYSTEM,
-                InstantSource.system(),
                 directory,
                 4,
                 order -> true,

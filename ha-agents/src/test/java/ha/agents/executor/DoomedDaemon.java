@@ -23,12 +23,12 @@ final class DoomedDaemon {
     Path directory = Path.of(arguments[0]);
     try (Executor executor =
         new Executor(
-            ExecutorSettings.of(
+            new ExecutorSettings(
                 Calls.agents(directory),
                 new NodeName("alice"),
                 AttributeSink.NONE,
-                new VirtualThreadSchedule(),
                 directory,
+                ExecutorSettings.USUAL_LIMIT,
                 order -> true,
                 PlannedAction.Operation::parameters,
                 result -> note(directory, result)))) {

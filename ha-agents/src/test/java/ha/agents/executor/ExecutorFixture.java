@@ -4,14 +4,12 @@ import ha.agents.AgentResult;
 import ha.agents.AgentSettings;
 import ha.agents.Agents;
 import ha.agents.AttributeSink;
-import ha.agents.command.MonoClock;
 import ha.agents.executor.OperationResult.Finished;
 import ha.agents.executor.OperationResult.Refused;
 import ha.model.NodeName;
 import ha.model.plan.PlannedAction;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -48,9 +46,6 @@ abstract class ExecutorFixture {
                 Agents.of(List.of(agent), settings),
                 ALICE,
                 AttributeSink.NONE,
-                new VirtualThreadSchedule(),
-                MonoClock.SYSTEM,
-                InstantSource.system(),
                 settings.runDirectory(),
                 limit,
                 order -> permitted.test(order),

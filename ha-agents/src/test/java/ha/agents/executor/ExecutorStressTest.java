@@ -8,7 +8,6 @@ import ha.agents.AgentResult;
 import ha.agents.AgentSettings;
 import ha.agents.Agents;
 import ha.agents.AttributeSink;
-import ha.agents.command.MonoClock;
 import ha.model.NodeName;
 import ha.model.OperationKey;
 import ha.model.ResourceId;
@@ -16,7 +15,6 @@ import ha.model.Term;
 import ha.model.plan.PlannedAction;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -72,9 +70,6 @@ class ExecutorStressTest {
                 Agents.of(List.of(agent), settings),
                 new NodeName("alice"),
                 AttributeSink.NONE,
-                new VirtualThreadSchedule(),
-                MonoClock.SYSTEM,
-                InstantSource.system(),
                 settings.runDirectory(),
                 LIMIT,
                 order -> true,

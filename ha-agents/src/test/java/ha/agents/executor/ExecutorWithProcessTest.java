@@ -38,12 +38,12 @@ class ExecutorWithProcessTest {
     executor =
         Optional.of(
             new Executor(
-                ExecutorSettings.of(
+                new ExecutorSettings(
                     agents,
                     new NodeName("alice"),
                     AttributeSink.NONE,
-                    new VirtualThreadSchedule(),
                     agents.settings().runDirectory(),
+                    ExecutorSettings.USUAL_LIMIT,
                     order -> true,
                     PlannedAction.Operation::parameters,
                     this::told)));

@@ -13,19 +13,16 @@ import ha.agents.AttributeSink;
 import ha.agents.Calls;
 import ha.agents.Needs;
 import ha.agents.Operation;
-import ha.agents.command.MonoClock;
 import ha.agents.executor.Executor;
 import ha.agents.executor.ExecutorSettings;
 import ha.agents.executor.OperationResult;
 import ha.agents.executor.PlainOrders;
-import ha.agents.executor.VirtualThreadSchedule;
 import ha.model.NodeName;
 import ha.model.plan.PlannedAction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -234,9 +231,6 @@ class RealSystemdTest extends AgentContract {
         agents(),
         new NodeName("alice"),
         AttributeSink.NONE,
-        new VirtualThreadSchedule(),
-        MonoClock.SYSTEM,
-        InstantSource.system(),
         directory,
         4,
         order -> true,

@@ -34,6 +34,11 @@ public record ApiCall(
     this(method, path, query, body, author, Optional.empty(), Optional.empty());
   }
 
+  /** Of a daemon, without a query. */
+  public static ApiCall to(Endpoint<?, ?> endpoint, String body, String author) {
+    return new ApiCall(endpoint.method().name(), endpoint.path(), "", body, author);
+  }
+
   /** Of a daemon, or of somebody who may do everything, for what only that node can answer. */
   public static <Q extends Record> ApiCall toNode(
       NodeName node, Endpoint<Q, ?> endpoint, Q request, String author) {

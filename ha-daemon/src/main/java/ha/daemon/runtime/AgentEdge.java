@@ -7,12 +7,10 @@ import ha.agents.AttributeSink;
 import ha.agents.StartForecast;
 import ha.agents.executor.Executor;
 import ha.agents.executor.ExecutorSettings;
-import ha.agents.executor.MonitorSchedule;
 import ha.agents.executor.OperationRequest;
 import ha.agents.executor.OperationResult;
 import ha.api.NodeLacks.Lack;
 import ha.api.NodeNeeds;
-import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
 import ha.daemon.controller.OperationRemark;
 import ha.fencing.watchdog.RealTimePriority;
@@ -60,8 +58,7 @@ final class AgentEdge implements AutoCloseable {
    * @param fatal told of what must not happen
    * @throws IOException if it cannot be told what runs
    */
-  AgentEdge(NodeConfig config, MonitorSchedule schedule, Loop core, Consumer<Throwable> fatal)
-      throws IOException {
+  AgentEdge(NodeConfig config, Loop core, Consumer<Throwable> fatal) throws IOException {
     this.node = config.node();
     this.loop = core::post;
     this.orders = new WorkThread(RealTimePriority.threads("orders"), fatal);
@@ -84,12 +81,12 @@ final class AgentEdge implements AutoCloseable {
     startedWith = new StartedWith(config.runDirectory().resolve("agents").resolve("started-with"));
     executor =
         new Executor(
-            ExecutorSettings.of(
+            new ExecutorSettings(
                 agents,
                 config.node(),
                 new Attributes(loop),
-                schedule,
                 config.directory(),
+                ExecutorSettings.USUAL_LIMIT,
                 order -> order.withoutLeader() || core.permits(order.term()),
                 startedWith::parametersOf,
                 this::told));
@@ -110,54 +107,48 @@ final class AgentEdge implements AutoCloseable {
     return new Validations(executor, node).lacks(needs);
   }
 
-  void termBegan(CoreEffect.TermBegan began) {
-    orders.execute(() -> executor.termBegan(began.term()));
+  /** Has the executor told something, after all that it was told before. */
+  void order(Consumer<Executor> order) {
+    orders.execute(() -> order.accept(executor));
   }
 
-  void nodeIsOff(CoreEffect.NodeOff off) {
-    orders.execute(() -> executor.nodeIsOff(off.node()));
-  }
-
-  void run(CoreEffect.RunAgent order) {
+  void run(OperationRequest request) {
     orders.execute(() -> {
-      PlannedAction.Operation action = order.request().action();
-      if (!action.key().recurs()) {
-        Thread.startVirtualThread(() -> takenOver.ask(action.agent()));
+      if (!request.action().key().recurs()) {
+        Thread.startVirtualThread(() -> takenOver.ask(request.action().agent()));
       }
-      executor.run(order.request());
+      executor.run(request);
     });
   }
 
   private void told(OperationResult result) {
-    switch (result) {
-      case OperationResult.Forcing f ->
-          loop.accept(new CoreEvent.StopForced(f.request().action().resource(), f.why()));
-      case OperationResult.Excused e ->
-          loop.accept(
+    loop.accept(
+        switch (result) {
+          case OperationResult.Forcing f ->
+              new CoreEvent.StopForced(f.request().action().resource(), f.why());
+          case OperationResult.Excused e ->
               new CoreEvent.OperationRemarked(
                   new OperationRemark.TimedOut(
-                      e.request().action().resource(), e.result().reason())));
-      case OperationResult.Finished f -> {
-        PlannedAction.Operation action = f.request().action();
-        Optional.of(f.remark())
-            .filter(remark -> !remark.isEmpty())
-            .or(() -> LastWords.of(f.result(), f.output()))
-            .map(text -> new OperationRemark.Unusual(action.resource(), action.operation(), text))
-            .ifPresent(remark -> loop.accept(new CoreEvent.OperationRemarked(remark)));
-        startedWith.ended(action, f.result());
-        ended(Optional.of(f.request()), takenOver.noted(action, f.record()));
-      }
-      case OperationResult.Refused r -> ended(Optional.of(r.request()), r.record());
-      case OperationResult.Unsolicited u -> ended(Optional.empty(), u.record());
-    }
+                      e.request().action().resource(), e.result().reason()));
+          case OperationResult.Finished f ->
+              new CoreEvent.OperationEnded(Optional.of(f.request().operationId()), noted(f));
+          case OperationResult.Refused r ->
+              new CoreEvent.OperationEnded(Optional.of(r.request().operationId()), r.record());
+          case OperationResult.Unsolicited u ->
+              new CoreEvent.OperationEnded(Optional.empty(), u.record());
+        });
   }
 
-  private void ended(Optional<OperationRequest> order, OperationRecord result) {
-    loop.accept(new CoreEvent.OperationEnded(order.map(OperationRequest::operationId), result));
-  }
-
-  void cancel(CoreEffect.CancelRecurring order) {
-    orders.execute(() -> executor.cancelRecurring(order.operation()));
+  /** What history keeps of it; what was unusual is told first. */
+  private OperationRecord noted(OperationResult.Finished end) {
+    PlannedAction.Operation action = end.request().action();
+    Optional.of(end.remark())
+        .filter(remark -> !remark.isEmpty())
+        .or(() -> LastWords.of(end.result(), end.output()))
+        .map(text -> new OperationRemark.Unusual(action.resource(), action.operation(), text))
+        .ifPresent(remark -> loop.accept(new CoreEvent.OperationRemarked(remark)));
+    startedWith.ended(action, end.result());
+    return takenOver.noted(action, end.record());
   }
 
   void cancelQueued() {

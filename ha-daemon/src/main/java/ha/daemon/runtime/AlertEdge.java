@@ -93,7 +93,7 @@ final class AlertEdge implements AutoCloseable {
   /** Any thread may call, and has to wait. */
   ApiReply answer(ApiCall call) {
     if (definitions.alerts().isEmpty()) {
-      return call.path().equals(Endpoints.NODE_ALERTS.path())
+      return call.isTo(Endpoints.NODE_ALERTS)
           ? ApiReply.ok(new NodeAlerts(config.node(), Instant.now(), false, List.of()))
           : ApiReply.failed(
               ApiError.Kind.NOT_FOUND,

@@ -1,10 +1,14 @@
 package ha.daemon.runtime;
 
 import ha.api.Product;
+import ha.daemon.api.ApiHandler;
+import ha.daemon.core.NodeCore;
 import ha.membership.agreement.AgreementConfig;
 import ha.membership.agreement.Build;
 import ha.membership.ledger.Durable;
 import ha.membership.ledger.Electorate;
+import ha.membership.ledger.LedgerStore;
+import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.system.TextFile;
@@ -12,7 +16,9 @@ import ha.model.system.TextFile.NotText;
 import ha.model.yaml.Finding;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.ReadResult;
+import ha.policy.Scheduler;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -76,6 +82,20 @@ record Bootstrap(String yaml, Definitions definitions, boolean fromFile) {
         definitions.cluster(),
         Electorate.of(definitions),
         Definers::electorate);
+  }
+
+  /** The core of a node that begins with these definitions, and with what its store holds. */
+  NodeCore core(NodeName node, LedgerStore store, ApiHandler api, MonoTime now, Instant wall) {
+    return new NodeCore(
+        agreement(node, definitions),
+        store.incarnation(),
+        store.durable(),
+        Scheduler::decide,
+        Definers::recorded,
+        api,
+        new NodeCore.Seed(fromFile ? yaml : "", "root@" + node),
+        now,
+        wall);
   }
 
   /** That the definitions know this node, and call it a witness if it is started as one. */

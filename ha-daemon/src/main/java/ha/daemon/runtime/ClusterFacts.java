@@ -41,31 +41,28 @@ import java.util.function.Function;
 record ClusterFacts(NodeName self, Function<ApiCall, CompletableFuture<ApiReply>> api)
     implements ClusterView {
   private static final Duration PATIENCE = Duration.ofSeconds(3);
-  private static final int OK = 200;
 
   @Override
   public Facts facts() {
-    return ask(Endpoints.STATUS, ClusterStatus.class).map(this::facts).orElse(Facts.UNKNOWN);
+    return ask(Endpoints.STATUS).map(this::facts).orElse(Facts.UNKNOWN);
   }
 
   @Override
   public Optional<ClusterPicture> picture() {
-    Optional<ClusterStatus> status =
-        ask(Endpoints.STATUS, ClusterStatus.class).filter(s -> s.leader().isPresent());
+    Optional<ClusterStatus> status = ask(Endpoints.STATUS).filter(s -> s.leader().isPresent());
     return status.isEmpty()
         ? Optional.empty()
-        : ask(Endpoints.ATTRIBUTES, NodeAttributes.class).map(a -> picture(status.get(), a));
+        : ask(Endpoints.ATTRIBUTES).map(a -> picture(status.get(), a));
   }
 
-  private <T> Optional<T> ask(Endpoint<?, T> endpoint, Class<T> type) {
+  private <T> Optional<T> ask(Endpoint<?, T> endpoint) {
     return ask(endpoint, "")
-        .filter(reply -> reply.status() == OK)
-        .map(reply -> Json.read(reply.body(), type));
+        .filter(ApiReply::succeeded)
+        .map(reply -> Json.read(reply.body(), endpoint.answer()));
   }
 
   private Optional<ApiReply> ask(Endpoint<?, ?> endpoint, String body) {
-    ApiCall call =
-        new ApiCall(endpoint.method().name(), endpoint.path(), "", body, "agent@" + self.value());
+    ApiCall call = ApiCall.to(endpoint, body, "agent@" + self.value());
     try {
       return Optional.of(api.apply(call).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {
@@ -181,7 +178,7 @@ record ClusterFacts(NodeName self, Function<ApiCall, CompletableFuture<ApiReply>
     if (reply.isEmpty()) {
       return new Declaration(epoch, false, "the cluster has not answered");
     }
-    if (reply.get().status() != OK) {
+    if (!reply.get().succeeded()) {
       String why = Json.read(reply.get().body(), ApiError.class).message();
       return new Declaration(Optional.empty(), false, why);
     }

@@ -1,7 +1,6 @@
 package ha.daemon.runtime;
 
-import ha.agents.executor.MonitorSchedule;
-import ha.agents.executor.VirtualThreadSchedule;
+import ha.api.ExitReasonFile;
 import ha.daemon.api.ApiHandler;
 import ha.daemon.api.ApplyHandler;
 import ha.daemon.blackbox.BlackBox;
@@ -25,20 +24,21 @@ import ha.membership.links.KeyRing;
 import ha.membership.links.LinksConfig;
 import ha.membership.links.LinksException;
 import ha.model.MonoTime;
+import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.definition.Definitions;
 import ha.model.system.PrivateFiles;
+import ha.model.yaml.MachineName;
 import ha.model.yaml.NodeConfig;
-import ha.policy.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.quartz.SchedulerException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,10 +49,9 @@ public final class Daemon implements AutoCloseable {
   private static final int FAILED = 1;
 
   private final NodeConfig config;
-  private final ServiceNotifier systemd;
+  private final ServiceNotifier systemd = new ServiceNotifier(System.getenv(), LOG::warn);
   private final Bootstrap bootstrap;
   private final LedgerStore store;
-  private final Optional<SystemdWatchdog> systemdWatchdog;
   private final Optional<NodeWatchdog> watchdog;
   private final FenceDisks disks;
   private final BlackBox blackBox;
@@ -61,7 +60,6 @@ public final class Daemon implements AutoCloseable {
   private final FenceEdge fences;
   private final FactsEdge facts;
   private final AlertEdge alerts;
-  private final FenceRounds fenceRounds;
   private final DiskEdge disk;
   private final Workers workers;
   private final KeysEdge nodeKeys;
@@ -69,7 +67,6 @@ public final class Daemon implements AutoCloseable {
   private final Doors doors;
   private final Optional<MetricServer> metrics;
   private final QuartzClock quartz;
-  private final MonitorSchedule schedule = new VirtualThreadSchedule();
   private final CountDownLatch ended = new CountDownLatch(1);
   private final ExecutorService definitionsThread =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("definitions").factory());
@@ -80,13 +77,11 @@ public final class Daemon implements AutoCloseable {
   /** What was last told of the watchdog, by the loop's thread. */
   private Optional<Duration> toldResetWithin = Optional.empty();
 
-  private MonitorSchedule.Pending alarm = () -> {};
   private volatile int exitCode = OK;
 
   private Daemon(NodeConfig config, boolean witness)
       throws CannotStart, IOException, LinksException {
     this.config = config;
-    this.systemd = ServiceNotifier.of(System.getenv());
     PrivateFiles.makeDirectory(config.stateDirectory());
     PrivateFiles.makeDirectory(config.runDirectory());
     store =
@@ -98,9 +93,7 @@ public final class Daemon implements AutoCloseable {
     Definitions definitions = bootstrap.definitions();
     bootstrap.checkName(config.node(), witness);
     addresses = Addresses.at(definitions, config.node());
-    quartz = quartz();
-    MonoTime now = new MonoTime(System.nanoTime());
-    systemdWatchdog = SystemdWatchdog.of(systemd, now);
+    quartz = new QuartzClock(config.node().value());
     blackBox = BlackBox.open(config.stateDirectory(), store.incarnation(), InstantSource.system());
     watchdog = watchdog(config, blackBox);
     disks = new FenceDisks(config.node(), store.incarnation());
@@ -114,7 +107,7 @@ public final class Daemon implements AutoCloseable {
             this::carryOut);
     disk = new DiskEdge(store, loop::post, this::failed);
     workers = new Workers(loop::post, this::failed);
-    agents = new AgentEdge(config, schedule, loop, this::failed);
+    agents = new AgentEdge(config, loop, this::failed);
     fences = new FenceEdge(config.directory(), config.node(), store.incarnation(), loop::post);
     OwnKeys keys = OwnKeys.read(config, this::rekey);
     nodeKeys = new KeysEdge(config.node(), config.stateDirectory());
@@ -124,10 +117,6 @@ public final class Daemon implements AutoCloseable {
     alerts = new AlertEdge(config, definitions, loop);
     facts = new FactsEdge(config, blackBox, agents::lacks, secrets, alerts, loop);
     fences.use(definitions);
-    fenceRounds =
-        new FenceRounds(config.node(), schedule, fences::check, InstantSource.system(), loop::post);
-    fenceRounds.use(definitions);
-    fences.tellAttemptsTo(fenceRounds::attempted);
     doors = new Doors(config, definitions, loop::call);
     metrics = config.metrics().map(at -> MetricServer.start(at, config.node(), loop::call));
     WarmUp.beforeLinksOpen(watchdog.isPresent());
@@ -172,7 +161,7 @@ public final class Daemon implements AutoCloseable {
   }
 
   private void loopIsAlive(NodeCore core, MonoTime now) {
-    systemdWatchdog.ifPresent(w -> w.loopIsAlive(now));
+    systemd.loopIsAlive(now);
     blackBox.beat(core.life());
     alerts.loopIsAlive(core);
     if (core.mayAct(now)) {
@@ -201,27 +190,12 @@ public final class Daemon implements AutoCloseable {
   }
 
   private NodeCore core() {
-    return new NodeCore(
-        Bootstrap.agreement(config.node(), bootstrap.definitions()),
-        store.incarnation(),
-        store.durable(),
-        Scheduler::decide,
-        Definers::recorded,
-        new ApiHandler(
-            (definitions, snapshot, at) -> agents.lookAhead(definitions, snapshot, at),
-            new ApplyHandler(
-                (label, yaml) -> Definers.read(label, yaml, agents.catalog()), Definers::prepare)),
-        new NodeCore.Seed(bootstrap.fromFile() ? bootstrap.yaml() : "", "root@" + config.node()),
-        new MonoTime(System.nanoTime()),
-        InstantSource.system().instant());
-  }
-
-  private QuartzClock quartz() throws CannotStart {
-    try {
-      return QuartzClock.start(config.node().value());
-    } catch (SchedulerException e) {
-      throw new CannotStart("the schedule of monitors does not start: " + e.getMessage());
-    }
+    ApplyHandler apply =
+        new ApplyHandler(
+            (label, yaml) -> Definers.read(label, yaml, agents.catalog()), Definers::prepare);
+    ApiHandler api = new ApiHandler(agents::lookAhead, apply);
+    return bootstrap.core(
+        config.node(), store, api, new MonoTime(System.nanoTime()), Instant.now());
   }
 
   private LinksConfig linksConfig(Definitions definitions, KeyRing keys) {
@@ -241,19 +215,12 @@ public final class Daemon implements AutoCloseable {
   }
 
   /**
-   * Runs a daemon until it is told to stop.
+   * All of it but what runs; whoever calls this has to serve.
    *
    * @param witness it must only vote; refused where the definitions say otherwise
-   * @return exit code of the process
    * @throws CannotStart with the reason, for people
    */
-  public static int run(NodeConfig config, boolean witness)
-      throws CannotStart, InterruptedException {
-    return prepare(config, witness).serve();
-  }
-
-  /** All of it but what runs; whoever calls this has to serve. */
-  static Daemon prepare(NodeConfig config, boolean witness) throws CannotStart {
+  public static Daemon prepare(NodeConfig config, boolean witness) throws CannotStart {
     try {
       return new Daemon(config, witness);
     } catch (IOException | LinksException | IllegalArgumentException e) {
@@ -262,13 +229,13 @@ public final class Daemon implements AutoCloseable {
   }
 
   /** Runs until it is told to stop; returns the exit code of the process. */
-  int serve() throws InterruptedException {
+  public int serve() throws InterruptedException {
     LOG.info("had of node {} begins", config.node());
     OwnJars.open();
     blackBox.formerEnd().ifPresent(this::tellFormerEnd);
     FenceEdge.warmUp();
     // Ready means that orders are taken; agreement may have to wait for a peer that is off.
-    notifySystemd(() -> systemd.ready("waiting for the cluster"));
+    systemd.ready("waiting for the cluster");
     Thread stop = Thread.ofPlatform().unstarted(this::asked);
     Runtime.getRuntime().addShutdownHook(stop);
     Thread links = Thread.ofVirtual().start(this::watchLinks);
@@ -304,7 +271,7 @@ public final class Daemon implements AutoCloseable {
         cause);
     blackBox.note(Note.Kind.BROKE, cause.toString());
     exitCode = FAILED;
-    notifySystemd(() -> systemd.stopping("ended by a bug, see the log"));
+    systemd.stopping("ended by a bug, see the log");
     loop.stop();
   }
 
@@ -319,7 +286,7 @@ public final class Daemon implements AutoCloseable {
   /** Asks the cluster to be let go, and waits for it. */
   void shutDown() {
     LOG.info("asked to stop: leaving the cluster");
-    notifySystemd(() -> systemd.stopping("leaving the cluster"));
+    systemd.stopping("leaving the cluster");
     loop.post(new CoreEvent.LeaveRequested());
     try {
       ended.await();
@@ -343,10 +310,23 @@ public final class Daemon implements AutoCloseable {
   /** A newcomer whose name is taken goes; who is in the cluster already stays. */
   private void duplicate() {
     if (loop.term().equals(Term.NONE)) {
-      TakenName.tell(config);
+      String why = takenName(config.node());
+      LOG.error("{}; this daemon ends", why);
+      ExitReasonFile.tell(config.socket(), why);
       exitCode = FAILED;
       loop.stop();
     }
+  }
+
+  /** What is wrong, and the likely cause: a file that was copied from that machine. */
+  private static String takenName(NodeName node) {
+    String taken =
+        "had.yaml says node: " + node + ", and the cluster has a living " + node + " already";
+    return MachineName.read()
+        .filter(machine -> !machine.isOf(node.value()))
+        .map(machine ->
+            taken + "; this machine is called " + machine.value() + ": " + machine.ifCopied())
+        .orElse(taken + "; every node needs a name of its own");
   }
 
   private void carryOut(CoreEffect effect) {
@@ -360,12 +340,13 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.Elsewhere e -> workers.work(e);
       case CoreEffect.OfAgreement(AgreementEffect.Persist e) -> disk.persist(e);
       case CoreEffect.TermBegan e -> {
-        agents.termBegan(e);
-        fenceRounds.leads(e.leads());
-        notifySystemd(() -> systemd.status("in the cluster, term " + e.term()));
+        agents.order(executor -> executor.termBegan(e.term()));
+        fences.rounds().leads(e.leads());
+        systemd.status("in the cluster, term " + e.term());
       }
-      case CoreEffect.RunAgent e -> agents.run(e);
-      case CoreEffect.CancelRecurring e -> agents.cancel(e);
+      case CoreEffect.RunAgent e -> agents.run(e.request());
+      case CoreEffect.CancelRecurring e ->
+          agents.order(executor -> executor.cancelRecurring(e.operation()));
       case CoreEffect.CancelQueued ignored -> agents.cancelQueued();
       case CoreEffect.Fence e -> fences.fence(e);
       case CoreEffect.CancelFence e -> fences.cancel(e);
@@ -373,19 +354,13 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.GatherFacts e when Doors.takes(e.call()) -> doors.answer(e, loop::post);
       case CoreEffect.ToTell e -> alerts.tell(e);
       case CoreEffect.OfFacts e -> facts.find(e);
-      case CoreEffect.CheckFencing e -> fenceRounds.now(e.node());
+      case CoreEffect.CheckFencing e -> fences.rounds().now(e.node());
       case CoreEffect.DefinitionsChanged e -> use(e.definitions());
-      case CoreEffect.WakeAt e -> {
-        alarm.cancel();
-        alarm = quartz.at(e.moment(), () -> loop.post(new CoreEvent.WokenUp()));
-      }
+      case CoreEffect.WakeAt e -> quartz.set(e.moment(), () -> loop.post(new CoreEvent.WokenUp()));
       case CoreEffect.EndEverything e -> endEverything(e.reason());
-      case CoreEffect.WatchdogsKnown e -> {
-        fences.know(e);
-        fenceRounds.soon();
-      }
+      case CoreEffect.WatchdogsKnown e -> fences.know(e);
       case CoreEffect.Exit e -> leave(e.recorded(), e.detail());
-      case CoreEffect.NodeOff e -> agents.nodeIsOff(e);
+      case CoreEffect.NodeOff e -> agents.order(executor -> executor.nodeIsOff(e.node()));
       case CoreEffect.StopsFailed e -> stopsFailed(e);
       case CoreEffect.GiveUp ignored -> leave(false, "to be fenced: not all could be stopped");
       case CoreEffect.Noted e -> blackBox.note(e.kind(), e.text());
@@ -405,7 +380,6 @@ public final class Daemon implements AutoCloseable {
       try {
         doors.admit();
         fences.use(definitions);
-        fenceRounds.use(definitions);
         Addresses next = addresses.after(definitions);
         next.needRestart().forEach(LOG::warn);
         messages.links().reconfigure(next.peers());
@@ -439,20 +413,6 @@ public final class Daemon implements AutoCloseable {
     exitCode = FAILED;
   }
 
-  /** Something that may fail because nobody listens. */
-  @FunctionalInterface
-  private interface Notification {
-    void send() throws IOException;
-  }
-
-  private static void notifySystemd(Notification notification) {
-    try {
-      notification.send();
-    } catch (IOException e) {
-      LOG.warn("{}", e.getMessage());
-    }
-  }
-
   @Override
   public void close() {
     definitionsThread.shutdownNow();
@@ -461,9 +421,7 @@ public final class Daemon implements AutoCloseable {
             () -> metrics.ifPresent(MetricServer::close),
             doors::close,
             workers::close,
-            fenceRounds::close,
             quartz::close,
-            schedule::close,
             fences::close,
             agents::close,
             messages::close,

@@ -73,14 +73,14 @@ final class Doors implements AutoCloseable {
 
   /** Whether a call is about the doors themselves. */
   static boolean takes(ApiCall call) {
-    return Endpoints.find(call.method(), call.path()).filter(OWN::contains).isPresent();
+    return call.endpoint().filter(OWN::contains).isPresent();
   }
 
   /** Answers such a call, which the core has allowed; waits for nothing. */
   void answer(CoreEffect.GatherFacts wanted, Consumer<CoreEvent> core) {
     ApiCall call = wanted.call();
     CompletableFuture<ApiReply> answer =
-        call.path().equals(Endpoints.AUDIT.path())
+        call.isTo(Endpoints.AUDIT)
             ? backend.audit().answer(call)
             : CompletableFuture.supplyAsync(this::console).thenCompose(c -> c.answer(call));
     var _ =

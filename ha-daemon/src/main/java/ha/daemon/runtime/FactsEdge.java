@@ -8,8 +8,6 @@ import ha.api.NodeLacks;
 import ha.api.NodeLacks.Lack;
 import ha.api.NodeNeeds;
 import ha.api.Product;
-import ha.api.Queries;
-import ha.api.QueryString;
 import ha.daemon.api.ApiView;
 import ha.daemon.blackbox.BlackBox;
 import ha.daemon.call.ApiCall;
@@ -46,7 +44,6 @@ import org.slf4j.LoggerFactory;
  */
 final class FactsEdge implements AutoCloseable {
   private static final long MEBIBYTE = 1 << 20;
-  private static final int OK = 200;
   private static final Logger LOG = LoggerFactory.getLogger(FactsEdge.class);
 
   /** With other nodes; longer than these take for what they can tell. */
@@ -61,7 +58,7 @@ final class FactsEdge implements AutoCloseable {
   private final AlertEdge alerts;
   private final Loop loop;
   private final RecentLog log;
-  private final InstalledVersion installed;
+  private final Thread installed;
 
   /**
    * @param agents tells what this node lacks
@@ -87,7 +84,7 @@ final class FactsEdge implements AutoCloseable {
 
   @Override
   public void close() {
-    installed.close();
+    installed.interrupt();
     log.end();
   }
 
@@ -106,32 +103,30 @@ final class FactsEdge implements AutoCloseable {
   }
 
   private ApiReply reply(CoreEffect.OfFacts wanted) {
-    if (wanted instanceof CoreEffect.GatherFacts(long _, ApiCall call)
-        && call.path().equals(Endpoints.RESTART_DAEMON.path())) {
-      return restart(call);
-    }
     try {
-      if (wanted instanceof CoreEffect.GatherFacts(long _, ApiCall call)
-          && SecretCalls.takes(call)) {
-        return secrets.answer(call);
-      }
-      if (wanted instanceof CoreEffect.GatherFacts(long _, ApiCall call) && AlertEdge.takes(call)) {
-        return alerts.answer(call);
-      }
-      return ApiReply.ok(
-          switch (wanted) {
-            case CoreEffect.AskNodes(long _, Considered.Asking what) ->
-                what.answer().apply(answers(what.needs()));
-            case CoreEffect.GatherFacts(long _, ApiCall call)
-                when call.path().equals(Endpoints.NODE_LACKS.path()) ->
-                new NodeLacks(config.node(), agents.apply(Json.read(call.body(), NodeNeeds.class)));
-            case CoreEffect.GatherFacts _ ->
-                new NodeFacts(config.node(), Instant.now(), facts(), log.lines(), boxLines());
-          });
+      return switch (wanted) {
+        case CoreEffect.AskNodes(long _, Considered.Asking what) ->
+            ApiReply.ok(what.answer().apply(answers(what.needs())));
+        case CoreEffect.GatherFacts(long _, ApiCall call) -> answer(call);
+      };
     } catch (RuntimeException e) {
       return ApiReply.failed(
           ApiError.Kind.INTERNAL, "the facts cannot be gathered: " + e, "journalctl -u had");
     }
+  }
+
+  private ApiReply answer(ApiCall call) {
+    if (call.isTo(Endpoints.RESTART_DAEMON)) {
+      return restart(call);
+    } else if (SecretCalls.takes(call)) {
+      return secrets.answer(call);
+    } else if (AlertEdge.takes(call)) {
+      return alerts.answer(call);
+    }
+    return ApiReply.ok(
+        call.isTo(Endpoints.NODE_LACKS)
+            ? new NodeLacks(config.node(), agents.apply(Json.read(call.body(), NodeNeeds.class)))
+            : new NodeFacts(config.node(), Instant.now(), facts(), log.lines(), boxLines()));
   }
 
   private ApiReply restart(ApiCall call) {
@@ -152,17 +147,11 @@ final class FactsEdge implements AutoCloseable {
     List<CompletableFuture<ApiReply>> asked = new ArrayList<>();
     needs.forEach((node, all) ->
         asked.add(
-            loop.call(
-                    new ApiCall(
-                        Endpoints.NODE_LACKS.method().name(),
-                        Endpoints.NODE_LACKS.path(),
-                        QueryString.of(new Queries.OfNode(node)),
-                        Json.text(all),
-                        "had@" + config.node()))
+            loop.call(ApiCall.toNode(node, Endpoints.NODE_LACKS, all, "had@" + config.node()))
                 .completeOnTimeout(SILENT, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)));
     return asked.stream()
         .map(CompletableFuture::join)
-        .filter(reply -> reply.status() == OK)
+        .filter(ApiReply::succeeded)
         .map(reply -> Json.read(reply.body(), NodeLacks.class))
         .toList();
   }

@@ -1,5 +1,6 @@
 package ha.daemon.runtime;
 
+import ha.agents.executor.Alarm;
 import ha.daemon.controller.ControllerEvent;
 import ha.daemon.controller.ControllerEvent.FenceProgress.Failed;
 import ha.daemon.controller.ControllerEvent.FenceProgress.OnEnded;
@@ -9,7 +10,6 @@ import ha.daemon.controller.FenceOutcomes;
 import ha.daemon.controller.Unfenced;
 import ha.daemon.secret.ChangingPassword;
 import ha.daemon.secret.FenceDevices;
-import ha.fencing.FenceAttempt;
 import ha.fencing.FenceHandle;
 import ha.fencing.FenceOutcome;
 import ha.fencing.FenceProgress;
@@ -39,6 +39,7 @@ import ha.model.detection.TimesInForce;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,26 +47,25 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Fences for the core, with the devices that the definitions in force describe. */
+/** Fences for the core with the devices that the definitions in force describe, and checks them. */
 final class FenceEdge implements FenceDevices, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FenceEdge.class);
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration UNFENCE_AGAIN = Duration.ofSeconds(5);
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(10);
 
-  private final Fencer fencer =
-      new Fencer(FencerSettings.DEFAULT, (node, attempt) -> this.attempts.accept(node, attempt));
+  private final Alarm alarm = new Alarm("fence-check");
+  private final FenceRounds rounds;
+  private final Fencer fencer;
   private final Path directory;
   private final NodeName self;
   private final Incarnation first;
   private final Consumer<CoreEvent> loop;
   private final Map<Long, FenceHandle> handles = new ConcurrentHashMap<>();
-  private volatile BiConsumer<NodeName, FenceAttempt> attempts = (node, attempt) -> {};
   private volatile Incarnation unfencing = Incarnation.UNKNOWN;
   private volatile SortedMap<NodeName, CoreEffect.Watched> watched = new TreeMap<>();
   private volatile Devices devices =
@@ -124,6 +124,8 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
     this.self = self;
     this.first = first;
     this.loop = loop;
+    this.rounds = new FenceRounds(self, alarm::set, this::check, InstantSource.system(), loop);
+    this.fencer = new Fencer(FencerSettings.DEFAULT, rounds::attempted);
   }
 
   /**
@@ -139,6 +141,7 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
   /** Which watchdogs of other nodes can be counted on from now on. */
   void know(CoreEffect.WatchdogsKnown known) {
     watched = known.nodes();
+    rounds.soon();
   }
 
   private Optional<Duration> resetWithin(Target target) {
@@ -149,9 +152,8 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
         .map(CoreEffect.Watched::resetWithin);
   }
 
-  /** Who hears at once what came of an order to a device. */
-  void tellAttemptsTo(BiConsumer<NodeName, FenceAttempt> listener) {
-    attempts = listener;
+  FenceRounds rounds() {
+    return rounds;
   }
 
   @Override
@@ -199,6 +201,7 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
         });
     devices = new Devices(built, broken, Optional.of(definitions));
     unfencing = Incarnation.UNKNOWN;
+    rounds.use(definitions);
   }
 
   void fence(CoreEffect.Fence order) {
@@ -273,7 +276,7 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
   }
 
   /** Asks all devices of a node whether they would fence it; empty if it has none. Blocks. */
-  Optional<NodeCheck> check(NodeName node) {
+  private Optional<NodeCheck> check(NodeName node) {
     Devices present = devices;
     List<List<FenceDevice>> levels = present.levels(node);
     List<NodeCheck.DeviceCheck> all = new ArrayList<>(present.unusable(node));
@@ -304,6 +307,7 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
 
   @Override
   public void close() {
+    alarm.close();
     unfencing = Incarnation.UNKNOWN;
     fencer.close();
   }

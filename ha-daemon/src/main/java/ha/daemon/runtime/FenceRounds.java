@@ -1,6 +1,5 @@
 package ha.daemon.runtime;
 
-import ha.agents.executor.MonitorSchedule;
 import ha.daemon.controller.CoreEvent;
 import ha.daemon.controller.FenceCheckResult;
 import ha.fencing.FenceAttempt;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Asks the devices of all other nodes, round after round, whether they would fence. Members begin
  * one after the other, for some devices let only one user in at a time. Thread-safe.
  */
-final class FenceRounds implements AutoCloseable {
+final class FenceRounds {
   private static final Logger LOG = LoggerFactory.getLogger(FenceRounds.class);
   private static final Duration FIRST = Duration.ofSeconds(3);
   private static final Duration APART = Duration.ofSeconds(2);
@@ -37,11 +37,10 @@ final class FenceRounds implements AutoCloseable {
   private static final int PROMPT = 5;
 
   private final NodeName self;
-  private final MonitorSchedule clock;
+  private final BiConsumer<Duration, Runnable> alarm;
   private final Function<NodeName, Optional<NodeCheck>> check;
   private final InstantSource wall;
   private final Consumer<CoreEvent> loop;
-  private MonitorSchedule.Pending next = () -> {};
   private List<NodeName> others = List.of();
   private int turn;
   private boolean leads;
@@ -59,19 +58,18 @@ final class FenceRounds implements AutoCloseable {
   /** Good news of this round, unless something newer was told. */
   private final Map<NodeName, NodeCheck> heldBack = new ConcurrentHashMap<>();
 
-  private boolean closed;
-
   /**
+   * @param alarm runs a task after a delay, instead of the one that it was given before
    * @param check asks all devices of a node; empty if it has none that can be used
    */
   FenceRounds(
       NodeName self,
-      MonitorSchedule clock,
+      BiConsumer<Duration, Runnable> alarm,
       Function<NodeName, Optional<NodeCheck>> check,
       InstantSource wall,
       Consumer<CoreEvent> loop) {
     this.self = self;
-    this.clock = clock;
+    this.alarm = alarm;
     this.check = check;
     this.wall = wall;
     this.loop = loop;
@@ -147,11 +145,8 @@ final class FenceRounds implements AutoCloseable {
     }
   }
 
-  private synchronized void schedule(Duration delay) {
-    next.cancel();
-    if (!closed) {
-      next = clock.after("fence-check", delay, this::round);
-    }
+  private void schedule(Duration delay) {
+    alarm.accept(delay, this::round);
   }
 
   private void round() {
@@ -197,11 +192,5 @@ final class FenceRounds implements AutoCloseable {
       }
       loop.accept(new CoreEvent.AttributeSet(proof.attribute(), Optional.of(proof.value())));
     }
-  }
-
-  @Override
-  public synchronized void close() {
-    closed = true;
-    next.cancel();
   }
 }

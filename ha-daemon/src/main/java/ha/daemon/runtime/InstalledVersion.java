@@ -15,27 +15,22 @@ import java.util.function.Consumer;
  * Which version lies where this daemon was started from: another one than runs, once a new one was
  * installed. Members tell it to each other as {@link ApiView#INSTALLED}.
  */
-final class InstalledVersion implements AutoCloseable {
+final class InstalledVersion {
   /** System property: the file that names the version, where it is not beside the jars. */
   private static final String FILE = "ha.installed";
 
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
 
-  private final Thread looks;
-
-  private InstalledVersion(Thread looks) {
-    this.looks = looks;
-  }
+  private InstalledVersion() {}
 
   /**
-   * Looks now and then, on a thread of its own, because a disk may hang.
+   * Looks now and then, on a thread of its own, because a disk may hang; until that is interrupted.
    *
    * @param another told of the version that is installed whenever that changes; empty if it is the
    *     one that runs
    */
-  static InstalledVersion watch(Consumer<Optional<String>> another) {
-    return new InstalledVersion(
-        Thread.ofPlatform().daemon().name("installed").start(() -> look(another)));
+  static Thread watch(Consumer<Optional<String>> another) {
+    return Thread.ofPlatform().daemon().name("installed").start(() -> look(another));
   }
 
   private static void look(Consumer<Optional<String>> another) {
@@ -70,10 +65,5 @@ final class InstalledVersion implements AutoCloseable {
     return given.isEmpty()
         ? Path.of(URI.create(source.getLocation().toString())).resolveSibling("version")
         : Path.of(given);
-  }
-
-  @Override
-  public void close() {
-    looks.interrupt();
   }
 }

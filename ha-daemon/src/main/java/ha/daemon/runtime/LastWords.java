@@ -18,12 +18,9 @@ final class LastWords {
   /** Empty if it did not fail, or if its reason says it all. */
   static Optional<String> of(AgentResult result, String output) {
     return switch (result) {
-      case AgentResult.Failed ignored -> words(result.reason(), output);
-      case AgentResult.TimedOut ignored -> words(result.reason(), output);
-      case AgentResult.Unknown ignored -> words(result.reason(), output);
-      case AgentResult.Ok ignored -> Optional.empty();
-      case AgentResult.Promoted ignored -> Optional.empty();
-      case AgentResult.NotRunning ignored -> Optional.empty();
+      case AgentResult.Failed _, AgentResult.TimedOut _, AgentResult.Unknown _ ->
+          words(result.reason(), output);
+      case AgentResult.Ok _, AgentResult.Promoted _, AgentResult.NotRunning _ -> Optional.empty();
     };
   }
 

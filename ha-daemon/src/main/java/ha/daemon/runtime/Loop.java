@@ -101,11 +101,8 @@ final class Loop {
   /** From any thread. Words of other nodes may be lost, and are when they come in floods. */
   void post(CoreEvent event) {
     boolean repeated =
-        switch (event) {
-          case CoreEvent.ForAgreement(AgreementEvent.PeerSaid ignored) -> true;
-          case CoreEvent.ControllerSaid ignored -> true;
-          case CoreEvent ignored -> false;
-        };
+        event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerSaid _)
+            || event instanceof CoreEvent.ControllerSaid;
     if (calm && event.isBeat() && waitingBeats.incrementAndGet() < MOST_UNHURRIED) {
       unhurried.add(new Arrival(event, now()));
       if (!calm) {
@@ -120,13 +117,10 @@ final class Loop {
   }
 
   private static boolean isOfCall(CoreEvent event) {
-    return switch (event) {
-      case CoreEvent.Called ignored -> true;
-      case CoreEvent.CallForwarded ignored -> true;
-      case CoreEvent.CallConsidered ignored -> true;
-      case CoreEvent.CallAnswered ignored -> true;
-      case CoreEvent ignored -> false;
-    };
+    return event instanceof CoreEvent.Called
+        || event instanceof CoreEvent.CallForwarded
+        || event instanceof CoreEvent.CallConsidered
+        || event instanceof CoreEvent.CallAnswered;
   }
 
   /** From any thread: how often the core hears that time passes, from now on. */

@@ -114,7 +114,8 @@ final class MessageEdge implements LinksListener, AutoCloseable {
   }
 
   void send(CoreEffect.SendController effect) {
-    send(effect.to(), new DaemonMessage.Controller(effect.message()));
+    DaemonMessage frame = new DaemonMessage.Controller(effect.message());
+    sender.execute(() -> links.send(effect.to(), Json.bytes(frame)));
   }
 
   void send(CoreEffect.ForwardCall effect) {
@@ -129,10 +130,6 @@ final class MessageEdge implements LinksListener, AutoCloseable {
       byte[] json = Json.bytes(frame);
       links.sendBetween(effect.to(), unpacking.contains(effect.to()) ? Packing.pack(json) : json);
     });
-  }
-
-  private void send(NodeName to, DaemonMessage frame) {
-    sender.execute(() -> links.send(to, Json.bytes(frame)));
   }
 
   Links links() {

@@ -1,6 +1,5 @@
 package ha.daemon.runtime;
 
-import ha.api.ApiJson;
 import ha.api.ClusterStatus;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
@@ -8,7 +7,6 @@ import ha.api.metrics.Metrics;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.NodeName;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,8 +24,6 @@ final class MetricPage {
 
   /** Well below the 10 s that Prometheus waits. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
-
-  private static final int OK = 200;
 
   private final Function<ApiCall, CompletableFuture<ApiReply>> loop;
   private final String author;
@@ -77,8 +73,7 @@ final class MetricPage {
 
   /** Empty if there is no answer in time. The loop's thread only hands its answer over. */
   private <A> CompletableFuture<Optional<A>> ask(Endpoint<?, A> endpoint) {
-    ApiCall call = new ApiCall(endpoint.method().name(), endpoint.path(), "", "", author);
-    CompletableFuture<ApiReply> answer = loop.apply(call);
+    CompletableFuture<ApiReply> answer = loop.apply(ApiCall.to(endpoint, "", author));
     return answer
         .copy()
         .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
@@ -88,11 +83,9 @@ final class MetricPage {
                 answer.cancel(false);
                 return Optional.empty();
               }
-              return reply.status() == OK
-                  ? Optional.of(
-                      ApiJson.read(
-                          reply.body().getBytes(StandardCharsets.UTF_8), endpoint.answer()))
-                  : Optional.empty();
+              return Optional.of(reply)
+                  .filter(ApiReply::succeeded)
+                  .map(r -> r.read(endpoint.answer()));
             },
             threads);
   }

@@ -1,12 +1,8 @@
 package ha.daemon.runtime;
 
-import ha.agents.executor.MonitorSchedule;
 import java.time.Instant;
 import java.util.Date;
-import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.quartz.Job;
 import org.quartz.JobBuilder;
 import org.quartz.JobDetail;
@@ -21,22 +17,17 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Quartz behind the moments of people's calendar at which time alone may change a decision. It goes
- * by the wall clock, so nothing that is to happen after some time may wait here. Jobs carry an id
- * and start a task, nothing else; a job that comes late runs once, at once.
+ * by the wall clock, so nothing that is to happen after some time may wait here. A job starts a
+ * task, nothing else; one that comes late runs once, at once. One thread.
  */
 final class QuartzClock implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(QuartzClock.class);
   private static final String TASK = "task";
-  private static final AtomicLong IDS = new AtomicLong();
-  private static final Map<String, Runnable> TASKS = new ConcurrentHashMap<>();
 
   private final Scheduler scheduler;
+  private long jobs;
 
-  private QuartzClock(Scheduler scheduler) {
-    this.scheduler = scheduler;
-  }
-
-  static QuartzClock start(String name) throws SchedulerException {
+  QuartzClock(String name) throws Daemon.CannotStart {
     Properties settings = new Properties();
     settings.setProperty("org.quartz.scheduler.instanceName", "had-" + name);
     settings.setProperty("org.quartz.scheduler.skipUpdateCheck", "true");
@@ -45,32 +36,27 @@ final class QuartzClock implements AutoCloseable {
     settings.setProperty("org.quartz.threadPool.threadCount", "1");
     settings.setProperty("org.quartz.threadPool.makeThreadsDaemons", "true");
     settings.setProperty("org.quartz.jobStore.class", "org.quartz.simpl.RAMJobStore");
-    Scheduler scheduler = new StdSchedulerFactory(settings).getScheduler();
-    scheduler.start();
-    return new QuartzClock(scheduler);
+    try {
+      scheduler = new StdSchedulerFactory(settings).getScheduler();
+      scheduler.start();
+    } catch (SchedulerException e) {
+      throw new Daemon.CannotStart("the schedule of monitors does not start: " + e.getMessage());
+    }
   }
 
-  /** Runs {@code task} on a thread of its own at this moment, or at once if it is past. */
-  MonitorSchedule.Pending at(Instant moment, Runnable task) {
-    String id = Long.toString(IDS.incrementAndGet());
-    TASKS.put(id, task);
-    JobDetail job = JobBuilder.newJob(Wake.class).withIdentity(id).usingJobData(TASK, id).build();
+  /**
+   * Runs {@code task} on a thread of its own at this moment, or at once if it is past; instead of
+   * one that still waits.
+   */
+  void set(Instant moment, Runnable task) {
+    JobKey former = new JobKey(Long.toString(jobs));
+    JobDetail job = JobBuilder.newJob(Wake.class).withIdentity(Long.toString(++jobs)).build();
+    job.getJobDataMap().put(TASK, task);
     try {
+      scheduler.deleteJob(former);
       scheduler.scheduleJob(job, TriggerBuilder.newTrigger().startAt(Date.from(moment)).build());
     } catch (SchedulerException e) {
-      TASKS.remove(id);
       LOG.warn("cannot schedule: {}", e.getMessage());
-    }
-    return () -> cancel(id);
-  }
-
-  private void cancel(String id) {
-    if (TASKS.remove(id) != null) {
-      try {
-        scheduler.deleteJob(new JobKey(id));
-      } catch (SchedulerException e) {
-        LOG.debug("cancelling {}", id, e);
-      }
     }
   }
 
@@ -83,14 +69,11 @@ final class QuartzClock implements AutoCloseable {
     }
   }
 
-  /** Starts the task that the job names. */
+  /** Starts the task that the job carries. */
   public static final class Wake implements Job {
     @Override
     public void execute(JobExecutionContext context) {
-      Runnable task = TASKS.remove(context.getMergedJobDataMap().getString(TASK));
-      if (task != null) {
-        Thread.ofVirtual().start(task);
-      }
+      Thread.ofVirtual().start((Runnable) context.getMergedJobDataMap().get(TASK));
     }
   }
 }

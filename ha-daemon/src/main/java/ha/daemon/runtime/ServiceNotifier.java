@@ -1,7 +1,7 @@
 package ha.daemon.runtime;
 
+import ha.model.MonoTime;
 import ha.model.system.SystemCall;
-import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -10,11 +10,12 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
- * Tells systemd that the service is ready, how it is, and that it stops, over the datagram socket
- * named in {@code NOTIFY_SOCKET} (sd_notify(3)). Never blocks. The JDK has no Unix datagram
- * sockets, so the kernel is called directly. Does nothing where no socket is named.
+ * Tells systemd that the service is ready, how it is, that it lives and that it stops, over the
+ * datagram socket named in {@code NOTIFY_SOCKET} (sd_notify(3)). Never blocks. The JDK has no Unix
+ * datagram sockets, so the kernel is called directly. Does nothing where no socket is named.
  */
 final class ServiceNotifier {
   private static final int AF_UNIX = 1;
@@ -22,6 +23,9 @@ final class ServiceNotifier {
   private static final int MSG_DONTWAIT = 0x40;
   private static final int LONGEST_PATH = 107;
   private static final int LONGEST_NUMBER = 15;
+
+  /** Signs of life in the time that systemd waits for one. */
+  private static final int SIGNS = 4;
 
   private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
   private static final SystemCall SOCKET = SystemCall.of("socket", INT, INT, INT);
@@ -32,18 +36,21 @@ final class ServiceNotifier {
 
   private final Optional<String> socket;
   private final Optional<Duration> patience;
+  private final Consumer<String> trouble;
 
-  private ServiceNotifier(Optional<String> socket, Optional<Duration> patience) {
-    this.socket = socket;
-    this.patience = patience;
-  }
+  /** Of the loop's thread. */
+  private Optional<MonoTime> nextSign = Optional.empty();
 
-  /** The notifier of this process's environment. */
-  public static ServiceNotifier of(Map<String, String> environment) {
-    return new ServiceNotifier(
+  /**
+   * @param environment of this process
+   * @param trouble told when nobody listens
+   */
+  ServiceNotifier(Map<String, String> environment, Consumer<String> trouble) {
+    this.socket =
         Optional.ofNullable(environment.get("NOTIFY_SOCKET"))
-            .filter(s -> !s.isEmpty() && s.length() <= LONGEST_PATH),
-        patience(environment));
+            .filter(s -> !s.isEmpty() && s.length() <= LONGEST_PATH);
+    this.patience = patience(environment);
+    this.trouble = trouble;
   }
 
   /** As sd_watchdog_enabled(3) reads it: only if meant for this process. */
@@ -56,32 +63,30 @@ final class ServiceNotifier {
         : Optional.empty();
   }
 
-  /** How long systemd waits for {@link #alive} before it kills the service; empty: it does not. */
-  public Optional<Duration> patience() {
-    return socket.isPresent() ? patience : Optional.empty();
-  }
-
-  /** The service works. */
-  public void alive() throws IOException {
-    send("WATCHDOG=1");
+  /** Passes the loop's sign of life on, where systemd kills a daemon that gives none. */
+  void loopIsAlive(MonoTime now) {
+    if (patience.isPresent() && nextSign.filter(now::before).isEmpty()) {
+      nextSign = Optional.of(now.plus(patience.get().dividedBy(SIGNS)));
+      send("WATCHDOG=1", "no sign of life to systemd: ");
+    }
   }
 
   /** The service answers. */
-  public void ready(String status) throws IOException {
-    send("READY=1\nSTATUS=" + status);
+  void ready(String status) {
+    send("READY=1\nSTATUS=" + status, "");
   }
 
   /** One line for {@code systemctl status}. */
-  public void status(String status) throws IOException {
-    send("STATUS=" + status);
+  void status(String status) {
+    send("STATUS=" + status, "");
   }
 
   /** The service is on its way down. */
-  public void stopping(String status) throws IOException {
-    send("STOPPING=1\nSTATUS=" + status);
+  void stopping(String status) {
+    send("STOPPING=1\nSTATUS=" + status, "");
   }
 
-  private void send(String message) throws IOException {
+  private void send(String message, String ifUnheard) {
     if (socket.isEmpty()) {
       return;
     }
@@ -100,7 +105,7 @@ final class ServiceNotifier {
       long length = text.length;
       if (file < 0
           || SEND.call(file, data, length, MSG_DONTWAIT, address, 2 + name.length).value() < 0) {
-        throw new IOException("cannot tell systemd at " + socket.get());
+        trouble.accept(ifUnheard + "cannot tell systemd at " + socket.get());
       }
     } finally {
       if (file >= 0) {

@@ -14,7 +14,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 
 /**
  * Which parameters a resource can take over while it runs. That is noted with each result, so that
@@ -41,27 +40,21 @@ final class TakenOver {
   /** The result, with the parameters whose change needs a restart, if there are others. */
   OperationRecord noted(PlannedAction.Operation action, OperationRecord result) {
     AgentMetadata metadata = known.get(action.agent());
-    return metadata != null && action.interval().isZero() && reloads(metadata)
-        ? noted(action, result, metadata)
-        : result;
+    if (metadata == null || !action.interval().isZero() || !reloads(metadata)) {
+      return result;
+    }
+    TreeSet<String> fixed = new TreeSet<>(action.parameters().keySet());
+    metadata.parameters().forEach(parameter -> fixed.add(parameter.name()));
+    metadata.parameters().stream()
+        .filter(Parameter::reloadable)
+        .forEach(p -> fixed.remove(p.name()));
+    SortedMap<String, String> kept = new TreeMap<>(action.parameters());
+    kept.keySet().retainAll(fixed);
+    return result.restartingFor(fixed, Fingerprint.of(kept));
   }
 
   private static boolean reloads(AgentMetadata metadata) {
     return metadata.actions().stream().anyMatch(a -> a.operation() == Operation.RELOAD)
         && metadata.parameters().stream().anyMatch(Parameter::reloadable);
-  }
-
-  private static OperationRecord noted(
-      PlannedAction.Operation action, OperationRecord result, AgentMetadata metadata) {
-    TreeSet<String> fixed = new TreeSet<>(action.parameters().keySet());
-    metadata.parameters().forEach(parameter -> fixed.add(parameter.name()));
-    fixed.removeAll(
-        metadata.parameters().stream()
-            .filter(Parameter::reloadable)
-            .map(Parameter::name)
-            .collect(Collectors.toSet()));
-    SortedMap<String, String> kept = new TreeMap<>(action.parameters());
-    kept.keySet().retainAll(fixed);
-    return result.restartingFor(fixed, Fingerprint.of(kept));
   }
 }

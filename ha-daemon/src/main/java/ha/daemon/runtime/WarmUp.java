@@ -57,7 +57,6 @@ final class WarmUp {
   private static final NodeName GOES = new NodeName("first");
   private static final NodeName STAYS = new NodeName("second");
   private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
-  private static final int OK = 200;
   private static final Duration LONGEST_PLAYED = Duration.ofSeconds(20);
   private static final String DEFINITIONS =
       """
@@ -95,19 +94,9 @@ final class WarmUp {
     this.endNanos = endNanos;
     for (NodeName name : definitions.nodes().keySet()) {
       LedgerStore store = LedgerStore.open(new MemoryDisk(), wall);
+      ApiHandler api = new ApiHandler(Scheduler::decide, new ApplyHandler(new YamlReader()::read));
       NodeCore core =
-          new NodeCore(
-              Bootstrap.agreement(name, definitions),
-              store.incarnation(),
-              store.durable(),
-              Scheduler::decide,
-              Definers::recorded,
-              new ApiHandler(
-                  Scheduler::decide,
-                  new ApplyHandler((label, yaml) -> new YamlReader().read(label, yaml))),
-              new NodeCore.Seed(DEFINITIONS, "root@" + name),
-              mono,
-              wall);
+          new Bootstrap(DEFINITIONS, definitions, true).core(name, store, api, mono, wall);
       actors.put(name, new Actor(core, store));
     }
   }
@@ -219,11 +208,7 @@ final class WarmUp {
   }
 
   private void ask(Endpoint<?, ?> endpoint, String body) {
-    later(
-        STAYS,
-        new CoreEvent.Called(
-            ++calls,
-            new ApiCall(endpoint.method().name(), endpoint.path(), "", body, "root@" + STAYS)));
+    later(STAYS, new CoreEvent.Called(++calls, ApiCall.to(endpoint, body, "root@" + STAYS)));
     settle();
   }
 
@@ -250,7 +235,7 @@ final class WarmUp {
       case CoreEffect.ForwardAnswer e ->
           send(name, e.to(), new DaemonMessage.Reply(e.number(), e.reply()));
       case CoreEffect.Elsewhere e -> later(name, e.work().get());
-      case CoreEffect.Answer e -> answers += e.reply().status() == OK ? 1 : 0;
+      case CoreEffect.Answer e -> answers += e.reply().succeeded() ? 1 : 0;
       case CoreEffect.OfAgreement(AgreementEffect.Persist e) -> {
         persist(actor, e);
         asIfToAThird(actor, e.write());

@@ -2,7 +2,6 @@ package ha.daemon.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.agents.executor.MonitorSchedule;
 import ha.daemon.controller.CoreEvent;
 import ha.fencing.FenceAttempt;
 import ha.fencing.NodeCheck;
@@ -16,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -33,20 +33,16 @@ class FenceRoundsTest {
       """;
 
   /** A clock that stands still until it is told to wake somebody. */
-  private static final class Clock implements MonitorSchedule {
+  private static final class Clock implements BiConsumer<Duration, Runnable> {
     private final List<Wake> waiting = new ArrayList<>();
 
     private record Wake(Duration delay, Runnable task) {}
 
     @Override
-    public Pending after(String name, Duration delay, Runnable task) {
-      Wake wake = new Wake(delay, task);
-      waiting.add(wake);
-      return () -> waiting.remove(wake);
+    public void accept(Duration delay, Runnable task) {
+      waiting.clear();
+      waiting.add(new Wake(delay, task));
     }
-
-    @Override
-    public void close() {}
 
     void wakeFirst() {
       waiting.removeFirst().task().run();

@@ -1,24 +1,33 @@
 package ha.daemon.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
+import ha.model.MonoTime;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ServiceNotifierTest {
   @TempDir private Path directory;
+  private final List<String> troubles = new ArrayList<>();
+
+  private ServiceNotifier notifier(Map<String, String> environment) {
+    return new ServiceNotifier(environment, troubles::add);
+  }
+
+  private static MonoTime at(long millis) {
+    return new MonoTime(Duration.ofMillis(millis).toNanos());
+  }
 
   @Test
   void saysReadyHowItIsAndThatItStops() throws Throwable {
     Path path = directory.resolve("notify");
     try (DatagramSocket systemd = new DatagramSocket(path)) {
-      ServiceNotifier notifier = ServiceNotifier.of(Map.of("NOTIFY_SOCKET", path.toString()));
+      ServiceNotifier notifier = notifier(Map.of("NOTIFY_SOCKET", path.toString()));
       notifier.ready("waiting for the cluster");
       notifier.status("in the cluster, term 3");
       notifier.stopping("leaving");
@@ -36,7 +45,7 @@ final class ServiceNotifierTest {
     String self = Long.toString(ProcessHandle.current().pid());
     try (DatagramSocket systemd = new DatagramSocket(path)) {
       ServiceNotifier notifier =
-          ServiceNotifier.of(
+          notifier(
               Map.of(
                   "NOTIFY_SOCKET",
                   path.toString(),
@@ -44,9 +53,12 @@ final class ServiceNotifierTest {
                   "10000000",
                   "WATCHDOG_PID",
                   self));
-      notifier.alive();
+      notifier.loopIsAlive(at(0));
+      notifier.loopIsAlive(at(2499));
+      assertThat(systemd.receive()).isEqualTo("WATCHDOG=1");
+      assertThat(systemd.receive()).isEmpty();
 
-      assertThat(notifier.patience()).contains(Duration.ofSeconds(10));
+      notifier.loopIsAlive(at(2500));
       assertThat(systemd.receive()).isEqualTo("WATCHDOG=1");
     }
   }
@@ -56,24 +68,31 @@ final class ServiceNotifierTest {
     Map<String, String> environment =
         Map.of("NOTIFY_SOCKET", "/nowhere", "WATCHDOG_USEC", "10000000", "WATCHDOG_PID", "1");
 
-    assertThat(ServiceNotifier.of(environment).patience()).isEmpty();
-    assertThat(ServiceNotifier.of(Map.of("WATCHDOG_USEC", "10000000")).patience()).isEmpty();
+    notifier(environment).loopIsAlive(at(0));
+    notifier(Map.of("WATCHDOG_USEC", "10000000")).loopIsAlive(at(0));
+    assertThat(troubles).as("none was tried").isEmpty();
+
+    notifier(Map.of("NOTIFY_SOCKET", "/nowhere", "WATCHDOG_USEC", "10000000")).loopIsAlive(at(0));
+    assertThat(troubles)
+        .containsExactly("no sign of life to systemd: cannot tell systemd at /nowhere");
   }
 
   @Test
   void isSilentWithoutSystemd() {
-    ServiceNotifier notifier = ServiceNotifier.of(Map.of());
+    ServiceNotifier notifier = notifier(Map.of());
 
-    assertThatCode(() -> notifier.ready("nobody listens")).doesNotThrowAnyException();
+    notifier.ready("nobody listens");
+
+    assertThat(troubles).isEmpty();
   }
 
   @Test
   void saysWhenNobodyIsThere() {
     Path path = directory.resolve("gone");
-    ServiceNotifier notifier = ServiceNotifier.of(Map.of("NOTIFY_SOCKET", path.toString()));
+    ServiceNotifier notifier = notifier(Map.of("NOTIFY_SOCKET", path.toString()));
 
-    assertThatThrownBy(() -> notifier.ready("hello"))
-        .isInstanceOf(IOException.class)
-        .hasMessageContaining(path.toString());
+    notifier.ready("hello");
+
+    assertThat(troubles).containsExactly("cannot tell systemd at " + path);
   }
 }

@@ -7,7 +7,6 @@ import ha.agents.Agents;
 import ha.agents.AttributeSink;
 import ha.agents.executor.Executor;
 import ha.agents.executor.ExecutorSettings;
-import ha.agents.executor.VirtualThreadSchedule;
 import ha.api.NodeNeeds;
 import ha.api.NodeNeeds.Need;
 import ha.model.NodeName;
@@ -39,12 +38,12 @@ class ValidationsTest {
     AgentSettings settings = AgentSettings.of(directory.resolve("run"), directory.resolve("log"));
     try (Executor executor =
         new Executor(
-            ExecutorSettings.of(
+            new ExecutorSettings(
                 Agents.discover(settings),
                 ALICE,
                 AttributeSink.NONE,
-                new VirtualThreadSchedule(),
                 directory,
+                ExecutorSettings.USUAL_LIMIT,
                 order -> true,
                 PlannedAction.Operation::parameters,
                 result -> {}))) {
