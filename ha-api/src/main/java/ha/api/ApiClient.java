@@ -48,7 +48,7 @@ public final class ApiClient {
       HttpAnswer answer =
           exchange(() -> HttpRequest.bytes(endpoint, request), deadline.plus(grace));
       return read(endpoint, answer);
-    } catch (ClientFailure e) {
+    } catch (Refusal e) {
       return new Reply.Failed<>(e.error());
     } catch (IOException e) {
       return new Reply.Failed<>(broken(String.valueOf(e.getMessage())));
@@ -59,12 +59,12 @@ public final class ApiClient {
    * Writes a request only when somebody is there to read it, since the first one takes its time.
    */
   private HttpAnswer exchange(Supplier<byte[]> request, Duration limit)
-      throws IOException, ClientFailure {
+      throws IOException, Refusal {
     long end = System.nanoTime() + limit.toNanos();
     try (SocketChannel channel = connect();
         Selector selector = Selector.open()) {
       if (!ApiSocket.peerIsTrusted(channel)) {
-        throw new ClientFailure(
+        throw new Refusal(
             new ApiError(
                 Kind.DENIED,
                 "the socket is served by user '" + ApiSocket.peer(channel).user().getName() + "'",
@@ -95,11 +95,10 @@ public final class ApiClient {
     }
   }
 
-  private void await(Selector selector, long end, Duration limit)
-      throws IOException, ClientFailure {
+  private void await(Selector selector, long end, Duration limit) throws IOException, Refusal {
     long leftMillis = (end - System.nanoTime() + 999_999) / 1_000_000;
     if (leftMillis <= 0 || selector.select(leftMillis) == 0) {
-      throw new ClientFailure(
+      throw new Refusal(
           new ApiError(
               Kind.UNREACHABLE,
               "the daemon did not answer within " + limit.toMillis() + " ms",
@@ -110,10 +109,10 @@ public final class ApiClient {
     selector.selectedKeys().clear();
   }
 
-  private SocketChannel connect() throws IOException, ClientFailure {
+  private SocketChannel connect() throws IOException, Refusal {
     int length = socket.toString().getBytes(StandardCharsets.UTF_8).length;
     if (length > ApiSocket.LONGEST_PATH) {
-      throw new ClientFailure(
+      throw new Refusal(
           new ApiError(
               Kind.USAGE,
               "the path of the socket has " + length + " bytes",
@@ -127,7 +126,7 @@ public final class ApiClient {
       return channel;
     } catch (IOException e) {
       channel.close();
-      throw new ClientFailure(notConnected(e));
+      throw new Refusal(notConnected(e));
     }
   }
 
@@ -182,20 +181,5 @@ public final class ApiClient {
         socket.toString(),
         "",
         "are hactl and had of the same release? look at its log: journalctl -u had");
-  }
-
-  /** Carries an error to the one place that returns it. */
-  private static final class ClientFailure extends Exception {
-    private static final long serialVersionUID = 1L;
-    private final transient ApiError error;
-
-    ClientFailure(ApiError error) {
-      super(error.message(), null, false, false);
-      this.error = error;
-    }
-
-    ApiError error() {
-      return error;
-    }
   }
 }

@@ -10,7 +10,16 @@ import java.util.List;
  * @param more older ones matched, but were too many
  */
 public record HistoryPage(List<HistoryEvent> events, boolean more) {
+  /** So many where no limit is asked for. */
+  public static final int USUAL_LIMIT = 500;
+
   public HistoryPage {
     events = List.copyOf(events);
+  }
+
+  /** The newest of {@code all}, which are the oldest first; one at least. */
+  public static HistoryPage newest(List<HistoryEvent> all, int limit) {
+    int older = Math.max(0, all.size() - Math.max(1, limit));
+    return new HistoryPage(all.subList(older, all.size()), older > 0);
   }
 }

@@ -1,7 +1,7 @@
 package ha.cli;
 
 import ha.api.ApiError;
-import ha.cli.text.Phrases;
+import ha.model.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

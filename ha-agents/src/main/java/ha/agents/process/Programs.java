@@ -4,6 +4,7 @@ import ha.agents.command.ProcFs;
 import ha.agents.command.ProcessSession;
 import ha.agents.command.ProcessView;
 import ha.agents.command.Signals;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.system.PrivateFiles;
 import java.io.IOException;
@@ -31,7 +32,7 @@ record Programs(Path directory, ProcFs processes) {
         return "the program has ended, but "
             + left.size()
             + " of its processes still run: "
-            + String.join(", ", left.stream().map(ProcessView::toString).toList());
+            + Phrases.list(left);
       }
     }
 

@@ -15,7 +15,7 @@ import ha.cli.input.FindingsView;
 import ha.cli.status.StatusLookup;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
-import ha.cli.text.Phrases;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.yaml.Finding;

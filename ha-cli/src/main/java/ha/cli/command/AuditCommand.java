@@ -18,7 +18,6 @@ import ha.model.NodeName;
 import ha.model.key.Spelling;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -34,7 +33,6 @@ import picocli.CommandLine.Option;
     name = "audit",
     description = "Shows who changed something or was refused: from where, as what, and why.")
 final class AuditCommand implements Callable<Integer> {
-  private static final int USUAL_LIMIT = 200;
 
   private final Context context;
 
@@ -47,8 +45,8 @@ final class AuditCommand implements Callable<Integer> {
   @Option(
       names = "--limit",
       paramLabel = "N",
-      description = "The newest N (default: " + USUAL_LIMIT + ").")
-  private int limit = USUAL_LIMIT;
+      description = "The newest N (default: " + AuditPage.USUAL_LIMIT + ").")
+  private int limit = AuditPage.USUAL_LIMIT;
 
   /**
    * What all nodes have written down.
@@ -103,14 +101,10 @@ final class AuditCommand implements Callable<Integer> {
         case Reply.Failed<AuditPage>(ApiError error) -> missing.put(node.name(), error.message());
       }
     }
-    List<AuditEntry> all =
-        pages.stream()
-            .flatMap(page -> page.entries().stream())
-            .sorted(Comparator.comparing(AuditEntry::at))
-            .toList();
-    int left = Math.max(0, all.size() - Math.max(1, limit));
-    boolean more = left > 0 || pages.stream().anyMatch(AuditPage::more);
-    return new Gathered(all.subList(left, all.size()), more, missing);
+    AuditPage all =
+        AuditPage.newest(pages.stream().flatMap(page -> page.entries().stream()), limit);
+    boolean more = all.more() || pages.stream().anyMatch(AuditPage::more);
+    return new Gathered(all.entries(), more, missing);
   }
 
   private void show(Page page, AuditEntry entry) {

@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
 /** {@code hactl history}. */
 @Command(name = "history", description = "Shows what was done, when, by whom and why.")
 final class HistoryCommand implements Callable<Integer> {
-  private static final int USUAL_LIMIT = 500;
 
   private final Context context;
 
@@ -48,7 +47,7 @@ final class HistoryCommand implements Callable<Integer> {
   @Option(
       names = "--limit",
       paramLabel = "N",
-      description = "The newest N (default: " + USUAL_LIMIT + ").")
+      description = "The newest N (default: " + HistoryPage.USUAL_LIMIT + ").")
   private @Nullable Integer limit;
 
   HistoryCommand(Context context) {
@@ -112,9 +111,7 @@ final class HistoryCommand implements Callable<Integer> {
         session.ask(Endpoints.HISTORY, query).events().stream()
             .filter(event -> !event.at().isAfter(end))
             .toList();
-    int most = limit == null ? USUAL_LIMIT : Math.max(1, limit);
-    int left = Math.max(0, events.size() - most);
-    return new HistoryPage(events.subList(left, events.size()), left > 0);
+    return HistoryPage.newest(events, limit == null ? HistoryPage.USUAL_LIMIT : limit);
   }
 
   private Queries.OfHistory query(Session session, Optional<Instant> from, Optional<Integer> most) {

@@ -6,7 +6,7 @@ import ha.agents.AgentsCatalog;
 import ha.agents.ResourceAgent;
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
-import ha.cli.text.Phrases;
+import ha.model.Phrases;
 import ha.model.definition.AgentRef;
 import java.nio.file.Files;
 import java.nio.file.Path;

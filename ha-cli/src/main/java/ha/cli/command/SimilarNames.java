@@ -3,7 +3,7 @@ package ha.cli.command;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.cli.CommandFailure;
-import ha.cli.text.Phrases;
+import ha.model.Phrases;
 import java.util.List;
 import java.util.stream.Stream;
 

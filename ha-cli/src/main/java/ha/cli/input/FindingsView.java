@@ -2,8 +2,8 @@ package ha.cli.input;
 
 import ha.cli.text.Line;
 import ha.cli.text.Page;
-import ha.cli.text.Phrases;
 import ha.cli.text.Tone;
+import ha.model.Phrases;
 import ha.model.yaml.Finding;
 import ha.model.yaml.Finding.Severity;
 import java.util.List;

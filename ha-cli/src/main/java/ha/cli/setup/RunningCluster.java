@@ -13,6 +13,7 @@ import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ledger.Revision;
 import ha.setup.ClusterYaml;
 import ha.setup.SetupFailure;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The definitions in force, changed as by {@code hactl apply}, with its preview. */
@@ -55,12 +55,11 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
     if (away.isEmpty()) {
       return letsIn(nodes);
     }
-    String names = away.stream().map(NodeName::value).collect(Collectors.joining(" or "));
-    return letsIn(nodes) + ", or one that takes the name and the place of " + names;
+    return letsIn(nodes) + ", or one that takes the name and the place of " + Phrases.any(away);
   }
 
   private static String letsIn(Collection<NodeName> nodes) {
-    String names = nodes.stream().map(NodeName::value).collect(Collectors.joining(" and "));
+    String names = Phrases.all(nodes);
     return switch (nodes.size()) {
       case 1 -> names + " is a cluster already; this lets a second server in";
       case 2 -> names + " are a cluster already; this lets a third server in";

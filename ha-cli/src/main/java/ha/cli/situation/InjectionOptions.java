@@ -1,10 +1,10 @@
 package ha.cli.situation;
 
 import ha.cli.CommandFailure;
-import ha.cli.text.Phrases;
 import ha.model.Durations;
 import ha.model.Nearest;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Score;
 import ha.policy.whatif.Injection;

@@ -5,6 +5,7 @@ import ha.cli.text.Page;
 import ha.cli.text.Table;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.plan.Decision;
@@ -179,9 +180,7 @@ record SituationView(SimulatedPlan situation, boolean everything) {
     int watched = PlanStep.hidden(situation.plan(), everything);
     if (watched > 0) {
       page.remark(
-          "  and "
-              + (watched == 1 ? "once" : watched + " times")
-              + " watching begins or ends; -o wide shows each");
+          "  and " + Phrases.times(watched) + " watching begins or ends; -o wide shows each");
     }
   }
 

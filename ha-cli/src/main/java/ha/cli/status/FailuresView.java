@@ -8,6 +8,7 @@ import ha.cli.text.Page;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Score;
 import java.time.Instant;
@@ -33,11 +34,7 @@ record FailuresView(ClusterStatus status, Supplier<ZoneId> zone) {
         .collect(Collectors.groupingBy(Alike::of, LinkedHashMap::new, Collectors.toList()))
         .forEach((what, alike) -> {
           Failure newest = alike.stream().max(Comparator.comparing(Failure::last)).orElseThrow();
-          String nodes =
-              alike.stream()
-                  .map(f -> f.node().value())
-                  .distinct()
-                  .collect(Collectors.joining(", "));
+          String nodes = Phrases.list(alike.stream().map(Failure::node).distinct().toList());
           table.row(
               Line.of(what.resource() + " " + what.operation() + " on " + nodes),
               count(newest),

@@ -8,11 +8,11 @@ import ha.api.ResourceStatus.Kind;
 import ha.api.ResourceStatus.State;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
-import ha.cli.text.Phrases;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.Role;
 import ha.model.ledger.ClusterRecord.TimeoutFact;
 import java.time.Duration;
@@ -171,7 +171,7 @@ final class ResourcesView {
       notes.add(Line.of(Tone.WARNING, "has failed, see below"));
     }
     for (TimeoutFact timeouts : resource.timeouts()) {
-      String times = timeouts.count() == 1 ? "once" : timeouts.count() + " times";
+      String times = Phrases.times(timeouts.count());
       notes.add(
           Line.of(
               Tone.FAINT,

@@ -3,6 +3,7 @@ package ha.daemon.alert;
 import ha.api.Alert;
 import ha.api.AlertMessage;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.definition.AlertKind;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -90,8 +91,7 @@ record AlertText(String cluster, NodeName sender, ZoneId zone) {
     if (count > 0) {
       return told
           + "hactl status shows "
-          + count
-          + (count == 1 ? " problem" : " problems")
+          + Phrases.counted(count, "problem")
           + " now; the first: "
           + cut(view.problems().getFirst().text(), LONGEST_SENTENCE);
     }

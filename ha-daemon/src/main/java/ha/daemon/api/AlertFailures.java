@@ -2,6 +2,7 @@ package ha.daemon.api;
 
 import ha.api.StatusProblem;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.plan.Problem;
 import java.time.Instant;
 import java.util.Comparator;
@@ -10,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Recipients of alerts that cannot be reached. Each node tells its own failures by attributes:
@@ -71,7 +71,7 @@ public final class AlertFailures {
   }
 
   private static Optional<StatusProblem> problem(String name, SortedMap<NodeName, String> said) {
-    String nodes = said.keySet().stream().map(NodeName::value).collect(Collectors.joining(", "));
+    String nodes = Phrases.list(said.keySet());
     return said.values().stream()
         .min(Comparator.naturalOrder())
         .map(first -> first.split(" ", 2))

@@ -19,11 +19,11 @@ import ha.api.PlanSummary;
 import ha.api.ProgressPage.ProgressEvent;
 import ha.api.Queries;
 import ha.api.QueryString;
+import ha.api.Refusal;
 import ha.api.WhatIfRequest;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.Considered;
-import ha.daemon.call.Refusal;
 import ha.daemon.controller.Decider;
 import ha.daemon.controller.PlanInputs;
 import ha.model.NodeName;
@@ -47,7 +47,6 @@ import java.util.SortedMap;
  * situation, which may take long and changes nothing. Thread-safe.
  */
 final class Answers {
-  private static final int HISTORY_DEFAULT = 500;
 
   private final Decider decider;
   private final ApplyHandler applyHandler;
@@ -178,11 +177,7 @@ final class Answers {
             .filter(e -> query.node().isEmpty() || e.node().equals(query.node()))
             .filter(e -> query.since().map(t -> !e.at().isBefore(t)).orElse(true))
             .toList();
-    int limit = Math.max(1, query.limit().orElse(HISTORY_DEFAULT));
-    boolean more = matching.size() > limit;
-    List<HistoryEvent> newest =
-        more ? matching.subList(matching.size() - limit, matching.size()) : matching;
-    return new HistoryPage(newest, more);
+    return HistoryPage.newest(matching, query.limit().orElse(HistoryPage.USUAL_LIMIT));
   }
 
   /** A resource's history is also that of its parts: a clone's copies, a group's members. */

@@ -29,16 +29,9 @@ record Claims(ApiView situation, Definitions definitions) {
         : report.history().stream()
             .map(r -> r.resource().base())
             .distinct()
-            .filter(base -> isActive(report, base))
+            .filter(base -> InstanceStates.of(report, base).runs())
             .mapToLong(base -> 1 + priorities.of(new ResourceId(base)))
             .sum();
-  }
-
-  private static boolean isActive(NodeReport report, String base) {
-    return switch (InstanceStates.of(report, base)) {
-      case STARTED, UNPROMOTED, PROMOTED -> true;
-      case STOPPED, FAILED, UNKNOWN -> false;
-    };
   }
 
   private int preference(NodeName node) {

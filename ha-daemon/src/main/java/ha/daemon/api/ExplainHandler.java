@@ -6,7 +6,7 @@ import ha.api.Explanation.Event;
 import ha.api.ProgressPage;
 import ha.api.ProgressPage.ProgressEvent;
 import ha.api.Queries;
-import ha.daemon.call.Refusal;
+import ha.api.Refusal;
 import ha.daemon.controller.DaemonAbsence;
 import ha.daemon.controller.Decider;
 import ha.daemon.controller.PlanInputs;

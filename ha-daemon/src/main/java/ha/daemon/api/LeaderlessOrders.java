@@ -3,11 +3,12 @@ package ha.daemon.api;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus.Waiting;
 import ha.api.Order;
+import ha.api.Refusal;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.Considered;
-import ha.daemon.call.Refusal;
 import ha.membership.ledger.Electorate;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,8 +34,7 @@ record LeaderlessOrders(ApiView situation, String author) {
     if (electorate.isPresent() && electorate.get().otherOfTwo(situation.self()).isEmpty()) {
       throw new Refusal(
           Kind.REFUSED,
-          OrderHandler.names(electorate.get().voters())
-              + " vote, and more than half of them are needed",
+          Phrases.list(electorate.get().voters()) + " vote, and more than half of them are needed",
           "bring another one back; one that is lost for good may be set up anew under its name,"
               + " with an empty state directory, and votes at once");
     }
@@ -48,8 +48,7 @@ record LeaderlessOrders(ApiView situation, String author) {
     if (!left.isEmpty()) {
       throw new Refusal(
           Kind.REFUSED,
-          OrderHandler.names(left)
-              + " may be on: every node that is waited for must be named as off",
+          Phrases.list(left) + " may be on: every node that is waited for must be named as off",
           "when certain: add --off " + left.getFirst());
     }
     effects.add(new ApiEffect.LeadAlone(author, order.reason()));

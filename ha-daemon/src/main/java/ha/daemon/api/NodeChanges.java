@@ -1,7 +1,7 @@
 package ha.daemon.api;
 
 import ha.api.ApiError.Kind;
-import ha.daemon.call.Refusal;
+import ha.api.Refusal;
 import ha.daemon.controller.Controller.LeaderView;
 import ha.daemon.controller.DaemonAbsence;
 import ha.membership.ledger.Electorate;

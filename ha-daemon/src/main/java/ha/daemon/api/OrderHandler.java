@@ -3,11 +3,12 @@ package ha.daemon.api;
 import ha.api.ApiError.Kind;
 import ha.api.Order;
 import ha.api.OrderAccepted;
+import ha.api.Refusal;
 import ha.daemon.call.Considered.ToRecord;
-import ha.daemon.call.Refusal;
 import ha.daemon.controller.DaemonAbsence;
 import ha.daemon.controller.NodeReport;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.definition.Constraint;
@@ -351,11 +352,9 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
 
   static Refusal undefined(String kind, Object name, Collection<?> known) {
     return new Refusal(
-        Kind.NOT_FOUND, "no " + kind + " '" + name + "' is defined", "known are: " + names(known));
-  }
-
-  static String names(Collection<?> all) {
-    return all.stream().map(Object::toString).collect(Collectors.joining(", "));
+        Kind.NOT_FOUND,
+        "no " + kind + " '" + name + "' is defined",
+        "known are: " + Phrases.list(known));
   }
 
   /** A clone and what it copies are one to people, so orders about them have one name. */

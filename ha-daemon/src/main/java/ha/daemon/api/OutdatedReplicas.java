@@ -2,7 +2,7 @@ package ha.daemon.api;
 
 import ha.api.ApiError.Kind;
 import ha.api.Order;
-import ha.daemon.call.Refusal;
+import ha.api.Refusal;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;

@@ -7,6 +7,7 @@ import ha.daemon.controller.Controller.LeaderView;
 import ha.daemon.controller.Decider;
 import ha.daemon.controller.PlanInputs;
 import ha.model.definition.Definitions;
+import ha.model.key.Spelling;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.plan.Decision;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -55,7 +55,7 @@ final class PlanSummaries {
         continue;
       }
       String reason = d.reasons().isEmpty() ? "" : d.reasons().getFirst().text();
-      String verb = d.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+      String verb = Spelling.of(d.kind());
       steps.add(new Step(verb, d.resource().value(), d.from(), d.to(), reason));
       if (interrupts(d.kind())) {
         downtime.add(new Downtime(d.resource(), asLastTime(d, situation)));

@@ -12,6 +12,7 @@ import ha.daemon.controller.DaemonAbsence;
 import ha.daemon.controller.HeldBack;
 import ha.daemon.controller.Overlay;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
@@ -212,7 +213,7 @@ record StatusBuilder(ApiView situation) {
     if (leading.waitingFor().isEmpty()) {
       return List.of();
     }
-    String names = OrderHandler.names(new TreeSet<>(leading.waitingFor()));
+    String names = Phrases.list(new TreeSet<>(leading.waitingFor()));
     return List.of(
         problem(
             Severity.WARNING,

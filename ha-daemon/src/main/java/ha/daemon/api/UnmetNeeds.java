@@ -5,6 +5,7 @@ import ha.api.NodeLacks.Lack;
 import ha.api.NodeNeeds;
 import ha.api.NodeNeeds.Need;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.definition.MountedFileSystem;
@@ -104,7 +105,7 @@ final class UnmetNeeds {
     return "'"
         + lack.resource()
         + (lack.prevents() ? "' cannot run on " : "' on ")
-        + nodes.stream().map(NodeName::value).collect(Collectors.joining(" and "))
+        + Phrases.all(nodes)
         + ": "
         + lack.text();
   }

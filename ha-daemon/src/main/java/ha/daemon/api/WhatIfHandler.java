@@ -1,15 +1,16 @@
 package ha.daemon.api;
 
 import ha.api.ApiError.Kind;
+import ha.api.Refusal;
 import ha.api.WhatIfAnswer;
 import ha.api.WhatIfAnswer.Fate;
 import ha.api.WhatIfAnswer.ResourceFate;
 import ha.api.WhatIfRequest;
-import ha.daemon.call.Refusal;
 import ha.daemon.controller.Decider;
 import ha.daemon.controller.PlanInputs;
 import ha.membership.ledger.Electorate;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.plan.Decision;
@@ -184,10 +185,6 @@ final class WhatIfHandler {
   }
 
   private static String listed(List<?> names) {
-    String first =
-        names.stream().limit(MOST_NAMED).map(Object::toString).collect(Collectors.joining(", "));
-    return names.size() > MOST_NAMED
-        ? first + " and " + (names.size() - MOST_NAMED) + " more"
-        : first;
+    return Phrases.few(names, MOST_NAMED, ", ");
   }
 }

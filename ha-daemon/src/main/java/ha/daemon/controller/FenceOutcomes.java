@@ -10,8 +10,8 @@ import ha.fencing.FenceOutcome;
 import ha.fencing.FenceOutcome.Ending;
 import ha.fencing.FenceOutcome.OnPhase;
 import ha.model.DeviceId;
+import ha.model.Phrases;
 import ha.model.plan.PlannedAction.FenceMode;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a fencer's words mean to the controller. */
@@ -39,6 +39,6 @@ public final class FenceOutcomes {
   }
 
   private static String names(Stream<DeviceId> devices) {
-    return devices.map(DeviceId::value).distinct().collect(Collectors.joining(", "));
+    return Phrases.list(devices.distinct().toList());
   }
 }

@@ -1,6 +1,8 @@
 package ha.daemon.controller;
 
 import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.key.Spelling;
 import ha.model.plan.Decision;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
@@ -8,7 +10,6 @@ import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Results and plans in words, for the log. */
@@ -69,14 +70,12 @@ final class ResultWords {
     return "plan: " + few(parts, "; ");
   }
 
-  /** So that a sentence about thousands of things stays one. */
   static String few(List<String> things, String separator) {
-    String first = String.join(separator, things.subList(0, Math.min(things.size(), FEW)));
-    return things.size() <= FEW ? first : first + " and " + (things.size() - FEW) + " more";
+    return Phrases.few(things, FEW, separator);
   }
 
   private static String describe(Decision decision) {
-    String verb = decision.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+    String verb = Spelling.of(decision.kind());
     String why =
         decision.reasons().isEmpty() ? "" : " (" + decision.reasons().getFirst().text() + ")";
     return verb + " " + decision.resource() + where(decision.from(), decision.to()) + why;

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +48,6 @@ public final class Audit implements AutoCloseable {
   private static final Duration FAREWELL = Duration.ofSeconds(1);
   private static final long LARGEST_FILE_BYTES = 1 << 20;
   private static final int LONGEST_TEXT = 300;
-  private static final int USUAL_LIMIT = 200;
 
   private final NodeName node;
   private final Function<ApiCall, Optional<AccessRole>> roles;
@@ -228,14 +226,11 @@ public final class Audit implements AutoCloseable {
   }
 
   private AuditPage page(Queries.OfAudit query) throws IOException {
-    List<AuditEntry> all =
+    return AuditPage.newest(
         Stream.of(changes.entries(), attempts.entries(), counted())
             .flatMap(List::stream)
-            .filter(entry -> query.since().filter(entry.at()::isBefore).isEmpty())
-            .sorted(Comparator.comparing(AuditEntry::at))
-            .toList();
-    int left = Math.max(0, all.size() - Math.max(1, query.limit().orElse(USUAL_LIMIT)));
-    return new AuditPage(all.subList(left, all.size()), left > 0);
+            .filter(entry -> query.since().filter(entry.at()::isBefore).isEmpty()),
+        query.limit().orElse(AuditPage.USUAL_LIMIT));
   }
 
   @Override

@@ -3,7 +3,7 @@ package ha.daemon.secret;
 import ha.api.ApiError.Kind;
 import ha.api.KeyAcceptance;
 import ha.api.NodeKeyList;
-import ha.daemon.call.Refusal;
+import ha.api.Refusal;
 import ha.membership.agreement.Build;
 import ha.membership.agreement.PeerMessage;
 import ha.membership.links.KnownKeys;

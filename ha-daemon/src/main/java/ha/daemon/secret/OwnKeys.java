@@ -1,7 +1,7 @@
 package ha.daemon.secret;
 
 import ha.api.ApiError.Kind;
-import ha.daemon.call.Refusal;
+import ha.api.Refusal;
 import ha.membership.links.KeyRing;
 import ha.membership.links.KeyStore;
 import ha.membership.links.LinksException;

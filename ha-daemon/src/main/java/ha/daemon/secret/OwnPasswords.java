@@ -2,7 +2,7 @@ package ha.daemon.secret;
 
 import ha.api.ApiError.Kind;
 import ha.api.NodeSecrets.Trial;
-import ha.daemon.call.Refusal;
+import ha.api.Refusal;
 import ha.fencing.FenceTopology;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;

@@ -3,7 +3,7 @@ package ha.daemon.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ApiError;
-import ha.daemon.call.Refusal;
+import ha.api.Refusal;
 import ha.model.definition.Definitions;
 import ha.model.yaml.YamlReader;
 import java.util.Optional;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.Order;
 import ha.api.Order.TicketOrder.State;
+import ha.api.Refusal;
 import ha.daemon.call.Considered;
-import ha.daemon.call.Refusal;
 import ha.daemon.controller.PlanInputs;
 import ha.model.definition.Definitions;
 import ha.model.ledger.LedgerEntry;

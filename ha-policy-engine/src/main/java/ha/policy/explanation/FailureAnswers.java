@@ -2,6 +2,7 @@ package ha.policy.explanation;
 
 import ha.model.Durations;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.definition.OptionNames;
@@ -45,7 +46,7 @@ final class FailureAnswers {
               .inForce(resource, OptionNames.Resource.MIGRATION_THRESHOLD)
               .map(most -> ", as often as it may (migration-threshold " + most + ")")
               .orElse("");
-      text = "it failed there " + (sum == 1 ? "once" : sum + " times") + limit + last;
+      text = "it failed there " + Phrases.times(sum) + limit + last;
     }
     List<Remedy> remedies = new ArrayList<>();
     remedies.add(Remedy.act("find and mend the cause: hactl history " + resource.base()));

@@ -1,6 +1,7 @@
 package ha.policy.explanation;
 
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.Score;
 import ha.model.definition.OptionNames;
 import ha.model.definition.SourcePosition;
@@ -90,7 +91,7 @@ final class PlaceAnswers {
     if (d.activeOn().isEmpty()) {
       return new Place(node.value(), Verdict.POSSIBLE, List.of());
     }
-    String where = String.join(" and ", d.activeOn().stream().map(NodeName::value).toList());
+    String where = Phrases.all(d.activeOn());
     return new Place(
         node.value(), Verdict.NO, List.of(Cause.of("not while it may still run on " + where)));
   }

@@ -1,6 +1,7 @@
 package ha.policy.explanation;
 
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.plan.Answer.Cause;
 import ha.model.plan.Answer.Remedy;
 import ha.model.plan.Decision;
@@ -40,13 +41,9 @@ final class WaitAnswers {
     if (words.isEmpty()) {
       return Optional.empty();
     }
-    int more = words.size() - MOST;
-    String text =
-        String.join(", ", words.subList(0, Math.min(MOST, words.size())))
-            + (more > 0 ? " and " + more + " more" : "");
     return Optional.of(
         Cause.of(
-            "first " + text,
+            "first " + Phrases.few(words, MOST, ", "),
             Remedy.wait("it goes on by itself; hactl status -w shows how far it is")));
   }
 
@@ -112,8 +109,8 @@ final class WaitAnswers {
       }
     }
     if (!asked.isEmpty()) {
-      String nodes = String.join(" and ", asked.stream().map(NodeName::value).toList());
-      words.addFirst(nodes + (asked.size() == 1 ? " is" : " are") + " asked what runs there");
+      words.addFirst(
+          Phrases.all(asked) + (asked.size() == 1 ? " is" : " are") + " asked what runs there");
     }
     return words.stream().distinct().toList();
   }

@@ -1,6 +1,4 @@
-package ha.daemon.call;
-
-import ha.api.ApiError;
+package ha.api;
 
 /** Carries why something is not done to the one who asked for it. */
 public final class Refusal extends Exception {
