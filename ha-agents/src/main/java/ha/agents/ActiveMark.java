@@ -1,5 +1,6 @@
 package ha.agents;
 
+import ha.model.system.OptionalFiles;
 import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,11 +32,7 @@ public final class ActiveMark {
 
   /** What was noted when it was started; empty if it was not, or nothing was. */
   public Optional<String> note(AgentCall call) {
-    try {
-      return Optional.of(Files.readString(file(call)).strip());
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+    return OptionalFiles.text(file(call));
   }
 
   /** Success, or why it cannot be noted. */

@@ -1,6 +1,7 @@
 package ha.agents;
 
 import ha.model.ResourceId;
+import ha.model.system.OptionalFiles;
 import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,12 +15,8 @@ import java.util.Optional;
 public record ResourceNotes(Path directory) {
   /** What was remembered of a resource. */
   public Optional<String> of(ResourceId resource) {
-    try {
-      return Optional.of(Files.readString(file(resource)).strip()).filter(t -> !t.isEmpty());
-    } catch (IOException e) {
-      // None, or as good as none: the parameters tell it again.
-      return Optional.empty();
-    }
+    // One that cannot be read is as good as none: the parameters tell it again.
+    return OptionalFiles.text(file(resource)).filter(t -> !t.isEmpty());
   }
 
   /**

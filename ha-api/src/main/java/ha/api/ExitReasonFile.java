@@ -1,6 +1,6 @@
 package ha.api;
 
-import ha.model.system.TextFile;
+import ha.model.system.OptionalFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,10 +36,6 @@ public final class ExitReasonFile {
   }
 
   static Optional<String> read(Path socket) {
-    try {
-      return Optional.of(TextFile.readAny(file(socket))).filter(why -> !why.isBlank());
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+    return OptionalFiles.anyText(file(socket)).filter(why -> !why.isBlank());
   }
 }

@@ -4,6 +4,7 @@ import ha.fencing.ipmi.sim.BmcUser;
 import ha.fencing.ipmi.sim.PowerSwitch;
 import ha.fencing.ipmi.sim.SimulatedBmc;
 import ha.model.NodeName;
+import ha.model.system.OptionalFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -194,12 +195,9 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
   }
 
   private static boolean isZombie(long pid) {
-    try {
-      String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
-      return stat.startsWith(" Z", stat.lastIndexOf(')') + 1);
-    } catch (IOException e) {
-      return true; // It is gone altogether.
-    }
+    return OptionalFiles.text(Path.of("/proc/" + pid + "/stat"))
+        .map(stat -> stat.startsWith(" Z", stat.lastIndexOf(')') + 1))
+        .orElse(true); // It is gone altogether.
   }
 
   @Override

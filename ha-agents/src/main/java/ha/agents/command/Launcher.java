@@ -1,5 +1,6 @@
 package ha.agents.command;
 
+import ha.model.system.OptionalFiles;
 import ha.model.system.Spawn;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -86,11 +87,7 @@ public final class Launcher {
   }
 
   private static boolean isSheltered() {
-    try {
-      return Files.readString(Path.of("/proc/self", SHELTER)).startsWith("-");
-    } catch (IOException e) {
-      return false;
-    }
+    return OptionalFiles.text(Path.of("/proc/self", SHELTER)).orElse("").startsWith("-");
   }
 
   /** A service that leaks is to be killed before the machine's other programs are. */

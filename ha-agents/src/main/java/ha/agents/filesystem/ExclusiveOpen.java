@@ -1,7 +1,7 @@
 package ha.agents.filesystem;
 
+import ha.model.system.OptionalFiles;
 import ha.model.system.SystemCall;
-import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;
@@ -62,15 +62,13 @@ final class ExclusiveOpen {
 
   /** The kernel names the file that it has made for a device. */
   private static Optional<Path> file(String number, Path system) {
-    try {
-      return Files.readAllLines(system.resolve("sys/dev/block/" + number + "/uevent")).stream()
-          .filter(line -> line.startsWith("DEVNAME="))
-          .map(line -> system.resolve("dev").resolve(line.substring("DEVNAME=".length())))
-          .filter(Files::exists)
-          .findFirst();
-    } catch (IOException e) {
-      return Optional.empty(); // It is gone.
-    }
+    return OptionalFiles.text(system.resolve("sys/dev/block/" + number + "/uevent"))
+        .orElse("")
+        .lines()
+        .filter(line -> line.startsWith("DEVNAME="))
+        .map(line -> system.resolve("dev").resolve(line.substring("DEVNAME=".length())))
+        .filter(Files::exists)
+        .findFirst();
   }
 
   private static Optional<String> ask(Path device) {

@@ -2,12 +2,8 @@ package ha.agents.filesystem;
 
 import ha.agents.AgentCall;
 import ha.agents.ToolRun;
-import ha.model.system.TextFile;
-import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.Files;
+import ha.model.system.OptionalFiles;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,30 +34,19 @@ record LoopsAndSwaps(AgentCall call, Path system) {
   }
 
   private List<Path> loops(Mounts mounts, Mount mount) {
-    List<Path> found = new ArrayList<>();
-    try (var devices = Files.newDirectoryStream(system.resolve("sys/block"), "loop*")) {
-      for (Path device : devices) {
-        if (isOn(mounts, mount, line(device.resolve("loop/backing_file")))) {
-          found.add(device);
-        }
-      }
-    } catch (IOException | DirectoryIteratorException e) {
-      return List.of(); // A kernel without them.
-    }
-    return found;
+    return OptionalFiles.entries(system.resolve("sys/block"), "loop*").stream()
+        .filter(device -> isOn(mounts, mount, line(device.resolve("loop/backing_file"))))
+        .toList();
   }
 
   /** The first field of each line but the first (proc_swaps(5)). */
   private List<String> swaps() {
-    try {
-      return TextFile.readAny(system.resolve("proc/swaps"))
-          .lines()
-          .skip(1)
-          .map(line -> Mount.plain(line.split("\\s+", 2)[0]))
-          .toList();
-    } catch (IOException e) {
-      return List.of();
-    }
+    return OptionalFiles.anyText(system.resolve("proc/swaps"))
+        .orElse("")
+        .lines()
+        .skip(1)
+        .map(line -> Mount.plain(line.split("\\s+", 2)[0]))
+        .toList();
   }
 
   private static boolean isOn(Mounts mounts, Mount mount, String file) {
@@ -72,10 +57,6 @@ record LoopsAndSwaps(AgentCall call, Path system) {
   }
 
   private static String line(Path file) {
-    try {
-      return Files.readString(file).strip();
-    } catch (IOException e) {
-      return ""; // The device is free.
-    }
+    return OptionalFiles.text(file).orElse(""); // Else the device is free.
   }
 }

@@ -3,6 +3,7 @@ package ha.agents.filesystem;
 import ha.agents.command.ProcFs;
 import ha.agents.command.ProcessView;
 import ha.model.ResourceId;
+import ha.model.system.OptionalFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -91,20 +92,14 @@ record MountUsers(Path proc, Mounts mounts, long mount, Set<String> devices, boo
   }
 
   private static Optional<String> owner(Path directory) {
-    try {
-      String environment =
-          Files.readString(directory.resolve("environ"), StandardCharsets.ISO_8859_1);
-      for (String variable : environment.split("\0", -1)) {
-        for (String key : OWNERS) {
-          if (variable.startsWith(key)) {
-            return Optional.of(variable.substring(key.length()));
-          }
+    for (String variable : OptionalFiles.words(directory.resolve("environ")).orElse(List.of())) {
+      for (String key : OWNERS) {
+        if (variable.startsWith(key)) {
+          return Optional.of(variable.substring(key.length()));
         }
       }
-      return Optional.empty();
-    } catch (IOException e) {
-      return Optional.empty();
     }
+    return Optional.empty();
   }
 
   /** The same path means something else to a process with mounts of its own, as in a container. */
@@ -112,7 +107,9 @@ record MountUsers(Path proc, Mounts mounts, long mount, Set<String> devices, boo
     if (!seen) {
       return (hasOpen(process) && !lists(process)) || standsOnDevice(process) || hasMapped(process);
     }
-    boolean sameMounts = link(process.resolve("ns/mnt")).equals(link(proc.resolve("self/ns/mnt")));
+    boolean sameMounts =
+        OptionalFiles.target(process.resolve("ns/mnt"))
+            .equals(OptionalFiles.target(proc.resolve("self/ns/mnt")));
     return hasOpen(process) || (sameMounts && (leadsHere(process) || hasMapped(process)));
   }
 
@@ -132,21 +129,18 @@ record MountUsers(Path proc, Mounts mounts, long mount, Set<String> devices, boo
   private boolean standsOnDevice(Path process) {
     return PLACES.stream()
         .map(process::resolve)
-        .filter(l -> link(l).flatMap(mounts::of).filter(m -> m.tree().isPresent()).isPresent())
+        .filter(l ->
+            OptionalFiles.target(l)
+                .flatMap(mounts::of)
+                .filter(m -> m.tree().isPresent())
+                .isPresent())
         .anyMatch(l -> BlockDevice.under(l).filter(devices::contains).isPresent());
   }
 
   private boolean leadsHere(Path process) {
     return PLACES.stream()
-        .anyMatch(name -> link(process.resolve(name)).filter(this::inside).isPresent());
-  }
-
-  private static Optional<Path> link(Path link) {
-    try {
-      return Optional.of(Files.readSymbolicLink(link));
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+        .anyMatch(
+            name -> OptionalFiles.target(process.resolve(name)).filter(this::inside).isPresent());
   }
 
   private boolean inside(Path path) {
@@ -168,16 +162,13 @@ record MountUsers(Path proc, Mounts mounts, long mount, Set<String> devices, boo
   }
 
   private boolean isOurs(Path file) {
-    try {
-      return Files.readString(file)
-          .lines()
-          .filter(line -> line.startsWith("mnt_id:"))
-          .map(line -> line.substring("mnt_id:".length()).strip())
-          .anyMatch(Long.toString(mount)::equals);
-    } catch (IOException e) {
-      // It was closed meanwhile; others may still be open.
-      return false;
-    }
+    // One may have been closed meanwhile, and others still be open.
+    return OptionalFiles.text(file)
+        .orElse("")
+        .lines()
+        .filter(line -> line.startsWith("mnt_id:"))
+        .map(line -> line.substring("mnt_id:".length()).strip())
+        .anyMatch(Long.toString(mount)::equals);
   }
 
   private static String hexadecimal(String device) {

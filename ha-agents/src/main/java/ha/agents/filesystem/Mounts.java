@@ -1,5 +1,6 @@
 package ha.agents.filesystem;
 
+import ha.model.system.OptionalFiles;
 import ha.model.system.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,11 +89,7 @@ record Mounts(List<Mount> all) {
   }
 
   private static String namespace(Path process) {
-    try {
-      return Files.readSymbolicLink(process.resolve("ns/mnt")).toString();
-    } catch (IOException e) {
-      return "";
-    }
+    return OptionalFiles.target(process.resolve("ns/mnt")).map(Path::toString).orElse("");
   }
 
   private static boolean sees(Path process, String tree) {

@@ -5,8 +5,8 @@ import ha.agents.AgentResult.Kind;
 import ha.agents.Seen;
 import ha.agents.TrustedFile;
 import ha.model.definition.AgentRef;
+import ha.model.system.OptionalFiles;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -87,13 +87,6 @@ record OcfScripts(Path root) {
   }
 
   private static List<Path> entries(Path directory) {
-    List<Path> found = new ArrayList<>();
-    try (DirectoryStream<Path> all = Files.newDirectoryStream(directory, "[!.]*")) {
-      all.forEach(found::add);
-    } catch (IOException | java.nio.file.DirectoryIteratorException e) {
-      // No such directory: no scripts of this provider.
-      return List.of();
-    }
-    return found;
+    return OptionalFiles.entries(directory, "[!.]*");
   }
 }

@@ -19,7 +19,7 @@ import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.model.Shell;
 import ha.model.definition.AgentRef;
-import ha.model.system.TextFile;
+import ha.model.system.OptionalFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,16 +52,13 @@ record LsbAgent(AgentRef ref, Path script) implements ResourceAgent {
   /** From the script's own comment block. */
   private String summary() {
     String key = "# Short-Description:";
-    try {
-      return TextFile.readAny(script)
-          .lines()
-          .filter(line -> line.startsWith(key))
-          .findFirst()
-          .map(line -> line.substring(key.length()).strip())
-          .orElse("init script " + ref.type());
-    } catch (IOException e) {
-      return "init script " + ref.type();
-    }
+    return OptionalFiles.anyText(script)
+        .orElse("")
+        .lines()
+        .filter(line -> line.startsWith(key))
+        .findFirst()
+        .map(line -> line.substring(key.length()).strip())
+        .orElse("init script " + ref.type());
   }
 
   private AgentResult usable() {

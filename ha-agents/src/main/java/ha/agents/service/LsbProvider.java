@@ -5,13 +5,12 @@ import ha.agents.AgentSettings;
 import ha.agents.ResourceAgent;
 import ha.agents.TrustedFile;
 import ha.model.definition.AgentRef;
-import java.io.IOException;
+import ha.model.system.OptionalFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Provides {@code lsb:SCRIPT} for the scripts of {@code /etc/init.d}. */
 public final class LsbProvider implements AgentProvider {
@@ -42,15 +41,10 @@ public final class LsbProvider implements AgentProvider {
 
   @Override
   public List<AgentRef> agents(AgentSettings settings) {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .filter(f -> Files.isRegularFile(f) && TrustedFile.problem(f).isEmpty())
-          .map(f -> new AgentRef(STANDARD, Optional.empty(), f.getFileName().toString()))
-          .sorted(Comparator.comparing(AgentRef::toString))
-          .toList();
-    } catch (IOException e) {
-      // A machine without init scripts.
-      return List.of();
-    }
+    return OptionalFiles.entries(directory, "*").stream()
+        .filter(f -> Files.isRegularFile(f) && TrustedFile.problem(f).isEmpty())
+        .map(f -> new AgentRef(STANDARD, Optional.empty(), f.getFileName().toString()))
+        .sorted(Comparator.comparing(AgentRef::toString))
+        .toList();
   }
 }

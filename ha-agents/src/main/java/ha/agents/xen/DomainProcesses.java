@@ -1,8 +1,7 @@
 package ha.agents.xen;
 
-import ha.model.system.TextFile;
+import ha.model.system.OptionalFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -81,27 +80,19 @@ final class DomainProcesses {
 
   /** Programs that it starts write to the same log, so the name counts as well. */
   private boolean watches(Path process) {
-    try {
-      return TextFile.readAny(process.resolve("comm")).strip().equals("xl")
-          && log.matcher(Files.readSymbolicLink(process.resolve("fd/1")).getFileName().toString())
-              .matches();
-    } catch (IOException e) {
-      return false; // It has ended meanwhile.
-    }
+    return OptionalFiles.anyText(process.resolve("comm")).orElse("").strip().equals("xl")
+        && OptionalFiles.target(process.resolve("fd/1"))
+            .filter(output -> log.matcher(output.getFileName().toString()).matches())
+            .isPresent();
   }
 
   private boolean isDeviceModel(Path process, List<Domain> domains) {
-    try {
-      String line = Files.readString(process.resolve("cmdline"), StandardCharsets.ISO_8859_1);
-      List<String> words = List.of(line.split("\0", -1));
-      String of = after("-name", words);
-      String id = after("-xen-domid", words);
-      return (of.equals(name) || of.equals(name + Domain.INCOMING))
-          && !id.isEmpty()
-          && domains.stream().noneMatch(d -> Integer.toString(d.id()).equals(id));
-    } catch (IOException e) {
-      return false; // It has ended meanwhile.
-    }
+    List<String> words = OptionalFiles.words(process.resolve("cmdline")).orElse(List.of());
+    String of = after("-name", words);
+    String id = after("-xen-domid", words);
+    return (of.equals(name) || of.equals(name + Domain.INCOMING))
+        && !id.isEmpty()
+        && domains.stream().noneMatch(d -> Integer.toString(d.id()).equals(id));
   }
 
   private static String after(String option, List<String> words) {

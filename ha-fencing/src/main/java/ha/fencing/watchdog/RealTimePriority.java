@@ -1,16 +1,14 @@
 package ha.fencing.watchdog;
 
+import ha.model.system.OptionalFiles;
 import ha.model.system.SystemCall;
-import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Keeps this process from waiting for others: its memory is not swapped out, and the few threads
@@ -136,21 +134,9 @@ public final class RealTimePriority {
   }
 
   private static Optional<Integer> vmThread() {
-    try (Stream<Path> threads = Files.list(THREADS)) {
-      return threads
-          .filter(RealTimePriority::isVmThread)
-          .map(t -> Integer.valueOf(t.getFileName().toString()))
-          .findFirst();
-    } catch (IOException e) {
-      return Optional.empty();
-    }
-  }
-
-  private static boolean isVmThread(Path thread) {
-    try {
-      return Files.readString(thread.resolve("comm")).strip().equals(VM_THREAD);
-    } catch (IOException e) {
-      return false; // it has ended meanwhile
-    }
+    return OptionalFiles.entries(THREADS, "*").stream()
+        .filter(thread -> OptionalFiles.text(thread.resolve("comm")).orElse("").equals(VM_THREAD))
+        .map(thread -> Integer.valueOf(thread.getFileName().toString()))
+        .findFirst();
   }
 }

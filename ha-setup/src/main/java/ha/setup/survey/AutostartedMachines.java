@@ -2,8 +2,7 @@ package ha.setup.survey;
 
 import ha.model.definition.AttributeSet;
 import ha.model.definition.ResourceDefinition.Primitive;
-import java.io.IOException;
-import java.nio.file.Files;
+import ha.model.system.OptionalFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,7 +38,8 @@ final class AutostartedMachines {
     }
     List<Concern> found = new ArrayList<>();
     for (Path link : source.in("/etc/xen/auto")) {
-      if (managed.contains(plain(link)) || managed.contains(plain(target(link)))) {
+      if (managed.contains(plain(link))
+          || managed.contains(plain(OptionalFiles.target(link).orElse(link)))) {
         found.add(twice("xendomains", plain(link), "rm /etc/xen/auto/" + last(link)));
       }
     }
@@ -66,14 +66,6 @@ final class AutostartedMachines {
   private static Concern twice(String who, String name, String remedy) {
     String cause = who + " starts the virtual machine " + name + " at boot";
     return Concern.refuses(cause + ", and so would the cluster, perhaps elsewhere", remedy);
-  }
-
-  private static Path target(Path link) {
-    try {
-      return Files.readSymbolicLink(link);
-    } catch (IOException e) {
-      return link;
-    }
   }
 
   private static String last(Path path) {

@@ -6,14 +6,12 @@ import ha.agents.command.CommandOutcome;
 import ha.agents.command.CommandRunner;
 import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
-import java.io.IOException;
+import ha.model.system.OptionalFiles;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Where a look at a machine gets its facts from.
@@ -42,11 +40,7 @@ record FactSource(Path root, Commands commands) {
 
   /** A file's text without the white space at its ends; empty if it cannot be read. */
   Optional<String> text(Path file) {
-    try {
-      return Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip());
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+    return OptionalFiles.bytes(file).map(all -> new String(all, StandardCharsets.UTF_8).strip());
   }
 
   /** The same of a file by its absolute path. */
@@ -56,11 +50,7 @@ record FactSource(Path root, Commands commands) {
 
   /** What is in a directory, by name; nothing if it cannot be read. */
   List<Path> in(Path directory) {
-    try (Stream<Path> entries = Files.list(directory)) {
-      return entries.sorted().toList();
-    } catch (IOException e) {
-      return List.of();
-    }
+    return OptionalFiles.entries(directory, "*").stream().sorted().toList();
   }
 
   /** The same of a directory by its absolute path. */

@@ -1,8 +1,7 @@
 package ha.setup.survey;
 
+import ha.model.system.OptionalFiles;
 import ha.setup.survey.MachineFacts.WatchdogFound;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,21 +51,14 @@ final class Watchdogs {
     for (Path process : source.in("/proc")) {
       if (process.getFileName().toString().matches("[0-9]+")) {
         for (Path file : source.in(process.resolve("fd"))) {
-          target(file)
+          OptionalFiles.target(file)
+              .map(Path::toString)
               .filter(t -> t.startsWith("/dev/watchdog"))
               .ifPresent(t -> users.put(t, source.text(process.resolve("comm")).orElse("?")));
         }
       }
     }
     return users;
-  }
-
-  private static Optional<String> target(Path link) {
-    try {
-      return Optional.of(Files.readSymbolicLink(link).toString());
-    } catch (IOException e) {
-      return Optional.empty();
-    }
   }
 
   /** What to say of them. */
