@@ -1,5 +1,7 @@
 package ha.api;
 
+import ha.model.Sha256;
+import ha.model.system.FileTree;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,8 +11,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.Signature;
@@ -70,9 +70,7 @@ public final class ServerCertificate {
     } catch (GeneralSecurityException e) {
       throw new IOException("no certificate could be made: " + e.getMessage(), e);
     } finally {
-      Files.deleteIfExists(store);
-      Files.deleteIfExists(password);
-      Files.deleteIfExists(directory);
+      FileTree.delete(directory);
     }
   }
 
@@ -212,11 +210,7 @@ public final class ServerCertificate {
 
   /** By which a certificate is known: its SHA-256. */
   public static byte[] fingerprint(Certificate certificate) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(encoded(certificate));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return Sha256.of(encoded(certificate));
   }
 
   private static byte[] encoded(Certificate certificate) {

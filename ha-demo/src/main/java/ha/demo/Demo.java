@@ -14,6 +14,7 @@ import ha.demo.DemoTimeline.Event;
 import ha.model.NodeName;
 import ha.model.json.Json;
 import ha.model.ledger.HistoryEvent;
+import ha.model.system.FileTree;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,7 +77,7 @@ final class Demo {
       }
     }
     if (done) {
-      DemoDirectory.delete(directory.root());
+      FileTree.delete(directory.root());
     }
     return done;
   }

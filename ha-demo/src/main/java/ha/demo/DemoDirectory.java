@@ -1,23 +1,16 @@
 package ha.demo;
 
 import ha.model.NodeName;
+import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /** Directory of one demo: keys, secrets, and a directory for each node. Mode 0700. */
 record DemoDirectory(Path root) {
-  private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =
-      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
   /** A fresh one below the directory for temporary files. */
   static DemoDirectory create(List<NodeName> nodes, Path had)
@@ -35,7 +28,7 @@ record DemoDirectory(Path root) {
     }
     for (NodeName node : nodes) {
       Files.createDirectories(directory.node(node));
-      directory.secret(node);
+      PrivateFiles.replace(directory.password(node), "demo-" + node);
       Files.writeString(
           directory.config(node),
           """
@@ -49,11 +42,6 @@ record DemoDirectory(Path root) {
               .formatted(node));
     }
     return directory;
-  }
-
-  private void secret(NodeName node) throws IOException {
-    Path file = Files.createFile(password(node), OWNER_ONLY);
-    Files.writeString(file, "demo-" + node);
   }
 
   /** What stands for the storage that all nodes share. */
@@ -96,18 +84,6 @@ record DemoDirectory(Path root) {
       return Files.exists(file) ? Files.readAllLines(file) : List.of();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Deletes a directory and what is in it. */
-  static void delete(Path directory) throws IOException {
-    if (!Files.exists(directory)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
     }
   }
 }

@@ -4,6 +4,7 @@ import ha.fencing.ipmi.sim.BmcUser;
 import ha.fencing.ipmi.sim.PowerSwitch;
 import ha.fencing.ipmi.sim.SimulatedBmc;
 import ha.model.NodeName;
+import ha.model.system.FileTree;
 import ha.model.system.OptionalFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -86,7 +87,7 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
 
   private void startDaemon() {
     try {
-      DemoDirectory.delete(directory.run(name));
+      FileTree.delete(directory.run(name));
       daemon =
           Optional.of(
               new ProcessBuilder(

@@ -22,18 +22,17 @@ import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
+import ha.model.system.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -255,7 +254,7 @@ record AgentsCommands(Context context) {
         confirm(ref);
         return run(ContractKit.checks(bench, scratch));
       } finally {
-        remove(scratch);
+        FileTree.delete(scratch);
       }
     }
 
@@ -305,14 +304,6 @@ record AgentsCommands(Context context) {
         parameters.put(one.substring(0, equals), one.substring(equals + 1));
       }
       return parameters;
-    }
-
-    private static void remove(Path scratch) throws IOException {
-      try (Stream<Path> all = Files.walk(scratch)) {
-        for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-          Files.deleteIfExists(path);
-        }
-      }
     }
   }
 }

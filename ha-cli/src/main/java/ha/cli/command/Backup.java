@@ -2,6 +2,7 @@ package ha.cli.command;
 
 import ha.model.NodeName;
 import ha.model.json.Json;
+import ha.model.system.OwnerOnly;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -10,11 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Enumeration;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
@@ -61,11 +60,7 @@ record Backup(About about, SortedMap<String, byte[]> files) {
     SortedMap<String, byte[]> all = new TreeMap<>(files);
     all.put(ABOUT, Json.pretty(about).getBytes(StandardCharsets.UTF_8));
     try (FileChannel channel =
-            FileChannel.open(
-                to,
-                Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW),
-                PosixFilePermissions.asFileAttribute(
-                    PosixFilePermissions.fromString("rw-------")));
+            OwnerOnly.open(to, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
         OutputStream out = Channels.newOutputStream(channel);
         ZipOutputStream zip = new ZipOutputStream(out)) {
       for (Map.Entry<String, byte[]> file : all.entrySet()) {

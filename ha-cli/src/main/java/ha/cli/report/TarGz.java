@@ -1,5 +1,6 @@
 package ha.cli.report;
 
+import ha.model.system.OwnerOnly;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -7,10 +8,8 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.zip.GZIPOutputStream;
@@ -31,14 +30,8 @@ final class TarGz {
    */
   static void write(Path file, String directory, SortedMap<String, String> texts, Instant at)
       throws IOException {
-    EnumSet<StandardOpenOption> options =
-        EnumSet.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
     try (FileChannel channel =
-            FileChannel.open(
-                file,
-                options,
-                PosixFilePermissions.asFileAttribute(
-                    PosixFilePermissions.fromString("rw-------")));
+            OwnerOnly.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
         OutputStream out = new GZIPOutputStream(Channels.newOutputStream(channel))) {
       for (Map.Entry<String, String> text : texts.entrySet()) {
         byte[] bytes = text.getValue().getBytes(StandardCharsets.UTF_8);

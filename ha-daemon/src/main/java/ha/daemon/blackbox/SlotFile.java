@@ -1,6 +1,7 @@
 package ha.daemon.blackbox;
 
 import ha.model.json.Json;
+import ha.model.system.OwnerOnly;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -10,7 +11,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -34,11 +34,8 @@ final class SlotFile implements AutoCloseable {
 
   static SlotFile open(Path path) throws IOException {
     FileChannel channel =
-        FileChannel.open(
-            path,
-            EnumSet.of(
-                StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE),
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        OwnerOnly.open(
+            path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
     SlotFile file = new SlotFile(channel);
     try {
       Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));

@@ -3,6 +3,7 @@ package ha.daemon.door;
 import ha.api.ApiJson;
 import ha.api.AuditEntry;
 import ha.model.json.Json;
+import ha.model.system.OwnerOnly;
 import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,12 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /** Entries on disk, one a line as JSON: a file, and the one that was full before it. One thread. */
 record AuditFile(Path file, long largestBytes) {
@@ -30,10 +29,8 @@ record AuditFile(Path file, long largestBytes) {
     if (Files.exists(file) && Files.size(file) > largestBytes) {
       Files.move(file, older(), StandardCopyOption.ATOMIC_MOVE);
     }
-    var ownerOnly =
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-    var options = Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-    try (FileChannel channel = FileChannel.open(file, options, ownerOnly)) {
+    try (FileChannel channel =
+        OwnerOnly.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
       // The line's end comes first, so that what a crash has torn spoils no other entry.
       ByteBuffer line = StandardCharsets.UTF_8.encode("\n" + Json.text(entry));
       while (line.hasRemaining()) {

@@ -8,6 +8,7 @@ import ha.membership.links.KnownKeys;
 import ha.membership.links.NodeKey;
 import ha.membership.links.PrivateNodeKey;
 import ha.model.NodeName;
+import ha.model.Sha256;
 import ha.model.json.Json;
 import ha.model.ledger.Position;
 import java.nio.charset.StandardCharsets;
@@ -136,11 +137,7 @@ final class Vouchers {
   }
 
   private static byte[] sha256(Record value) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(Json.bytes(value));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return Sha256.of(Json.bytes(value));
   }
 
   private static byte[] utf8(String text) {
