@@ -38,10 +38,10 @@ public final class Executor implements AutoCloseable {
 
   private final ExecutorSettings settings;
   private final ExecutorMachine machine;
-  private final Watching watching = new Watching(this::take);
+  private final ResourceWatches watches = new ResourceWatches(this::take);
   private final Alarm alarm = new Alarm("operations");
-  private final AtomicReference<Pressed> pressed =
-      new AtomicReference<>(new Pressed(Pressure.now(), now()));
+  private final AtomicReference<PressureReading> pressure =
+      new AtomicReference<>(new PressureReading(Pressure.now(), now()));
 
   public Executor(ExecutorSettings settings) {
     this.settings = settings;
@@ -98,7 +98,7 @@ public final class Executor implements AutoCloseable {
 
   /** Tells whoever watches something that a node is off for certain. */
   public void nodeIsOff(NodeName node) {
-    watching.nodeIsOff(node);
+    watches.nodeIsOff(node);
   }
 
   /**
@@ -108,7 +108,7 @@ public final class Executor implements AutoCloseable {
   @Override
   public void close() {
     order(new ExecutorEvent.Closed());
-    watching.close();
+    watches.close();
     alarm.close();
   }
 
@@ -123,7 +123,7 @@ public final class Executor implements AutoCloseable {
             Thread.ofVirtual()
                 .name("operation " + job.request().operationId())
                 .start(() -> execute(job));
-        case ExecutorEffect.EndWatch(ResourceId resource) -> watching.end(resource);
+        case ExecutorEffect.EndWatch(ResourceId resource) -> watches.end(resource);
         case ExecutorEffect.WakeAt(MonoTime moment) -> wakeAt(moment);
         case ExecutorEffect.Begin _, ExecutorEffect.Tell _ -> {}
       }
@@ -177,7 +177,7 @@ public final class Executor implements AutoCloseable {
   private void execute(Job job) {
     MonoTime began = now();
     Instant wall = Instant.now();
-    Optional<Errand> hanging = Optional.empty();
+    Optional<AgentThread> hanging = Optional.empty();
     try {
       PlannedAction.Operation action = job.request().action();
       Optional<ResourceAgent> agent = settings.agents().find(action.agent());
@@ -204,11 +204,11 @@ public final class Executor implements AutoCloseable {
   }
 
   /** Calls the agent, if it may be; the thread in which it hangs all the same. */
-  private Optional<Errand> call(
+  private Optional<AgentThread> call(
       Job job, ResourceAgent agent, Operation operation, MonoTime began, Instant wall)
       throws InterruptedException {
     OutputKeeper output = new OutputKeeper(settings.agents().settings().commands());
-    Pressed before = pressed.updateAndGet(last -> last.at(began));
+    PressureReading before = pressure.updateAndGet(last -> last.at(began));
     AgentCall call;
     try {
       AgentCall ordered = call(agent, operation, job.request().action(), term(job), output);
@@ -222,17 +222,18 @@ public final class Executor implements AutoCloseable {
     if (ended.isEmpty()) {
       return Optional.empty();
     }
-    StopLadder ladder = new StopLadder(job.request().action().force(), agent.provesStopped());
+    StopEscalation escalation =
+        new StopEscalation(job.request().action().force(), agent.provesStopped());
     AgentResult result = ended.get().result();
-    Optional<Errand> hanging = ended.get().hanging();
+    Optional<AgentThread> hanging = ended.get().hanging();
     if (operation == Operation.STOP) {
-      hanging = climb(ladder, job, agent, call, ended.get());
-      result = ladder.result();
+      hanging = escalate(escalation, job, agent, call, ended.get());
+      result = escalation.result();
     }
-    watching.begin(agent, call, result);
+    watches.begin(agent, call, result);
     AgentResult explained = before.explain(result, now());
     String said = SecretParameters.masked(output.text(), call.parameters());
-    end(job, explained, said, ladder.remark(), wall, began);
+    end(job, explained, said, escalation.remark(), wall, began);
     return hanging;
   }
 
@@ -278,19 +279,23 @@ public final class Executor implements AutoCloseable {
   }
 
   /** Goes on from an ordinary stop that has ended; the thread in which the agent hangs. */
-  private Optional<Errand> climb(
-      StopLadder ladder, Job job, ResourceAgent agent, AgentCall stop, Invocation.Ended ended)
+  private Optional<AgentThread> escalate(
+      StopEscalation escalation,
+      Job job,
+      ResourceAgent agent,
+      AgentCall stop,
+      Invocation.Ended ended)
       throws InterruptedException {
     Invocation.Ended last = ended;
-    Optional<Operation> next = ladder.next(last.result(), last.hanging().isPresent());
+    Optional<Operation> next = escalation.next(last.result(), last.hanging().isPresent());
     while (next.isPresent()) {
       if (next.get() == Operation.FORCE_STOP) {
-        LOG.warn("{} of {}; stopping it by force", ladder.failed(), stop.resource());
-        tell(new Forcing(job.request(), ladder.failed()));
+        LOG.warn("{} of {}; stopping it by force", escalation.failed(), stop.resource());
+        tell(new Forcing(job.request(), escalation.failed()));
       }
       AgentCall call = stop.asking(next.get()).from(stop.clock().now());
       last = Invocation.call(agent, call, () -> true).orElseThrow();
-      next = ladder.next(last.result(), last.hanging().isPresent());
+      next = escalation.next(last.result(), last.hanging().isPresent());
     }
     return last.hanging();
   }
@@ -310,7 +315,7 @@ public final class Executor implements AutoCloseable {
     take(new ExecutorEvent.Ended(job, end));
   }
 
-  private void release(Job job, Optional<Errand> hanging) {
+  private void release(Job job, Optional<AgentThread> hanging) {
     take(new ExecutorEvent.Released(job, hanging.map(t -> job.request().action().operation())));
     if (hanging.isPresent()) {
       LOG.error("The agent hangs in {}; nothing runs beside it", job.request());
@@ -318,7 +323,7 @@ public final class Executor implements AutoCloseable {
     }
   }
 
-  private void awaitEnd(Job job, Errand stuck) {
+  private void awaitEnd(Job job, AgentThread stuck) {
     try {
       stuck.join();
       take(new ExecutorEvent.HangingEnded(job.request().resource()));

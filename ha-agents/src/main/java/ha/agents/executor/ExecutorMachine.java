@@ -47,11 +47,11 @@ import java.util.TreeMap;
  */
 public final class ExecutorMachine {
   private final ResourceTurns turns;
-  private final Agenda agenda = new Agenda();
+  private final DueTimes dueTimes = new DueTimes();
   private final Map<ResourceId, ResourceLane> lanes = new TreeMap<>();
 
   /** Lanes that the present step concerns. No other is looked at, however many there are. */
-  private final Map<ResourceId, ResourceLane> stirred = new TreeMap<>();
+  private final Map<ResourceId, ResourceLane> touched = new TreeMap<>();
 
   private final List<ExecutorEffect> effects = new ArrayList<>();
   private Term newestTerm = Term.NONE;
@@ -105,13 +105,13 @@ public final class ExecutorMachine {
           lane(resource).closestMonitor().ifPresent(m -> lookSoon(lane(resource), m));
       case ExecutorEvent.Woken ignored -> {}
     }
-    agenda.due(now).forEach(this::lane);
-    stirred.values().forEach(this::giveUpWaiting);
-    stirred.values().forEach(this::repeat);
-    stirred.values().forEach(turns::changed);
+    dueTimes.due(now).forEach(this::lane);
+    touched.values().forEach(this::giveUpWaiting);
+    touched.values().forEach(this::repeat);
+    touched.values().forEach(turns::changed);
     dispatch();
-    stirred.values().forEach(this::putAway);
-    stirred.clear();
+    touched.values().forEach(this::putAway);
+    touched.clear();
     wake();
     return List.copyOf(effects);
   }
@@ -119,7 +119,7 @@ public final class ExecutorMachine {
   /** To be changed in this step. */
   private ResourceLane lane(ResourceId resource) {
     ResourceLane lane = lanes.computeIfAbsent(resource, ResourceLane::new);
-    stirred.put(resource, lane);
+    touched.put(resource, lane);
     return lane;
   }
 
@@ -159,7 +159,7 @@ public final class ExecutorMachine {
 
   /** Recurring operations that have run before go on: they only look. */
   private void cancelQueued(String reason) {
-    stirred.putAll(lanes);
+    touched.putAll(lanes);
     for (ResourceLane lane : lanes.values()) {
       for (Job job : List.copyOf(lane.queue)) {
         if (!job.repeat()) {
@@ -268,14 +268,14 @@ public final class ExecutorMachine {
   }
 
   private void putAway(ResourceLane lane) {
-    agenda.set(lane.resource, lane.nextMomentAfter(now));
+    dueTimes.set(lane.resource, lane.nextMomentAfter(now));
     if (lane.unused()) {
       lanes.remove(lane.resource);
     }
   }
 
   private void wake() {
-    Optional<MonoTime> next = agenda.soonest();
+    Optional<MonoTime> next = dueTimes.soonest();
     if (next.isPresent() && !next.equals(alarm.filter(now::before))) {
       effects.add(new ExecutorEffect.WakeAt(next.get()));
       alarm = next;

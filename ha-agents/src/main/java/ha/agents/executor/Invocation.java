@@ -32,7 +32,7 @@ final class Invocation {
    *
    * @param hanging the thread of an agent that did not even heed its interruption
    */
-  record Ended(AgentResult result, Optional<Errand> hanging) {}
+  record Ended(AgentResult result, Optional<AgentThread> hanging) {}
 
   /**
    * Calls the agent, if {@code gate} lets it: asked on the agent's own thread, with nothing between
@@ -43,8 +43,8 @@ final class Invocation {
   static Optional<Ended> call(ResourceAgent agent, AgentCall call, BooleanSupplier gate)
       throws InterruptedException {
     AtomicReference<Optional<AgentResult>> answer = new AtomicReference<>(Optional.empty());
-    Errand worker =
-        Errand.begin(
+    AgentThread worker =
+        AgentThread.begin(
             call.operation().wireName() + " " + call.resource(),
             () -> answer.set(perform(agent, call, gate)));
     if (worker.join(call.remaining().plus(GRACE))) {
@@ -123,8 +123,8 @@ final class Invocation {
     };
   }
 
-  private static String where(Errand errand) {
-    return errand.stack().stream()
+  private static String where(AgentThread worker) {
+    return worker.stack().stream()
         .filter(f -> f.getClassName().startsWith("ha.") || !f.getClassName().startsWith("java."))
         .findFirst()
         .map(f -> "in " + f.getClassName() + "." + f.getMethodName() + ":" + f.getLineNumber())

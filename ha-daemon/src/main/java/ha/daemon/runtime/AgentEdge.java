@@ -48,8 +48,8 @@ final class AgentEdge implements AutoCloseable {
 
   private final AgentCatalog catalog;
   private final StartForecast goodStarts;
-  private final TakenOver takenOver;
-  private final StartedWith startedWith;
+  private final ReloadableParameters reloadable;
+  private final StartParameters startParameters;
   private final Consumer<CoreEvent> loop;
 
   /**
@@ -77,8 +77,9 @@ final class AgentEdge implements AutoCloseable {
             .orElseGet(() -> Agents.discover(settings));
     catalog = AgentsCatalog.withoutScripts(agents);
     goodStarts = new StartForecast(agents);
-    takenOver = new TakenOver(agents);
-    startedWith = new StartedWith(config.runDirectory().resolve("agents").resolve("started-with"));
+    reloadable = new ReloadableParameters(agents);
+    startParameters =
+        new StartParameters(config.runDirectory().resolve("agents").resolve("started-with"));
     executor =
         new Executor(
             new ExecutorSettings(
@@ -88,7 +89,7 @@ final class AgentEdge implements AutoCloseable {
                 config.directory(),
                 ExecutorSettings.USUAL_LIMIT,
                 order -> order.withoutLeader() || core.permits(order.term()),
-                startedWith::parametersOf,
+                startParameters::parametersOf,
                 this::told));
   }
 
@@ -115,7 +116,7 @@ final class AgentEdge implements AutoCloseable {
   void run(OperationRequest request) {
     orders.execute(() -> {
       if (!request.action().key().recurs()) {
-        Thread.startVirtualThread(() -> takenOver.ask(request.action().agent()));
+        Thread.startVirtualThread(() -> reloadable.ask(request.action().agent()));
       }
       executor.run(request);
     });
@@ -144,11 +145,11 @@ final class AgentEdge implements AutoCloseable {
     PlannedAction.Operation action = end.request().action();
     Optional.of(end.remark())
         .filter(remark -> !remark.isEmpty())
-        .or(() -> LastWords.of(end.result(), end.output()))
+        .or(() -> FailureOutput.of(end.result(), end.output()))
         .map(text -> new OperationRemark.Unusual(action.resource(), action.operation(), text))
         .ifPresent(remark -> loop.accept(new CoreEvent.OperationRemarked(remark)));
-    startedWith.ended(action, end.result());
-    return takenOver.noted(action, end.record());
+    startParameters.ended(action, end.result());
+    return reloadable.noted(action, end.record());
   }
 
   void cancelQueued() {

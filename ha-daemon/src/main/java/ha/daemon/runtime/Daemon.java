@@ -10,6 +10,7 @@ import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
 import ha.daemon.controller.WatchdogReport;
 import ha.daemon.core.NodeCore;
+import ha.daemon.door.Doors;
 import ha.daemon.secret.OwnKeys;
 import ha.daemon.secret.SecretCalls;
 import ha.daemon.selffence.FenceDisks;
@@ -61,7 +62,7 @@ public final class Daemon implements AutoCloseable {
   private final FactsEdge facts;
   private final AlertEdge alerts;
   private final DiskEdge disk;
-  private final Workers workers;
+  private final LaneThreads lanes;
   private final KeysEdge nodeKeys;
   private final MessageEdge messages;
   private final Doors doors;
@@ -106,7 +107,7 @@ public final class Daemon implements AutoCloseable {
             this::loopIsAlive,
             this::carryOut);
     disk = new DiskEdge(store, loop::post, this::failed);
-    workers = new Workers(loop::post, this::failed);
+    lanes = new LaneThreads(loop::post, this::failed);
     agents = new AgentEdge(config, loop, this::failed);
     fences = new FenceEdge(config.directory(), config.node(), store.incarnation(), loop::post);
     OwnKeys keys = OwnKeys.read(config, this::rekey);
@@ -337,7 +338,7 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.ForwardCall e -> messages.send(e);
       case CoreEffect.ForwardAnswer e -> messages.send(e);
       case CoreEffect.Answer e -> loop.answer(e);
-      case CoreEffect.Elsewhere e -> workers.work(e);
+      case CoreEffect.Elsewhere e -> lanes.work(e);
       case CoreEffect.OfAgreement(AgreementEffect.Persist e) -> disk.persist(e);
       case CoreEffect.TermBegan e -> {
         agents.order(executor -> executor.termBegan(e.term()));
@@ -351,7 +352,9 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.Fence e -> fences.fence(e);
       case CoreEffect.CancelFence e -> fences.cancel(e);
       case CoreEffect.BreakOffFence e -> fences.breakOff(e);
-      case CoreEffect.GatherFacts e when Doors.takes(e.call()) -> doors.answer(e, loop::post);
+      case CoreEffect.GatherFacts e when Doors.takes(e.call()) ->
+          doors.answer(
+              e.call(), reply -> loop.post(new CoreEvent.FactsGathered(e.number(), reply)));
       case CoreEffect.ToTell e -> alerts.tell(e);
       case CoreEffect.OfFacts e -> facts.find(e);
       case CoreEffect.CheckFencing e -> fences.rounds().now(e.node());
@@ -420,7 +423,7 @@ public final class Daemon implements AutoCloseable {
         List.of(
             () -> metrics.ifPresent(MetricServer::close),
             doors::close,
-            workers::close,
+            lanes::close,
             quartz::close,
             fences::close,
             agents::close,

@@ -59,7 +59,7 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(10);
 
   private final Alarm alarm = new Alarm("fence-check");
-  private final FenceRounds rounds;
+  private final FenceCheckRounds rounds;
   private final Fencer fencer;
   private final Path directory;
   private final NodeName self;
@@ -124,7 +124,7 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
     this.self = self;
     this.first = first;
     this.loop = loop;
-    this.rounds = new FenceRounds(self, alarm::set, this::check, InstantSource.system(), loop);
+    this.rounds = new FenceCheckRounds(self, alarm::set, this::check, InstantSource.system(), loop);
     this.fencer = new Fencer(FencerSettings.DEFAULT, rounds::attempted);
   }
 
@@ -152,7 +152,7 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
         .map(CoreEffect.Watched::resetWithin);
   }
 
-  FenceRounds rounds() {
+  FenceCheckRounds rounds() {
     return rounds;
   }
 

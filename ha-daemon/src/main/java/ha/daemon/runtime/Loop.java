@@ -68,7 +68,7 @@ final class Loop {
 
   private final Map<Long, CompletableFuture<ApiReply>> calls = new ConcurrentHashMap<>();
   private final AtomicInteger waitingBeats = new AtomicInteger();
-  private final Pace pace = new Pace();
+  private final LoopLateness lateness = new LoopLateness();
   private final AtomicLong callNumbers = new AtomicLong();
   private volatile Duration tick;
   private volatile long leaseUntilNanos;
@@ -185,7 +185,7 @@ final class Loop {
         take(core, event);
       }
       if (!now().before(nextTick)) {
-        pace.ticked(due.nanos(), nanos.getAsLong(), tick).ifPresent(LOG::warn);
+        lateness.ticked(due.nanos(), nanos.getAsLong(), tick).ifPresent(LOG::warn);
         nextTick = now().plus(tick);
         drain(core);
         step(core, new CoreEvent.Tick(), now());
@@ -235,7 +235,7 @@ final class Loop {
     mayAct = core.mayAct(now);
     term = core.controller().term();
     effects.forEach(edges);
-    pace.stepped(event, began, nanos.getAsLong());
+    lateness.stepped(event, began, nanos.getAsLong());
   }
 
   private MonoTime now() {

@@ -56,7 +56,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
   private final KeysEdge keys;
   private final Links links;
   private final CountDownLatch open = new CountDownLatch(1);
-  private final ReadFirst definitions;
+  private final ReadAhead definitions;
 
   /** What is said may be long, and is written down here, in its order. */
   private final WorkThread sender;
@@ -86,7 +86,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
     this.keys = keys;
     this.loop = loop;
     this.duplicate = duplicate;
-    this.definitions = new ReadFirst(loop);
+    this.definitions = new ReadAhead(loop);
     this.links = Links.open(config, RealTimePriority.threads("links"), this);
     keys.opened(links);
     open.countDown();
@@ -120,7 +120,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
 
   void send(CoreEffect.ForwardCall effect) {
     DaemonMessage frame =
-        new DaemonMessage.Call(effect.number(), effect.call(), List.of(Packing.GZIP));
+        new DaemonMessage.Call(effect.number(), effect.call(), List.of(Gzip.GZIP));
     sender.execute(() -> links.sendBetween(effect.to(), Json.bytes(frame)));
   }
 
@@ -128,7 +128,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
     DaemonMessage frame = new DaemonMessage.Reply(effect.number(), effect.reply());
     sender.execute(() -> {
       byte[] json = Json.bytes(frame);
-      links.sendBetween(effect.to(), unpacking.contains(effect.to()) ? Packing.pack(json) : json);
+      links.sendBetween(effect.to(), unpacking.contains(effect.to()) ? Gzip.pack(json) : json);
     });
   }
 
@@ -211,7 +211,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
         note(readingCompact, from, beat.build().map(Build::knows).orElse(0) >= Build.COMPACT_BEATS);
       }
       if (frame instanceof DaemonMessage.Call call) {
-        note(unpacking, from, call.accepts().contains(Packing.GZIP));
+        note(unpacking, from, call.accepts().contains(Gzip.GZIP));
       }
       if (frame instanceof DaemonMessage.Keys(KnownKeys known)) {
         keys.keys().told(from, known);
@@ -239,7 +239,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
   static DaemonMessage read(byte[] payload) {
     return CompactBeat.is(payload)
         ? CompactBeat.read(payload)
-        : ApiJson.read(Packing.unpack(payload), DaemonMessage.class);
+        : ApiJson.read(Gzip.unpack(payload), DaemonMessage.class);
   }
 
   /** What the core hears when another node has sent this. */

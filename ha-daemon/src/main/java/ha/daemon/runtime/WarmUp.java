@@ -247,7 +247,7 @@ final class WarmUp {
       }
       case CoreEffect.Fence e -> {
         fenced = true;
-        PractisedFence.of(e, mono)
+        WarmUpFence.of(e, mono)
             .forEach(heard -> later(name, new CoreEvent.FenceProgressed(e.request(), heard)));
       }
       case CoreEffect ignored -> {}

@@ -13,7 +13,7 @@ import ha.daemon.call.ApiEffect;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.Controller.LeaderView;
 import ha.daemon.controller.NodeReport;
-import ha.daemon.runtime.ApiServer;
+import ha.daemon.door.ApiServer;
 import ha.membership.agreement.Build;
 import ha.model.Incarnation;
 import ha.model.MonoTime;

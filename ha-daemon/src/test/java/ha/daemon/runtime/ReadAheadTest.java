@@ -23,7 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-final class ReadFirstTest {
+final class ReadAheadTest {
   private static final NodeName BOB = new NodeName("bob");
   private static final Term TERM = new Term(1);
 
@@ -66,8 +66,8 @@ final class ReadFirstTest {
     CoreEvent after = said(BOB, new PeerMessage.Appended(TERM, 1));
     CoreEvent answer = new CoreEvent.CallAnswered(BOB, 1, ApiReply.ok(new Here(BOB)));
     CountDownLatch answered = new CountDownLatch(1);
-    try (ReadFirst first =
-        new ReadFirst(event -> {
+    try (ReadAhead first =
+        new ReadAhead(event -> {
           if (event.equals(applied)) {
             assertThat(Definers.isPrepared(yaml)).isTrue();
             awaitAnswer(answered);
@@ -90,7 +90,7 @@ final class ReadFirstTest {
 
   @Test
   void definitionsThatCannotBeReadHoldNobodyUpForEver() {
-    try (ReadFirst first = new ReadFirst(heard::add)) {
+    try (ReadAhead first = new ReadAhead(heard::add)) {
       first.take(BOB, applied("no: [definitions"));
 
       await().atMost(Duration.ofMinutes(1)).until(() -> heard.size() == 1);

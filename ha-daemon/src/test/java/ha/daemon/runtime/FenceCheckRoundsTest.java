@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** When the devices of the other nodes are asked. */
-class FenceRoundsTest {
+class FenceCheckRoundsTest {
   private static final String YAML =
       """
       cluster: {name: test}
@@ -57,8 +57,9 @@ class FenceRoundsTest {
   private final List<NodeName> asked = new ArrayList<>();
   private final List<CoreEvent> told = new ArrayList<>();
   private Runnable meanwhile = () -> {};
-  private final FenceRounds rounds =
-      new FenceRounds(new NodeName("alice"), clock, this::check, () -> Instant.EPOCH, told::add);
+  private final FenceCheckRounds rounds =
+      new FenceCheckRounds(
+          new NodeName("alice"), clock, this::check, () -> Instant.EPOCH, told::add);
 
   private Optional<NodeCheck> check(NodeName node) {
     asked.add(node);
@@ -107,8 +108,8 @@ class FenceRoundsTest {
   @Test
   void amongManyNodesAFailureIsToldAtOnceAndTheRestAtTheEnd() {
     List<Integer> toldBefore = new ArrayList<>();
-    FenceRounds many =
-        new FenceRounds(
+    FenceCheckRounds many =
+        new FenceCheckRounds(
             new NodeName("alice"),
             clock,
             node -> {

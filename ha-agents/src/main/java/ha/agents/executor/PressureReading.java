@@ -11,13 +11,13 @@ import java.time.Duration;
  *
  * @param read when {@code before} was
  */
-record Pressed(Pressure before, MonoTime read) {
+record PressureReading(Pressure before, MonoTime read) {
   /** Reading it costs more than a built-in monitor, so those that begin together share it. */
   private static final Duration FRESH = Duration.ofMillis(250);
 
   /** For an operation that begins now. */
-  Pressed at(MonoTime now) {
-    return now.since(read).compareTo(FRESH) < 0 ? this : new Pressed(Pressure.now(), now);
+  PressureReading at(MonoTime now) {
+    return now.since(read).compareTo(FRESH) < 0 ? this : new PressureReading(Pressure.now(), now);
   }
 
   /** A timeout with what the machine was short of since; any other result as it is. */

@@ -12,14 +12,14 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 
 /** Works out for the core what would keep it from beating; a thread for each lane. */
-final class Workers implements AutoCloseable {
+final class LaneThreads implements AutoCloseable {
   private final Consumer<CoreEvent> loop;
   private final Map<Lane, WorkThread> threads = new EnumMap<>(Lane.class);
 
   /**
    * @param fatal told of what must not happen
    */
-  Workers(Consumer<CoreEvent> loop, Consumer<Throwable> fatal) {
+  LaneThreads(Consumer<CoreEvent> loop, Consumer<Throwable> fatal) {
     this.loop = loop;
     for (Lane lane : Lane.values()) {
       String name = "work-" + lane.name().toLowerCase(Locale.ROOT);

@@ -19,11 +19,11 @@ import java.util.concurrent.ConcurrentHashMap;
  * Which parameters a resource can take over while it runs. That is noted with each result, so that
  * whoever leads when the definitions change knows whether a reload is enough.
  */
-final class TakenOver {
+final class ReloadableParameters {
   private final Agents agents;
   private final Map<AgentRef, AgentMetadata> known = new ConcurrentHashMap<>();
 
-  TakenOver(Agents agents) {
+  ReloadableParameters(Agents agents) {
     this.agents = agents;
   }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /** When time alone gives each resource something to do next. */
-final class Agenda {
+final class DueTimes {
   private final Map<ResourceId, Due> byResource = new HashMap<>();
   private final TreeSet<Due> inOrder =
       new TreeSet<>(Comparator.comparing(Due::moment).thenComparing(Due::resource));

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With the real agents' metadata and the real engine: what a changed parameter leads to. */
-final class TakenOverTest {
+final class ReloadableParametersTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -53,15 +53,16 @@ final class TakenOverTest {
         Scheduler.decide(
             new YamlReader().read("test.yaml", yaml).definitions().orElseThrow(), snapshot, AT);
     List<String> operations = new ArrayList<>();
-    TakenOver takenOver = new TakenOver(Agents.discover(AgentSettings.of(directory, directory)));
-    takenOver.ask(AgentRef.builtIn("ping"));
+    ReloadableParameters reloadable =
+        new ReloadableParameters(Agents.discover(AgentSettings.of(directory, directory)));
+    reloadable.ask(AgentRef.builtIn("ping"));
     plan.actions().stream()
         .filter(PlannedAction.Operation.class::isInstance)
         .map(PlannedAction.Operation.class::cast)
         .sorted(Comparator.comparing(op -> !op.operation().equals("monitor"))) // looks go first
         .forEach(op -> {
           operations.add(op.operation());
-          history.add(takenOver.noted(op, done(op)).numbered(history.size() + 1));
+          history.add(reloadable.noted(op, done(op)).numbered(history.size() + 1));
         });
     return operations;
   }

@@ -11,7 +11,7 @@ import java.util.zip.GZIPOutputStream;
  * Long answers in few bytes. The status of 5000 resources has 1.3 MB, which took the links up to
  * 2.7 s while much else was said; packed it is a small part of that.
  */
-final class Packing {
+final class Gzip {
   /** What a node says that reads packed answers. */
   static final String GZIP = "gzip";
 
@@ -21,7 +21,7 @@ final class Packing {
   /** Of every gzip file (RFC 1952), and of no JSON. */
   private static final byte FIRST = 0x1f;
 
-  private Packing() {}
+  private Gzip() {}
 
   static byte[] pack(byte[] json) {
     if (json.length < WORTH_IT) {

@@ -1,4 +1,4 @@
-package ha.daemon.runtime;
+package ha.daemon.door;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static org.assertj.core.api.Assertions.assertThat;

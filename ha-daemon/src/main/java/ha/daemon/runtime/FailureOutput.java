@@ -9,11 +9,11 @@ import java.util.Optional;
  * What the program of an operation wrote before the operation failed, for history: its last lines,
  * without the values of parameters that are called like secrets.
  */
-final class LastWords {
+final class FailureOutput {
   private static final int LINES = 10;
   private static final int LONGEST_LINE = 300;
 
-  private LastWords() {}
+  private FailureOutput() {}
 
   /** Empty if it did not fail, or if its reason says it all. */
   static Optional<String> of(AgentResult result, String output) {

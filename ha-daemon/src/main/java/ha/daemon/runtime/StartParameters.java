@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * though it may be defined otherwise by then, or not at all: its old address would stay where it
  * is. Outlives the daemon, as what runs does, but not a reboot.
  */
-final class StartedWith {
-  private static final Logger LOG = LoggerFactory.getLogger(StartedWith.class);
+final class StartParameters {
+  private static final Logger LOG = LoggerFactory.getLogger(StartParameters.class);
 
   private final ResourceNotes remembered;
 
@@ -33,7 +33,7 @@ final class StartedWith {
   private record Started(
       AgentRef agent, SortedMap<String, String> common, SortedMap<String, String> own) {}
 
-  StartedWith(Path directory) {
+  StartParameters(Path directory) {
     this.remembered = new ResourceNotes(directory);
     // The first of its kind takes Jackson long, and on a node in reserve a takeover waits for it.
     var _ = Json.text(new Started(AgentRef.parse("dummy"), new TreeMap<>(), new TreeMap<>()));

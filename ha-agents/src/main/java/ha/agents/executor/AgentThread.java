@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * system that waits for a lost node), and with it one of the few carriers that all virtual threads
  * share. Nor a new one, which costs more than a built-in monitor. Thread-safe.
  */
-final class Errand {
+final class AgentThread {
   private static final String IDLE = "agent";
   private static final ExecutorService THREADS =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name(IDLE).factory());
@@ -22,23 +22,23 @@ final class Errand {
   private @Nullable Thread thread;
   private boolean interrupted;
 
-  private Errand() {}
+  private AgentThread() {}
 
   /** Begins it; its thread has that name meanwhile. */
-  static Errand begin(String name, Runnable work) {
-    Errand errand = new Errand();
+  static AgentThread begin(String name, Runnable work) {
+    AgentThread worker = new AgentThread();
     THREADS.execute(() -> {
       Thread.currentThread().setName(name);
-      errand.runsOn(Thread.currentThread());
+      worker.runsOn(Thread.currentThread());
       try {
         work.run();
       } finally {
-        errand.runsOn(null);
+        worker.runsOn(null);
         Thread.currentThread().setName(IDLE);
-        errand.ended.countDown();
+        worker.ended.countDown();
       }
     });
-    return errand;
+    return worker;
   }
 
   private synchronized void runsOn(@Nullable Thread present) {

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  * which takes the longer the more they hold. What the same node says meanwhile waits, so that its
  * order stays. Thread-safe.
  */
-final class ReadFirst implements AutoCloseable {
+final class ReadAhead implements AutoCloseable {
   /** Characters of what a node has to say of itself; with few resources it is read in no time. */
   private static final int LONG_REPORT = 1 << 16;
 
@@ -35,7 +35,7 @@ final class ReadFirst implements AutoCloseable {
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().daemon().name("read-definitions").factory());
 
-  ReadFirst(Consumer<CoreEvent> loop) {
+  ReadAhead(Consumer<CoreEvent> loop) {
     this.loop = loop;
   }
 
@@ -83,7 +83,7 @@ final class ReadFirst implements AutoCloseable {
             : null;
     return switch (message) {
       case PeerMessage.Append m -> entries(m.entries());
-      case PeerMessage.Fetched m -> m.snapshot().map(ReadFirst::of).or(() -> entries(m.entries()));
+      case PeerMessage.Fetched m -> m.snapshot().map(ReadAhead::of).or(() -> entries(m.entries()));
       case PeerMessage.Promise m when m.report().text().length() > LONG_REPORT ->
           Optional.of(() -> NodeReport.of(m.report()));
       case PeerMessage.Install m -> Optional.of(of(m.snapshot()));

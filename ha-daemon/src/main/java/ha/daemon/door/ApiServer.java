@@ -1,11 +1,9 @@
-package ha.daemon.runtime;
+package ha.daemon.door;
 
 import ha.api.ApiSocket;
 import ha.api.ExitReasonFile;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
-import ha.daemon.door.ApiDoor;
-import ha.daemon.door.Callers;
 import ha.fencing.watchdog.RealTimePriority;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -88,9 +86,18 @@ public final class ApiServer implements AutoCloseable {
     connector.setUnixDomainPath(socket);
     connector.setIdleTimeout(ApiDoor.PATIENCE.multipliedBy(2).toMillis());
     server.addConnector(connector);
+    ApiDoor door = new ApiDoor(loop, patience, threads);
+    Callers callers = new Callers();
+    Handler handler =
+        new Handler.Abstract.NonBlocking() {
+          @Override
+          public boolean handle(Request request, Response response, Callback callback) {
+            door.take(request, callers.of(request, node), response, callback);
+            return true;
+          }
+        };
     // Who waits when the daemon ends is told so.
-    server.setHandler(
-        new GracefulHandler(new SocketDoor(node, new ApiDoor(loop, patience, threads))));
+    server.setHandler(new GracefulHandler(handler));
     server.setStopTimeout(STOPPING.toMillis());
     try {
       server.start();
@@ -138,24 +145,6 @@ public final class ApiServer implements AutoCloseable {
       Files.deleteIfExists(socket);
     } catch (Exception e) {
       LOG.debug("closing the API", e);
-    }
-  }
-
-  /** Takes requests in. */
-  private static final class SocketDoor extends Handler.Abstract.NonBlocking {
-    private final String node;
-    private final ApiDoor door;
-    private final Callers callers = new Callers();
-
-    SocketDoor(String node, ApiDoor door) {
-      this.node = node;
-      this.door = door;
-    }
-
-    @Override
-    public boolean handle(Request request, Response response, Callback callback) {
-      door.take(request, callers.of(request, node), response, callback);
-      return true;
     }
   }
 }

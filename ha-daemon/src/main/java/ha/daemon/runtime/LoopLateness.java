@@ -8,7 +8,7 @@ import java.util.Optional;
  * Notices when the loop does not come round in time: a node that is late is not heard, and what the
  * others make of that is worth an explanation in its own log. One thread.
  */
-final class Pace {
+final class LoopLateness {
   /** So that a machine without a processor to spare does not write about it all the time. */
   private static final Duration BETWEEN_REMARKS = Duration.ofSeconds(10);
 

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * Asks the devices of all other nodes, round after round, whether they would fence. Members begin
  * one after the other, for some devices let only one user in at a time. Thread-safe.
  */
-final class FenceRounds {
-  private static final Logger LOG = LoggerFactory.getLogger(FenceRounds.class);
+final class FenceCheckRounds {
+  private static final Logger LOG = LoggerFactory.getLogger(FenceCheckRounds.class);
   private static final Duration FIRST = Duration.ofSeconds(3);
   private static final Duration APART = Duration.ofSeconds(2);
   private static final Duration AGAIN = Duration.ofHours(1);
@@ -62,7 +62,7 @@ final class FenceRounds {
    * @param alarm runs a task after a delay, instead of the one that it was given before
    * @param check asks all devices of a node; empty if it has none that can be used
    */
-  FenceRounds(
+  FenceCheckRounds(
       NodeName self,
       BiConsumer<Duration, Runnable> alarm,
       Function<NodeName, Optional<NodeCheck>> check,

@@ -18,14 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Has agents watch what is active, and passes on what they notice. Thread-safe. */
-final class Watching {
-  private static final Logger LOG = LoggerFactory.getLogger(Watching.class);
+final class ResourceWatches {
+  private static final Logger LOG = LoggerFactory.getLogger(ResourceWatches.class);
 
   private final Consumer<ExecutorEvent> noticed;
   private final Map<ResourceId, Watch> watches = new TreeMap<>();
   private boolean closed;
 
-  Watching(Consumer<ExecutorEvent> noticed) {
+  ResourceWatches(Consumer<ExecutorEvent> noticed) {
     this.noticed = noticed;
   }
 
@@ -43,11 +43,11 @@ final class Watching {
         return;
       }
     }
-    Taken taken = new Taken(resource, call.agent());
+    ResourceObserver observer = new ResourceObserver(resource, call.agent());
     try {
-      Watch begun = agent.watch(call, taken);
+      Watch begun = agent.watch(call, observer);
       synchronized (this) {
-        if (!taken.over) {
+        if (!observer.over) {
           watches.put(resource, begun);
         }
       }
@@ -84,19 +84,19 @@ final class Watching {
   }
 
   /** Takes what one agent notices of one resource. */
-  private final class Taken implements Observer {
+  private final class ResourceObserver implements Observer {
     private final ResourceId resource;
     private final AgentRef agent;
     private boolean over;
 
-    Taken(ResourceId resource, AgentRef agent) {
+    ResourceObserver(ResourceId resource, AgentRef agent) {
       this.resource = resource;
       this.agent = agent;
     }
 
     @Override
     public void ended(AgentResult result) {
-      synchronized (Watching.this) {
+      synchronized (ResourceWatches.this) {
         over = true;
         watches.remove(resource);
       }
@@ -106,7 +106,7 @@ final class Watching {
     @Override
     public void changed() {
       boolean counts;
-      synchronized (Watching.this) {
+      synchronized (ResourceWatches.this) {
         counts = !over && !closed;
       }
       if (counts) {

@@ -24,7 +24,7 @@ import java.util.Optional;
  * begun meanwhile. Whoever leads by now knows that the stop is under way and waits for its end, and
  * nothing else is done to the resource here before that.
  */
-final class StopLadder {
+final class StopEscalation {
   private final boolean force;
   private final boolean provesStopped;
   private Operation asked = Operation.STOP;
@@ -36,7 +36,7 @@ final class StopLadder {
    * @param force whether a stop that failed is tried once more, by force
    * @param provesStopped whether the agent's monitor does
    */
-  StopLadder(boolean force, boolean provesStopped) {
+  StopEscalation(boolean force, boolean provesStopped) {
     this.force = force;
     this.provesStopped = provesStopped;
   }

@@ -30,14 +30,14 @@ import java.util.function.BooleanSupplier;
  * The device of the {@link WarmUp}, which switches nothing, under the real rules of a fence: most
  * fences are the first of their daemon, and a service waits for each.
  */
-final class PractisedFence implements FenceDevice {
+final class WarmUpFence implements FenceDevice {
   private static final Duration TIME = Duration.ofSeconds(10);
 
-  private PractisedFence() {}
+  private WarmUpFence() {}
 
   /** All that the core hears of that order. */
   static List<FenceProgress> of(CoreEffect.Fence order, MonoTime now) {
-    PractisedFence device = new PractisedFence();
+    WarmUpFence device = new WarmUpFence();
     FenceRequest request =
         new FenceRequest(
             order.node(),

@@ -1,17 +1,10 @@
-package ha.daemon.runtime;
+package ha.daemon.door;
 
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.daemon.api.Rights;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
-import ha.daemon.controller.CoreEffect;
-import ha.daemon.controller.CoreEvent;
-import ha.daemon.door.ApiDoor;
-import ha.daemon.door.Audit;
-import ha.daemon.door.Callers;
-import ha.daemon.door.DoorBackend;
-import ha.daemon.door.WebConsole;
 import ha.model.definition.Definitions;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
@@ -25,7 +18,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The ways by which people reach a daemon, and the audit of what they do there. Thread-safe. */
-final class Doors implements AutoCloseable {
+public final class Doors implements AutoCloseable {
   private static final List<Endpoint<?, ?>> OWN =
       List.of(Endpoints.AUDIT, Endpoints.CONSOLE, Endpoints.CLOSE_CONSOLE);
 
@@ -42,7 +35,8 @@ final class Doors implements AutoCloseable {
    *
    * @param loop answers a call
    */
-  Doors(NodeConfig config, Definitions first, Function<ApiCall, CompletableFuture<ApiReply>> loop)
+  public Doors(
+      NodeConfig config, Definitions first, Function<ApiCall, CompletableFuture<ApiReply>> loop)
       throws IOException {
     this.config = config;
     this.definitions = first;
@@ -62,31 +56,27 @@ final class Doors implements AutoCloseable {
   }
 
   /** These are in force from now on; waits for nothing. */
-  void know(Definitions next) {
+  public void know(Definitions next) {
     definitions = next;
   }
 
   /** Lets users who are not root to the socket if any of them may have a role. */
-  void admit() throws IOException {
+  public void admit() throws IOException {
     socket.admit(!definitions.access().isEmpty());
   }
 
   /** Whether a call is about the doors themselves. */
-  static boolean takes(ApiCall call) {
+  public static boolean takes(ApiCall call) {
     return call.endpoint().filter(OWN::contains).isPresent();
   }
 
   /** Answers such a call, which the core has allowed; waits for nothing. */
-  void answer(CoreEffect.GatherFacts wanted, Consumer<CoreEvent> core) {
-    ApiCall call = wanted.call();
+  public void answer(ApiCall call, Consumer<ApiReply> core) {
     CompletableFuture<ApiReply> answer =
         call.isTo(Endpoints.AUDIT)
             ? backend.audit().answer(call)
             : CompletableFuture.supplyAsync(this::console).thenCompose(c -> c.answer(call));
-    var _ =
-        answer
-            .exceptionally(ApiDoor::failed)
-            .thenAccept(reply -> core.accept(new CoreEvent.FactsGathered(wanted.number(), reply)));
+    var _ = answer.exceptionally(ApiDoor::failed).thenAccept(core);
   }
 
   private synchronized WebConsole console() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What was started with some parameters is stopped with them. */
-final class StartedWithTest {
+final class StartParametersTest {
   private static final ResourceId ADDRESS = new ResourceId("address");
   private static final Map<String, String> OLD = Map.of("ip", "10.0.0.1");
   private static final Map<String, String> NEW = Map.of("ip", "10.0.0.2");
@@ -51,11 +51,11 @@ final class StartedWithTest {
 
   /** A daemon of its own each time: what runs outlives it. */
   private SortedMap<String, String> given(String operation, Map<String, String> parameters) {
-    return new StartedWith(directory).parametersOf(action(operation, parameters, Map.of()));
+    return new StartParameters(directory).parametersOf(action(operation, parameters, Map.of()));
   }
 
   private void ended(String operation, Map<String, String> parameters, AgentResult result) {
-    new StartedWith(directory).ended(action(operation, parameters, Map.of()), result);
+    new StartParameters(directory).ended(action(operation, parameters, Map.of()), result);
   }
 
   @Test
@@ -79,17 +79,17 @@ final class StartedWithTest {
 
   @Test
   void whatOnlyOneOperationIsGivenStaysWithIt() {
-    StartedWith startedWith = new StartedWith(directory);
-    startedWith.parametersOf(action("start", OLD, Map.of("trace", "start")));
-    assertThat(startedWith.parametersOf(action("stop", NEW, Map.of("mode", "fast"))))
+    StartParameters startParameters = new StartParameters(directory);
+    startParameters.parametersOf(action("start", OLD, Map.of("trace", "start")));
+    assertThat(startParameters.parametersOf(action("stop", NEW, Map.of("mode", "fast"))))
         .isEqualTo(Map.of("ip", "10.0.0.1", "mode", "fast"));
   }
 
   @Test
   void whatTheStartWasGivenInsteadIsTheStartsAlone() {
     Map<String, String> all = Map.of("ip", "10.0.0.1", "label", "a");
-    StartedWith startedWith = new StartedWith(directory);
-    startedWith.parametersOf(action("start", all, Map.of("label", "b")));
-    assertThat(startedWith.parametersOf(action("stop", all, Map.of()))).isEqualTo(all);
+    StartParameters startParameters = new StartParameters(directory);
+    startParameters.parametersOf(action("start", all, Map.of("label", "b")));
+    assertThat(startParameters.parametersOf(action("stop", all, Map.of()))).isEqualTo(all);
   }
 }
