@@ -16,10 +16,9 @@ class AlarmTest {
 
   @Test
   void onlyTheNewestTaskRuns() throws InterruptedException {
-    // The first one has slept, and is replaced at the last moment.
+    // The first one is due, and cannot begin before it is replaced.
     synchronized (alarm) {
       alarm.set(Duration.ZERO, () -> rung.add("replaced"));
-      Thread.sleep(SHORT);
       alarm.set(SHORT, () -> rung.add("newest"));
     }
 
