@@ -223,6 +223,9 @@
             <!-- javac begins with 8 MB, and collects hundreds of times until it has enough. -->
             <arg>-J-Xms512m</arg>
             <arg>-J-XX:MetaspaceSize=256m</arg>
+            <!-- Of Error Prone's own classes, which each of some thirty compilers loads anew. -->
+            <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
+            <arg>-J-XX:-BytecodeVerificationRemote</arg>
             <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
           </compilerArgs>
           <annotationProcessorPaths>
