@@ -9,6 +9,7 @@ import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OwedPower;
 import ha.model.ledger.Position;
 import ha.model.plan.Plan;
 import java.util.Collections;
@@ -315,7 +316,8 @@ public final class Controller {
         if (e.node().equals(self)) {
           local.recorded(view.record().node(self).incarnation(), e.attribute(), e.value());
         }
-        if (FenceCheckResult.isAttribute(e.attribute())) {
+        if (FenceCheckResult.isAttribute(e.attribute())
+            || e.attribute().equals(OwedPower.ATTRIBUTE)) {
           return; // no decision follows from it
         }
       }

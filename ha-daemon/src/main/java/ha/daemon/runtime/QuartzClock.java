@@ -40,7 +40,7 @@ final class QuartzClock implements AutoCloseable {
       scheduler = new StdSchedulerFactory(settings).getScheduler();
       scheduler.start();
     } catch (SchedulerException e) {
-      throw new Daemon.CannotStart("the schedule of monitors does not start: " + e.getMessage());
+      throw new Daemon.CannotStart("the calendar of rules does not start: " + e.getMessage());
     }
   }
 

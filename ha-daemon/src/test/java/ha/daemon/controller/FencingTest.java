@@ -125,13 +125,17 @@ final class FencingTest {
     alice.plan = Samples.plan(Samples.operation(WEB, "start", ALICE));
     alice.commits = false;
     List<ControllerEffect> off = progress(fence, OFF);
-    progress(fence, new FenceProgress.OnEnded(true, "on"));
+    List<ControllerEffect> on = progress(fence, new FenceProgress.OnEnded(true, "on"));
 
     List<ControllerEffect> recorded =
         alice.committed(Stage.forAgreement(AgreementEvent.Append.class, off).getFirst());
 
     assertThat(Stage.runs(recorded)).hasSize(1);
     assertThat(OwedPower.isOwed(alice.controller().record(), BOB)).isTrue();
+
+    int decisions = alice.decisions;
+    alice.committed(Stage.forAgreement(AgreementEvent.Append.class, on).getFirst());
+    assertThat(alice.decisions).isEqualTo(decisions);
     assertThat(Stage.of(Fence.class, alice.all)).containsExactly(fence);
   }
 

@@ -20,20 +20,23 @@ final class Retiming {
 
   private final AgreementState state;
 
-  /** Who has committed the log up to here has the same detection as this node. */
+  /** Who has committed the log up to here goes by the same times as this node. */
   private long changedAt;
 
-  /** The longest detection that one may have who has not. */
-  private Duration formerMost = Duration.ZERO;
+  /** When one who has not has had its turn, at the latest. */
+  private Duration formerTurnsEnd = Duration.ZERO;
 
   Retiming(AgreementState state) {
     this.state = state;
   }
 
   void take(ClusterSettings settings) {
-    if (!settings.detection().equals(state.settings.detection())) {
+    boolean otherDetection = !settings.detection().equals(state.settings.detection());
+    if (otherDetection || !settings.fenceDelay().equals(state.settings.fenceDelay())) {
       changedAt = state.journal.commit();
-      formerMost = state.settings.range().most();
+      formerTurnsEnd = turnsEnd(state.settings);
+    }
+    if (otherDetection) {
       state.say(
           "Detection is %s from now on, the lease %s."
               .formatted(Durations.text(settings.detection()), Durations.text(settings.lease())));
@@ -79,8 +82,13 @@ final class Retiming {
     if (!behind && !expects) {
       return Duration.ZERO;
     }
-    Duration most = settings.range().most();
-    Duration longest = behind && formerMost.compareTo(most) > 0 ? formerMost : most;
-    return longest.minus(settings.detection()).plus(settings.fenceDelay().multipliedBy(ALL_RANKS));
+    Duration end = turnsEnd(settings);
+    return (behind && formerTurnsEnd.compareTo(end) > 0 ? formerTurnsEnd : end)
+        .minus(settings.detection());
+  }
+
+  /** So long after a cut every rank has had its turn, whatever detection is chosen. */
+  private static Duration turnsEnd(ClusterSettings settings) {
+    return settings.range().most().plus(settings.fenceDelay().multipliedBy(ALL_RANKS));
   }
 }

@@ -8,6 +8,7 @@ import ha.model.detection.Experience;
 import ha.model.ledger.LedgerEntry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -62,7 +63,7 @@ final class RetimingTest {
 
   /** The other has an entry in its log of which it does not know what it will mean. */
   @ParameterizedTest
-  @CsvSource({"1s, 2s", "2s, 1s", "1s, 3s", "3s, 1s"})
+  @CsvSource({"1s 1s, 2s 1s", "2s 1s, 1s 1s", "1s 1s, 3s 1s", "3s 1s, 1s 1s", "1s 4s, 2s 1s"})
   void ofTwoOneSurvivesWhereAPersonWroteIt(String before, String after) {
     World world =
         cutWhenCommitted(
@@ -73,8 +74,10 @@ final class RetimingTest {
     assertThat(world.all()).filteredOn(host -> host.powered).hasSize(1);
   }
 
-  private static ClusterSettings written(String detection) {
-    return ClusterSettings.of(
-        "test", key -> Optional.of(detection).filter(_ -> key.equals("detection")));
+  /** Of a detection and a fence delay. */
+  private static ClusterSettings written(String times) {
+    String[] both = times.split(" ");
+    Map<String, String> keys = Map.of("detection", both[0], "fence-delay", both[1]);
+    return ClusterSettings.of("test", key -> Optional.ofNullable(keys.get(key)));
   }
 }
