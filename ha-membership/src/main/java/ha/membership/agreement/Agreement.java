@@ -156,8 +156,7 @@ public final class Agreement {
       state.say(
           "This process was not run for " + Durations.text(gap) + "; taking nothing for granted.");
       state.role.leave("this process was not run for " + Durations.text(gap));
-      state.peers.forgetAll();
-      state.resumedAt = now;
+      state.listenAnew();
       state.two.slept();
     }
   }
@@ -254,7 +253,6 @@ public final class Agreement {
   }
 
   private void message(NodeName from, Incarnation life, Peers.Peer peer, PeerMessage message) {
-    LeaderTerm leaderTerm = state.leaderTerm;
     switch (message) {
       case PeerMessage.Beat beat -> beat(from, life, peer, beat);
       case PeerMessage.Propose propose -> state.role.proposed(from, life, propose);
@@ -265,39 +263,22 @@ public final class Agreement {
       case PeerMessage.Farewell farewell -> state.departure.farewell(farewell);
       case PeerMessage.Noticed noticed -> state.silences.told(noticed);
       case PeerMessage.Refuse refuse -> {
-        noteTerm(refuse.promised());
-        state.election.refused(from, refuse);
-        if (leaderTerm != null) {
-          leaderTerm.refused(from, refuse);
-        }
+        state.noteTerm(refuse.promised());
+        answered(from, life, refuse);
       }
-      case PeerMessage.Promise promise -> {
-        state.election.promised(from, life, promise);
-        if (leaderTerm != null) {
-          leaderTerm.promised(from, life, promise);
-        }
-      }
-      case PeerMessage.Fetched fetched -> {
-        if (leaderTerm != null) {
-          leaderTerm.fetched(from, fetched);
-        }
-      }
-      case PeerMessage.Appended appended -> {
-        if (leaderTerm != null) {
-          leaderTerm.appended(from, life, appended);
-        }
-      }
-      case PeerMessage.Mismatch mismatch -> {
-        if (leaderTerm != null) {
-          leaderTerm.mismatch(from, life, mismatch);
-        }
-      }
+      case PeerMessage.Promise _,
+          PeerMessage.Fetched _,
+          PeerMessage.Appended _,
+          PeerMessage.Mismatch _ ->
+          answered(from, life, message);
     }
   }
 
-  private void noteTerm(Term seen) {
-    if (seen.newerThan(state.highestTerm)) {
-      state.highestTerm = seen;
+  /** An answer is for the term to which this node invites, or for the one that it leads. */
+  private void answered(NodeName from, Incarnation life, PeerMessage answer) {
+    state.election.answered(from, life, answer);
+    if (state.leaderTerm != null) {
+      state.leaderTerm.answered(from, life, answer);
     }
   }
 
@@ -306,7 +287,7 @@ public final class Agreement {
       return;
     }
     state.silences.heard(peer, beat);
-    noteTerm(beat.term());
+    state.noteTerm(beat.term());
     state.two.beat(from, life, beat);
     tellOfLogsEnd(from, life, beat);
     yieldTo(from, beat);
@@ -335,10 +316,7 @@ public final class Agreement {
    */
   private void yieldTo(NodeName from, PeerMessage.Beat beat) {
     LeaderTerm leaderTerm = state.leaderTerm;
-    boolean newer =
-        beat.role() == PeerMessage.Role.LEADING
-            && !beat.authority().isNegative()
-            && beat.term().newerThan(state.role.term());
+    boolean newer = beat.leadsWithAuthority() && beat.term().newerThan(state.role.term());
     if (newer && leaderTerm != null && leaderTerm.open() && state.configured(from)) {
       state.role.leave(from + " leads the newer term " + beat.term());
     }
@@ -367,8 +345,8 @@ public final class Agreement {
           state.rebirth = false;
           state.incarnation = next;
           state.bornAt = state.now;
-          state.resumedAt = state.now;
-          state.peers.reborn();
+          state.beats.reborn();
+          state.listenAnew();
           state.two.reborn();
           state.beatSoon = true;
           state.out.add(new AgreementEffect.Reborn(next, reason));
@@ -402,11 +380,7 @@ public final class Agreement {
               && life.getValue().incarnation().equals(peer.incarnation);
       if (member && !node.equals(state.self) && !peer.saidLost && state.peers.lost(node)) {
         peer.saidLost = true;
-        boolean gone = state.peers.processGone(node);
-        String how =
-            gone
-                ? "its daemon is gone"
-                : "not heard for " + Durations.text(state.settings.detection());
+        String how = state.peers.howLost(node);
         state.out.add(new AgreementEffect.PeerLost(node, peer.incarnation, how));
       }
     }

@@ -83,8 +83,8 @@ final class AgreementState {
     this.meta = durable.meta().withIncarnation(incarnation);
     this.disk = new DiskQueue(this, meta);
     this.journal = new Journal(this, durable);
-    Term written = journal.last().term();
-    this.highestTerm = written.newerThan(meta.promised()) ? written : meta.promised();
+    this.highestTerm = meta.promised();
+    noteTerm(journal.last().term());
     this.peers = new Peers(this);
     this.hubs = new Hubs(this);
     this.beats = new Beats(this);
@@ -115,6 +115,19 @@ final class AgreementState {
   void saveMeta(Meta next, Runnable then) {
     meta = next;
     disk.saveMeta(next, then);
+  }
+
+  /** Whatever this node proposes is to be newer than that term. */
+  void noteTerm(Term seen) {
+    if (seen.newerThan(highestTerm)) {
+      highestTerm = seen;
+    }
+  }
+
+  /** Everybody has to be heard anew, and no silence until now counts. */
+  void listenAnew() {
+    peers.forgetAll();
+    resumedAt = now;
   }
 
   /** Half a heartbeat, the resolution of everything here. */

@@ -65,8 +65,7 @@ final class AwaitingFence {
   void upkeep() {
     if (since != null && state.past(since, LONGEST)) {
       since = null;
-      state.peers.forgetAll();
-      state.resumedAt = state.now;
+      state.listenAnew();
       state.say("Nobody has fenced this node: it takes part again.");
     }
   }

@@ -22,7 +22,6 @@ final class CatchUp {
   private final Position newest;
   private MonoTime askedAt;
   private boolean taken;
-  private String misfit;
 
   /** Towards the newest ledger that somebody promised with; the own one if none is newer. */
   CatchUp(AgreementState state, Term term, Map<NodeName, PeerMessage.Promise> promises) {
@@ -38,36 +37,29 @@ final class CatchUp {
     this.term = term;
     this.source = best;
     this.newest = last;
-    this.misfit = "the ledger of " + best + " does not fit this one's";
+
     this.askedAt = state.now;
   }
 
   /** A member's side: gives the proposer what it asks for. */
   static void answer(
       AgreementState state, NodeName from, Incarnation life, PeerMessage.Fetch fetch) {
-    if (!state.role.bound()
-        || !state.role.ledBy(from, life)
-        || !fetch.term().equals(state.role.term())) {
+    if (!state.role.isBoundTo(from, life, fetch.term())) {
       return;
     }
     Journal journal = state.journal;
-    boolean known = journal.at(fetch.after().index()).equals(Optional.of(fetch.after()));
+    boolean known = journal.has(fetch.after());
     state.send(
         from,
         new PeerMessage.Fetched(
             fetch.term(),
             known ? Optional.empty() : Optional.of(journal.base()),
             known ? fetch.after() : journal.base().position(),
-            known ? LeaderTerm.batch(state, fetch.after().index()) : List.of()));
+            known ? journal.batchAfter(fetch.after().index()) : List.of()));
   }
 
   NodeName source() {
     return source;
-  }
-
-  /** Why an answer was not taken. */
-  String misfit() {
-    return misfit;
   }
 
   boolean isDone() {
@@ -100,31 +92,31 @@ final class CatchUp {
         !taken
             && answer.snapshot().filter(s -> s.position().index() <= journal.commit()).isPresent();
     return !(back && state.electorate().isWitness(source))
-        && answer.doubted().stream().allMatch(at -> journal.at(at.index()).equals(Optional.of(at)));
+        && answer.doubted().stream().allMatch(journal::has);
   }
 
-  /** Takes over what the source sent, and asks for more; false if it does not fit. */
-  boolean take(PeerMessage.Fetched answer) {
+  /** Takes over what the source sent, and asks for more; or says why it does not fit. */
+  Optional<String> take(PeerMessage.Fetched answer) {
     if (!believes(answer)) {
       state.election.shun(source);
       state.election.retryLater();
-      misfit =
+      String misfit =
           "the witness "
               + source
               + " has a newer ledger, for which no node that may lead has vouched: start the node"
               + " that led last";
       state.say("No term " + term + ": " + misfit + ".");
-      return false;
+      return Optional.of(misfit);
     }
     answer.snapshot().ifPresent(this::take);
     if (answer.snapshot().isEmpty() && !state.journal.put(answer.after(), answer.entries())) {
-      return false;
+      return Optional.of("the ledger of " + source + " does not fit this one's");
     }
     if (!isDone()) {
       boolean partial = answer.snapshot().isEmpty() && !answer.entries().isEmpty();
       ask(partial ? answer.entries().getLast().position() : state.journal.commitPosition());
     }
-    return true;
+    return Optional.empty();
   }
 
   /** A snapshot says that the source does not know what this node committed last. */

@@ -7,7 +7,6 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.snapshot.Standing;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The clean leave. Who leaves never acts again in this life and says so in each beat; the leader
@@ -101,9 +100,9 @@ final class Departure {
     if (!state.journal.committedMembership().isOneOf(from, life, Standing.LEFT)) {
       return;
     }
-    boolean pair = state.two.other().equals(Optional.of(from));
+
     boolean written = state.disk.durableMeta().lastMan().isPresent();
-    if (!pair || written) {
+    if (!state.two.isOther(from) || written) {
       state.send(from, new PeerMessage.Farewell(life));
     }
   }

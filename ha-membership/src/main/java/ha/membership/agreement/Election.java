@@ -72,7 +72,7 @@ final class Election {
       return;
     }
     shunned.values().removeIf(until -> !state.now.before(until));
-    SortedSet<NodeName> candidates = candidates(leaderTerm);
+    SortedSet<NodeName> candidates = candidates();
     SortedMap<NodeName, Incarnation> next = clique(candidates);
     if (!next.equals(desired)) {
       desired = next;
@@ -160,7 +160,8 @@ final class Election {
     if (present == null
         || !present.members().equals(desired)
         || state.highestTerm.newerThan(present.term())) {
-      invite(newcomers);
+      invitation = new LeaderTerm(state, nextTerm(), desired);
+      invitation.invite(newcomers);
       return true;
     }
     Optional<String> vain = present.stillInviting();
@@ -172,33 +173,22 @@ final class Election {
     return vain.isPresent() || !present.isAccepted();
   }
 
-  private void invite(SortedSet<NodeName> newcomers) {
-    LeaderTerm next = new LeaderTerm(state, nextTerm(), desired);
-    invitation = next;
-    state.highestTerm = next.term();
-    next.invite(newcomers);
-  }
-
-  /** A promise that an invited node gave. */
-  void promised(NodeName from, Incarnation life, PeerMessage.Promise promise) {
+  /** What an invited node says to that. */
+  void answered(NodeName from, Incarnation life, PeerMessage answer) {
     if (invitation != null) {
-      invitation.promised(from, life, promise);
-    }
-  }
-
-  /** An invited node cannot come. */
-  void refused(NodeName from, PeerMessage.Refuse refuse) {
-    if (invitation != null) {
-      invitation.refused(from, refuse);
+      invitation.answered(from, life, answer);
     }
   }
 
   /** Whether a node is being let in, or was heard again so lately that it may be soon. */
   boolean isComing(NodeName node) {
-    LeaderTerm open = state.leaderTerm;
-    boolean member =
-        open != null && state.peers.of(node).incarnation.equals(open.members().get(node));
-    return !member && (desired.containsKey(node) || state.peers.isBackLately(node));
+    return !isMember(node) && (desired.containsKey(node) || state.peers.isBackLately(node));
+  }
+
+  /** Whether the present life of a node is in the term that this one leads. */
+  private boolean isMember(NodeName node) {
+    LeaderTerm led = state.leaderTerm;
+    return led != null && state.peers.of(node).incarnation.equals(led.members().get(node));
   }
 
   private Optional<String> reasonToWait(
@@ -216,7 +206,7 @@ final class Election {
     }
     if (leaderTerm == null) {
       for (NodeName node : candidates) {
-        if (busy(node)) {
+        if (state.peers.says(node, this::busy)) {
           return Optional.of(node + " is bound to another leader");
         }
       }
@@ -236,34 +226,34 @@ final class Election {
   }
 
   /** The nodes that could be members now, without this one. */
-  private SortedSet<NodeName> candidates(@Nullable LeaderTerm leaderTerm) {
+  private SortedSet<NodeName> candidates() {
     SortedSet<NodeName> all = new TreeSet<>();
     for (NodeName node : state.others()) {
       Peers.Peer peer = state.peers.of(node);
       PeerMessage.Beat beat = peer.beat;
-      boolean member =
-          leaderTerm != null && peer.incarnation.equals(leaderTerm.members().get(node));
+
       if (beat != null
           && state.configured(node)
           && state.peers.usable(node)
           && state.welcomes(state.journal.tailMembership(), node, peer.incarnation)
           && state.formats.suits(node)
-          && (member || !beat.leaving())
-          && (member || leaderTerm == null || !busy(node))
-          && (member || !shunned.containsKey(node))) {
+          && (isMember(node) || mayJoin(node, beat))) {
         all.add(node);
       }
     }
     return all;
   }
 
-  /** Whether a node has a place with somebody else. */
-  private boolean busy(NodeName node) {
-    PeerMessage.Beat beat = state.peers.of(node).beat;
-    return beat != null
-        && beat.role() != PeerMessage.Role.FREE
-        && !(beat.leader().equals(Optional.of(state.self))
-            && beat.leaderIncarnation().equals(state.incarnation));
+  private boolean mayJoin(NodeName node, PeerMessage.Beat beat) {
+    return !beat.leaving()
+        && (state.leaderTerm == null || !busy(beat))
+        && !shunned.containsKey(node);
+  }
+
+  /** Whether the sender has a place with somebody else. */
+  private boolean busy(PeerMessage.Beat beat) {
+    return beat.role() != PeerMessage.Role.FREE
+        && !beat.namesAsLeader(state.self, state.incarnation);
   }
 
   /**
@@ -331,10 +321,9 @@ final class Election {
   }
 
   private boolean lastMan(NodeName node) {
-    PeerMessage.Beat beat = state.peers.of(node).beat;
     return node.equals(state.self)
         ? state.meta.lastMan().isPresent()
-        : beat != null && beat.lastMan();
+        : state.peers.says(node, PeerMessage.Beat::lastMan);
   }
 
   private Position position(NodeName node) {
@@ -353,17 +342,15 @@ final class Election {
 
   /** Members of the last term that are neither here nor known to be gone. */
   private Optional<String> missing(SortedSet<NodeName> candidates) {
-    for (var life : state.journal.tailMembership().lives().entrySet()) {
-      NodeName node = life.getKey();
-      Incarnation incarnation = life.getValue().incarnation();
+    for (var member : state.journal.tailMembership().members().entrySet()) {
+      NodeName node = member.getKey();
       boolean gone =
-          life.getValue().standing() != Standing.MEMBER
-              || node.equals(state.self)
+          node.equals(state.self)
               || desired.containsKey(node)
               || (candidates.contains(node) && state.peers.canJudge() && isLasting())
               || shunned.containsKey(node)
               || !state.configured(node)
-              || state.peers.of(node).incarnation.newerThan(incarnation)
+              || state.peers.of(node).incarnation.newerThan(member.getValue())
               || state.two.certainlyOver(node)
               || state.peers.lost(node);
       if (!gone) {
@@ -385,11 +372,7 @@ final class Election {
     if (desired.keySet().equals(state.electorate().nodes().keySet())) {
       return Duration.ZERO;
     }
-    MembershipRecord membership = state.journal.tailMembership();
-    boolean known =
-        desired.entrySet().stream()
-            .allMatch(one -> membership.isOneOf(one.getKey(), one.getValue(), Standing.MEMBER));
-    if (known) {
+    if (state.journal.tailMembership().members().entrySet().containsAll(desired.entrySet())) {
       return Duration.ZERO;
     }
     boolean alone = desired.size() == 1;

@@ -72,8 +72,7 @@ final class Hubs {
   }
 
   private boolean proposes(NodeName node) {
-    PeerMessage.Beat beat = state.peers.of(node).beat;
-    return beat != null && beat.role() == PeerMessage.Role.PROPOSING;
+    return state.peers.says(node, beat -> beat.role() == PeerMessage.Role.PROPOSING);
   }
 
   private boolean anyIsOld() {

@@ -15,6 +15,8 @@ import java.util.Optional;
 
 /** The log in memory: what is known, what of it is on this disk, what of it is committed. */
 final class Journal {
+  private static final int BATCH = 32;
+
   private final AgreementState state;
   private LedgerSnapshot base;
   private final List<LogEntry> entries = new ArrayList<>();
@@ -90,15 +92,19 @@ final class Journal {
         : Optional.empty();
   }
 
-  /** At most {@code most} entries after {@code index}, which must not lie before the snapshot. */
-  List<LogEntry> after(long index, int most) {
+  boolean has(Position place) {
+    return at(place.index()).equals(Optional.of(place));
+  }
+
+  /** One message's entries after {@code index}, which must not lie before the snapshot. */
+  List<LogEntry> batchAfter(long index) {
     int from = (int) (index - base.position().index());
-    return List.copyOf(entries.subList(from, from + Math.min(entries.size() - from, most)));
+    return List.copyOf(entries.subList(from, from + Math.min(entries.size() - from, BATCH)));
   }
 
   /** What is in the log and not known to be committed. */
   List<LogEntry> pending() {
-    return after(commit, Integer.MAX_VALUE);
+    return List.copyOf(entries.subList((int) (commit - base.position().index()), entries.size()));
   }
 
   /** The leader's own entries, at the end. */
@@ -116,17 +122,12 @@ final class Journal {
    * @return whether they fit; if not, nothing changed
    */
   boolean put(Position after, List<LogEntry> others) {
-    if (after.index() >= base.position().index() && !at(after.index()).equals(Optional.of(after))) {
-      return false;
-    }
-    if (after.index() > last().index()) {
+    if (after.index() >= base.position().index() && !has(after)) {
       return false;
     }
     List<LogEntry> fresh = new ArrayList<>();
     for (LogEntry entry : others) {
-      boolean have =
-          entry.index() <= base.position().index()
-              || at(entry.index()).equals(Optional.of(entry.position()));
+      boolean have = entry.index() <= base.position().index() || has(entry.position());
       if (!have || !fresh.isEmpty()) {
         fresh.add(entry);
       }
@@ -149,16 +150,14 @@ final class Journal {
 
   private void add(List<LogEntry> added) {
     entries.addAll(added);
-    for (LogEntry entry : added) {
-      fold(entry);
-    }
+    added.forEach(this::fold);
     state.disk.add(new DiskWrite.Append(added, commit), () -> written(added));
   }
 
   /** Counts what of a finished write still stands in the log. */
   private void written(List<LogEntry> done) {
     for (LogEntry entry : done) {
-      if (at(entry.index()).equals(Optional.of(entry.position()))) {
+      if (has(entry.position())) {
         durable = Math.max(durable, entry.index());
       }
     }
@@ -172,7 +171,7 @@ final class Journal {
    */
   void takeSnapshot(LedgerSnapshot snapshot, Runnable then) {
     Position place = snapshot.position();
-    if (at(place.index()).equals(Optional.of(place))) {
+    if (has(place)) {
       commitTo(place.index());
     } else {
       install(snapshot, then);
@@ -214,7 +213,7 @@ final class Journal {
 
   /** Replaces the committed entries up to {@code index} by the controller's fold of them. */
   void compact(long index, Term term, String fold) {
-    boolean ours = index <= commit && at(index).equals(Optional.of(new Position(term, index)));
+    boolean ours = index <= commit && has(new Position(term, index));
     boolean given =
         state.electorate().isWitness(state.self) && tailMembership.format() >= Build.NODE_KEYS;
     if (!ours || given || index <= base.position().index()) {
@@ -233,7 +232,7 @@ final class Journal {
     Position place = snapshot.position();
     if (place.index() > base.position().index()
         && place.index() <= Math.min(commit, durable)
-        && at(place.index()).equals(Optional.of(place))) {
+        && has(place)) {
       compact(snapshot);
     }
   }
@@ -249,8 +248,7 @@ final class Journal {
     electorates.clear();
     state.othersChanged();
     electorates.add(committedMembership.electorate().orElse(state.config.seed()));
-    int from = (int) (commit - base.position().index());
-    entries.subList(from, entries.size()).forEach(this::fold);
+    pending().forEach(this::fold);
   }
 
   private void fold(LogEntry entry) {

@@ -8,7 +8,6 @@ import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.json.JsonText;
 import ha.model.ledger.LedgerEntry;
-import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +18,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,8 +52,6 @@ final class LeaderTerm {
     CLEARING,
     OPEN
   }
-
-  private static final int BATCH = 32;
 
   /** Detection times without news after which a proposal is dropped. */
   private static final int PATIENCE = 5;
@@ -90,6 +88,7 @@ final class LeaderTerm {
   void invite(SortedSet<NodeName> newcomers) {
     stage = Stage.INVITING;
     asked = newcomers;
+    state.noteTerm(term);
     state.say("Inviting " + newcomers + " to term " + term + ".");
     ask();
   }
@@ -101,15 +100,13 @@ final class LeaderTerm {
 
   /** Asks those invited again; empty while that is worth it, else why it is not. */
   Optional<String> stillInviting() {
-    for (NodeName node : asked) {
-      Optional<String> broken = broken(node, members.getOrDefault(node, Incarnation.UNKNOWN));
-      if (broken.isPresent()) {
-        return broken;
-      }
+    Optional<String> broken = broken();
+    if (broken.isPresent()) {
+      return broken;
     }
     if (!isAccepted()
         && state.past(progressAt, state.settings.detection().multipliedBy(PATIENCE))) {
-      asked.stream().filter(node -> !promises.containsKey(node)).forEach(state.election::shun);
+      unanswered().forEach(state.election::shun);
       return Optional.of(waitsFor());
     }
     if (state.past(saidAt, state.answerTime())) {
@@ -148,21 +145,33 @@ final class LeaderTerm {
     return member.equals(state.self) || promise == null ? state.report.get() : promise.report();
   }
 
-  private void ask() {
-    saidAt = state.now;
-    for (NodeName member : asked) {
-      if (!member.equals(state.self) && !promises.containsKey(member)) {
-        state.send(
-            member,
-            new PeerMessage.Propose(
-                term, members, firstBeat, state.meta.lastMan().isPresent(), state.journal.last()));
-      }
-    }
+  /** The other nodes that were asked and have not promised. */
+  private Stream<NodeName> unanswered() {
+    return asked.stream().filter(node -> !node.equals(state.self) && !promises.containsKey(node));
   }
 
-  void promised(NodeName from, Incarnation life, PeerMessage.Promise promise) {
-    if (promise.term().equals(term) && life.equals(members.get(from))) {
-      accept(from, promise);
+  private void ask() {
+    saidAt = state.now;
+    boolean lastMan = state.meta.lastMan().isPresent();
+    var propose = new PeerMessage.Propose(term, members, firstBeat, lastMan, state.journal.last());
+    unanswered().forEach(node -> state.send(node, propose));
+  }
+
+  /** Takes what a node says to this one's proposal, questions or entries. */
+  void answered(NodeName from, Incarnation life, PeerMessage answer) {
+    boolean member = life.equals(members.get(from));
+    boolean replicates = member && beginning > 0;
+    switch (answer) {
+      case PeerMessage.Promise promise when member && promise.term().equals(term) ->
+          accept(from, promise);
+      case PeerMessage.Refuse refuse when members.containsKey(from) && refuse.term().equals(term) ->
+          refused(from, refuse);
+      case PeerMessage.Fetched fetched when fetched.term().equals(term) -> fetched(from, fetched);
+      case PeerMessage.Appended ack when replicates && ack.term().equals(term) ->
+          appended(from, ack);
+      case PeerMessage.Mismatch mismatch when replicates && mismatch.term().equals(term) ->
+          replication.mismatch(from, mismatch);
+      default -> {}
     }
   }
 
@@ -187,10 +196,7 @@ final class LeaderTerm {
     upkeep();
   }
 
-  void refused(NodeName from, PeerMessage.Refuse refuse) {
-    if (!refuse.term().equals(term) || !members.containsKey(from)) {
-      return;
-    }
+  private void refused(NodeName from, PeerMessage.Refuse refuse) {
     if (stage == Stage.INVITING) {
       state.election.shun(from);
     } else if (stage == Stage.ASKING) {
@@ -199,15 +205,13 @@ final class LeaderTerm {
     }
   }
 
-  void fetched(NodeName from, PeerMessage.Fetched answer) {
-    if (stage != Stage.FETCHING
-        || catchUp == null
-        || !from.equals(catchUp.source())
-        || !answer.term().equals(term)) {
+  private void fetched(NodeName from, PeerMessage.Fetched answer) {
+    if (stage != Stage.FETCHING || catchUp == null || !from.equals(catchUp.source())) {
       return;
     }
-    if (!catchUp.take(answer)) {
-      drop(catchUp.misfit());
+    Optional<String> misfit = catchUp.take(answer);
+    if (misfit.isPresent()) {
+      drop(misfit.get());
       return;
     }
     progressAt = state.now;
@@ -219,7 +223,9 @@ final class LeaderTerm {
 
   /** What the passing of time asks for. */
   void upkeep() {
-    if (dropIfBroken()) {
+    Optional<String> over = reasonToDrop();
+    if (over.isPresent()) {
+      drop(over.get());
       return;
     }
     switch (stage) {
@@ -247,65 +253,52 @@ final class LeaderTerm {
     }
   }
 
-  /** Gives up when a member is gone, turned away or silent. */
-  private boolean dropIfBroken() {
+  /** This node cannot go on, or a member is gone, turned away or silent. */
+  private Optional<String> reasonToDrop() {
     if (!state.fit() && !(open() && state.departure.leaving() && state.disk.able())) {
-      drop("this node cannot take part: " + state.disk.trouble().orElse("not welcome"));
-      return true;
+      return Optional.of(
+          "this node cannot take part: " + state.disk.trouble().orElse("not welcome"));
     }
     if (!state.configured(state.self)) {
-      drop("this node is no longer configured");
-      return true;
+      return Optional.of("this node is no longer configured");
     }
-    for (var member : members.entrySet()) {
-      NodeName node = member.getKey();
+    Optional<String> broken = broken();
+    if (broken.isEmpty() && !open() && state.past(progressAt, patience())) {
+      state.election.retryLater();
+      unanswered().forEach(state.election::shun);
+      return Optional.of("term " + term + " did not come about: " + waitsFor());
+    }
+    return broken;
+  }
+
+  /** Why this node cannot count on one of those asked any more; empty if it can on all. */
+  private Optional<String> broken() {
+    for (NodeName node : asked) {
       if (node.equals(state.self)) {
         continue;
       }
-      Optional<String> broken = broken(node, member.getValue());
-      if (broken.isPresent()) {
-        drop(broken.get());
-        return true;
+      Peers.Peer peer = state.peers.of(node);
+      if (!peer.incarnation.equals(members.get(node))) {
+        return Optional.of(node + " was restarted");
+      }
+      if (!state.peers.usable(node)) {
+        return Optional.of("lost " + node);
+      }
+      if (turnedAway(node, peer)) {
+        return Optional.of(node + " turned away from term " + term);
       }
     }
-    if (!open() && state.past(progressAt, patience())) {
-      state.election.retryLater();
-      for (NodeName node : members.keySet()) {
-        if (!promises.containsKey(node) && !node.equals(state.self)) {
-          state.election.shun(node);
-        }
-      }
-      drop("term " + term + " did not come about: " + waitsFor());
-      return true;
-    }
-    return false;
-  }
-
-  /** Why this node cannot count on a member any more; empty if it can. */
-  private Optional<String> broken(NodeName node, Incarnation life) {
-    Peers.Peer peer = state.peers.of(node);
-    if (!peer.incarnation.equals(life)) {
-      return Optional.of(node + " was restarted");
-    }
-    if (!state.peers.usable(node)) {
-      return Optional.of("lost " + node);
-    }
-    return turnedAway(node, peer)
-        ? Optional.of(node + " turned away from term " + term)
-        : Optional.empty();
+    return Optional.empty();
   }
 
   /** A newcomer that does not answer is left out soon; who was a member gets time for its disk. */
   private Duration patience() {
+    var known = state.journal.tailMembership().members().entrySet();
     boolean newcomers =
         stage == Stage.ASKING
             && members.entrySet().stream()
-                .filter(member -> !promises.containsKey(member.getKey()))
-                .noneMatch(member ->
-                    state
-                        .journal
-                        .tailMembership()
-                        .isOneOf(member.getKey(), member.getValue(), Standing.MEMBER));
+                .filter(known::contains)
+                .allMatch(member -> promises.containsKey(member.getKey()));
     return state.settings.detection().multipliedBy(newcomers ? 2 : PATIENCE);
   }
 
@@ -356,19 +349,11 @@ final class LeaderTerm {
     progressAt = state.now;
   }
 
-  void appended(NodeName from, Incarnation life, PeerMessage.Appended ack) {
-    if (ack.term().equals(term) && life.equals(members.get(from)) && beginning > 0) {
-      if (replication.appended(from, ack)) {
-        progressAt = state.now;
-      }
-      advance();
+  private void appended(NodeName from, PeerMessage.Appended ack) {
+    if (replication.appended(from, ack)) {
+      progressAt = state.now;
     }
-  }
-
-  void mismatch(NodeName from, Incarnation life, PeerMessage.Mismatch message) {
-    if (message.term().equals(term) && life.equals(members.get(from)) && beginning > 0) {
-      replication.mismatch(from, message);
-    }
+    advance();
   }
 
   /** Counts what every member has on its disk. */
@@ -421,12 +406,11 @@ final class LeaderTerm {
 
   /** The controller's entries; the caller has checked that this node may act. */
   void append(long token, List<LedgerEntry> entries) {
-    state.journal.append(term, entries);
+    record(entries);
     pending.add(new Pending(token, state.journal.last().index()));
-    replication.send();
   }
 
-  /** Entries of membership itself, in the open term. */
+  /** Entries of the open term. */
   void record(List<LedgerEntry> entries) {
     state.journal.append(term, entries);
     replication.send();
@@ -490,9 +474,5 @@ final class LeaderTerm {
       case CLEARING -> "writing that this node is not the last one any more";
       case OPEN -> "open";
     };
-  }
-
-  static List<ha.membership.ledger.LogEntry> batch(AgreementState state, long after) {
-    return state.journal.after(after, BATCH);
   }
 }

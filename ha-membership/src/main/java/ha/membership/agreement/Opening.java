@@ -24,10 +24,10 @@ final class Opening {
       SortedMap<NodeName, Incarnation> members) {
     List<LedgerEntry> entries = new ArrayList<>();
     entries.add(new LedgerEntry.TermBegan(state.wall, term, state.self, members));
-    for (var known : membership.lives().entrySet()) {
+    for (var known : membership.members().entrySet()) {
       NodeName node = known.getKey();
-      Incarnation life = known.getValue().incarnation();
-      if (known.getValue().standing() != Standing.MEMBER || life.equals(members.get(node))) {
+      Incarnation life = known.getValue();
+      if (life.equals(members.get(node))) {
         continue;
       }
       if (state.two.saidGoodbye(node, life)) {

@@ -67,6 +67,14 @@ public sealed interface PeerMessage {
       echoes = FixedMap.copyOf(echoes);
       hears = Collections.unmodifiableSortedSet(new TreeSet<>(hears));
     }
+
+    boolean leadsWithAuthority() {
+      return role == Role.LEADING && !authority.isNegative();
+    }
+
+    boolean namesAsLeader(NodeName node, Incarnation life) {
+      return leader.equals(Optional.of(node)) && leaderIncarnation.equals(life);
+    }
   }
 
   /**

@@ -1,5 +1,6 @@
 package ha.membership.agreement;
 
+import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +84,12 @@ final class Peers {
     return peers.computeIfAbsent(node, Peer::new);
   }
 
+  /** Whether a node's newest beat is like that; false if there is none. */
+  boolean says(NodeName node, Predicate<PeerMessage.Beat> what) {
+    PeerMessage.Beat beat = of(node).beat;
+    return beat != null && what.test(beat);
+  }
+
   /** The newest beat of each that is heard. */
   Stream<PeerMessage.Beat> beatsOfHeard() {
     return peers.values().stream()
@@ -146,9 +154,7 @@ final class Peers {
 
   /** Whether it may be switched off at any moment: it is let in when that is over. */
   private boolean isHeldBack(Peer peer) {
-    boolean member =
-        state.role.open() && peer.incarnation.equals(state.role.members().get(peer.name));
-    return fenced.contains(peer.name) && !member;
+    return fenced.contains(peer.name) && !state.role.isOpenWith(peer.name, peer.incarnation);
   }
 
   /** Whether it was silent and is heard again, and there was little time yet to let it in. */
@@ -164,18 +170,13 @@ final class Peers {
     if (role.ledBy(state.self, state.incarnation)) {
       boolean member =
           beat.role() == PeerMessage.Role.JOINED || beat.role() == PeerMessage.Role.FOLLOWING;
-      boolean ours =
-          beat.leader().equals(Optional.of(state.self))
-              && beat.leaderIncarnation().equals(state.incarnation);
-      if (member && ours) {
+      if (member && beat.namesAsLeader(state.self, state.incarnation)) {
         MonoTime former = peer.anchorTerm.equals(role.term()) ? peer.termAnchor : null;
         peer.termAnchor = later(former, mine.at());
         peer.termLease = mine.lease();
         peer.anchorTerm = role.term();
       }
-    } else if (role.ledBy(peer.name, peer.incarnation)
-        && beat.role() == PeerMessage.Role.LEADING
-        && !beat.authority().isNegative()) {
+    } else if (role.ledBy(peer.name, peer.incarnation) && beat.leadsWithAuthority()) {
       role.extendLease(mine.at().plus(beat.authority()).min(mine.at().plus(mine.lease())));
     }
   }
@@ -249,10 +250,8 @@ final class Peers {
   /** Whether a node was just heard to lead with authority, even if it does not hear this one. */
   boolean leads(NodeName node) {
     Peer peer = of(node);
-    return peer.beat != null
+    return says(node, PeerMessage.Beat::leadsWithAuthority)
         && peer.heardAt != null
-        && peer.beat.role() == PeerMessage.Role.LEADING
-        && !peer.beat.authority().isNegative()
         && state.configured(node)
         && !processGone(peer)
         && !state.past(peer.heardAt, state.hubs.interval().multipliedBy(3));
@@ -260,8 +259,7 @@ final class Peers {
 
   /** Alive, and able to take part. */
   boolean usable(NodeName node) {
-    PeerMessage.Beat beat = of(node).beat;
-    return alive(node) && beat != null && beat.able();
+    return alive(node) && says(node, PeerMessage.Beat::able);
   }
 
   /** What the passing of time says of this node's own links. */
@@ -291,8 +289,9 @@ final class Peers {
 
   /** Of two nodes each has only the other to hear; there the fence race decides. */
   private boolean canJudge(NodeName node) {
-    boolean rival = state.two.other().equals(Optional.of(node));
-    return rival ? state.past(state.resumedAt, state.settings.detection()) : canJudge();
+    return state.two.isOther(node)
+        ? state.past(state.resumedAt, state.settings.detection())
+        : canJudge();
   }
 
   /** Not usable, and this node is in a position to know. */
@@ -306,6 +305,13 @@ final class Peers {
     return unable || processGone(node) || (canJudge(node) && !begins);
   }
 
+  /** How this node knows that one is lost, in words. */
+  String howLost(NodeName node) {
+    return processGone(node)
+        ? "its daemon is gone"
+        : "not heard for " + Durations.text(state.settings.detection());
+  }
+
   /** Whether a node is there and well, and only waits outside for the end of a fence. */
   boolean isWaiting(NodeName node) {
     Peer peer = of(node);
@@ -315,12 +321,6 @@ final class Peers {
   /** After a pause everybody has to be heard anew. */
   void forgetAll() {
     peers.values().forEach(Peer::forget);
-  }
-
-  /** A new life of this node: no echo of the former counts. */
-  void reborn() {
-    state.beats.reborn();
-    forgetAll();
   }
 
   /** The nodes that were heard at all since this process began. */
@@ -359,10 +359,10 @@ final class Peers {
 
   /** Whether two other nodes say that they hear each other in their present lives. */
   boolean hearEachOther(NodeName a, NodeName b) {
-    return says(a, b) && says(b, a);
+    return saysItHears(a, b) && saysItHears(b, a);
   }
 
-  private boolean says(NodeName speaker, NodeName of) {
+  private boolean saysItHears(NodeName speaker, NodeName of) {
     PeerMessage.Beat beat = of(speaker).beat;
     if (beat != null && beat.personal().isPresent()) {
       // Of a former life it may be wrong; but then the present one says that it misses the speaker.

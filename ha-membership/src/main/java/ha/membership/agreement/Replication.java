@@ -7,7 +7,6 @@ import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.ledger.Position;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -52,9 +51,9 @@ final class Replication {
 
   private void start(NodeName member, Progress progress, Position commit) {
     long base = state.journal.base().position().index();
-    Optional<Position> ours = state.journal.at(commit.index());
+
     boolean older = commit.index() < base;
-    progress.reset = !older && !ours.equals(Optional.of(commit));
+    progress.reset = !older && !state.journal.has(commit);
     progress.snapshot = older || progress.reset;
     progress.next = (progress.snapshot ? base : commit.index()) + 1;
     if (progress.reset) {
@@ -102,7 +101,7 @@ final class Replication {
       state.send(member, new PeerMessage.Install(term, state.journal.base(), progress.reset));
       return;
     }
-    List<LogEntry> entries = LeaderTerm.batch(state, progress.next - 1);
+    List<LogEntry> entries = state.journal.batchAfter(progress.next - 1);
     // The commit alone gets no answer, and the next entry must not wait for one.
     progress.waitingSince = entries.isEmpty() ? null : state.now;
     append(member, progress, entries);

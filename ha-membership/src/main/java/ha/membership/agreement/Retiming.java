@@ -75,8 +75,7 @@ final class Retiming {
    * sure. Where the two really differ, at least the one that has changed is not sure.
    */
   Duration doubt(NodeName other) {
-    PeerMessage.Beat beat = state.peers.of(other).beat;
-    boolean behind = beat != null && beat.commit() < changedAt;
+    boolean behind = state.peers.says(other, beat -> beat.commit() < changedAt);
     ClusterSettings settings = state.settings;
     boolean expects = settings.range().leaveChoice() && coming().findAny().isPresent();
     if (!behind && !expects) {

@@ -1,6 +1,5 @@
 package ha.membership.agreement;
 
-import ha.membership.ledger.MembershipRecord;
 import ha.membership.ledger.Meta.Candidate;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
@@ -8,13 +7,10 @@ import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
-import ha.model.snapshot.Standing;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
 /**
  * This node's place in a term, whoever leads it.
@@ -45,7 +41,10 @@ final class TermRole {
   private final AgreementState state;
   private Stage stage = Stage.FREE;
   private Term term = Term.NONE;
-  private @Nullable Candidate leader;
+
+  /** Says nothing while this node is free. */
+  private Candidate leader;
+
   private SortedMap<NodeName, Incarnation> members = Collections.emptySortedMap();
   private MonoTime since;
   private MonoTime freeSince;
@@ -57,6 +56,7 @@ final class TermRole {
 
   TermRole(AgreementState state) {
     this.state = state;
+    this.leader = new Candidate(state.self, Incarnation.UNKNOWN);
     this.since = state.now;
     this.freeSince = state.now;
     this.leaseUntil = state.now;
@@ -97,16 +97,25 @@ final class TermRole {
     return stage != Stage.FREE && new Candidate(node, incarnation).equals(leader);
   }
 
+  /** Whether this node is bound by its promise of that term to that life. */
+  boolean isBoundTo(NodeName node, Incarnation life, Term promised) {
+    return bound() && ledBy(node, life) && promised.equals(term);
+  }
+
+  boolean isOpenWith(NodeName node, Incarnation life) {
+    return open() && life.equals(members.get(node));
+  }
+
   boolean leads() {
     return ledBy(state.self, state.incarnation);
   }
 
   Optional<NodeName> leader() {
-    return leader == null || free() ? Optional.empty() : Optional.of(leader.node());
+    return free() ? Optional.empty() : Optional.of(leader.node());
   }
 
   Incarnation leaderIncarnation() {
-    return leader == null || free() ? Incarnation.UNKNOWN : leader.incarnation();
+    return free() ? Incarnation.UNKNOWN : leader.incarnation();
   }
 
   PeerMessage.Role inBeats() {
@@ -163,9 +172,7 @@ final class TermRole {
     leaseUntil = state.now;
     matched = 0;
     state.beatSoon = true;
-    if (next.newerThan(state.highestTerm)) {
-      state.highestTerm = next;
-    }
+    state.noteTerm(next);
     var meta = state.meta.withPromise(next, candidate);
     if (other) {
       state.two.promised(candidate);
@@ -185,29 +192,17 @@ final class TermRole {
   /** Until when somebody who is not {@code taking} part may act on this node's word. */
   private MonoTime leasesOfOthers(SortedMap<NodeName, Incarnation> taking) {
     MonoTime end = state.now;
-    MembershipRecord membership = state.journal.tailMembership();
-    boolean someOut = false;
-    for (var life : membership.lives().entrySet()) {
-      someOut |=
-          life.getValue().standing() == Standing.MEMBER
-              && !taking.containsKey(life.getKey())
-              && !state.two.certainlyOver(life.getKey());
-    }
-    if (someOut) {
+    Predicate<NodeName> isOut = node -> !taking.containsKey(node) && !state.two.certainlyOver(node);
+    if (state.journal.tailMembership().members().keySet().stream().anyMatch(isOut)) {
       // What this node said in a former life counts too.
       end = end.max(state.bornAt.plus(state.retiming.formerLease()));
     }
     for (NodeName node : state.others()) {
-      if (!taking.containsKey(node) && !state.two.certainlyOver(node)) {
+      if (isOut.test(node)) {
         end = end.max(state.peers.leaseGiven(node).orElse(end));
       }
     }
     return end;
-  }
-
-  /** For how long somebody outside of the term promised to may still act. */
-  Duration leasesLeft() {
-    return state.now.before(leasesEnd) ? leasesEnd.since(state.now) : Duration.ZERO;
   }
 
   void extendLease(MonoTime until) {
@@ -231,16 +226,10 @@ final class TermRole {
       state.send(from, new PeerMessage.Refuse(propose.term(), state.meta.promised(), no.get()));
       return;
     }
-    if (!state.peers.hears().containsAll(withoutSelf(propose.members()).keySet())) {
+    if (!state.peers.hearsWithSelf().containsAll(propose.members().keySet())) {
       return;
     }
     promise(propose.term(), candidate, propose.members(), propose.beat(), this::answer);
-  }
-
-  private SortedMap<NodeName, Incarnation> withoutSelf(SortedMap<NodeName, Incarnation> all) {
-    SortedMap<NodeName, Incarnation> rest = new TreeMap<>(all);
-    rest.remove(state.self);
-    return rest;
   }
 
   private boolean fresh(PeerMessage.Propose propose) {
@@ -262,7 +251,7 @@ final class TermRole {
       return quarrel;
     }
     if (open() && !candidate.equals(leader) && authority(state.now)) {
-      return Optional.of("in term " + term + " led by " + leaderName());
+      return Optional.of("in term " + term + " led by " + leader.node());
     }
     // Who leads already was told to go on alone as well, and does not wait for a proposal.
     boolean leads = state.peers.leads(candidate.node());
@@ -275,14 +264,8 @@ final class TermRole {
     return Optional.empty();
   }
 
-  private String leaderName() {
-    return leader == null ? "nobody" : leader.node().value();
-  }
-
   private void answer() {
-    if (leader != null) {
-      state.send(leader.node(), promiseMessage());
-    }
+    state.send(leader.node(), promiseMessage());
   }
 
   /** This node's own answer to the proposal that it is bound by. */
@@ -292,7 +275,7 @@ final class TermRole {
         state.beats.seq(),
         state.journal.last(),
         state.journal.commitPosition(),
-        leasesLeft(),
+        leasesEnd.max(state.now).since(state.now),
         state.two.rank(),
         state.report.get());
   }
@@ -304,13 +287,13 @@ final class TermRole {
       since = state.now;
       state.beatSoon = true;
       state.two.opened(members);
-      state.say("Term " + term + " is open: " + leaderName() + " leads " + members.keySet() + ".");
+      state.say("Term " + term + " is open: " + leader.node() + " leads " + members.keySet() + ".");
     }
   }
 
   /** Leaves the term when its leader is gone or turned to something else. */
   void upkeep() {
-    if (free() || leads() || leader == null) {
+    if (free() || leads()) {
       return;
     }
     NodeName node = leader.node();
@@ -364,7 +347,7 @@ final class TermRole {
 
   /** Entries of the leader of the term that this node is bound by. */
   void append(NodeName from, Incarnation life, PeerMessage.Append message) {
-    if (!bound() || leads() || !ledBy(from, life) || !message.term().equals(term)) {
+    if (!isBoundTo(from, life, message.term())) {
       return;
     }
     if (!state.journal.put(message.after(), message.entries())) {
@@ -380,7 +363,7 @@ final class TermRole {
   }
 
   void install(NodeName from, Incarnation life, PeerMessage.Install message) {
-    if (!bound() || leads() || !ledBy(from, life) || !message.term().equals(term)) {
+    if (!isBoundTo(from, life, message.term())) {
       return;
     }
     Position place = message.snapshot().position();
@@ -398,7 +381,7 @@ final class TermRole {
 
   /** Tells the leader what of its log is on this disk. */
   void acknowledge() {
-    if (bound() && !leads() && leader != null) {
+    if (bound() && !leads()) {
       long durable = Math.min(matched, state.journal.durable());
       state.send(leader.node(), new PeerMessage.Appended(term, durable));
     }

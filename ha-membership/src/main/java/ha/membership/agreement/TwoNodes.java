@@ -1,7 +1,10 @@
 package ha.membership.agreement;
 
+import static java.util.Objects.requireNonNull;
+
 import ha.membership.ledger.Electorate;
 import ha.membership.ledger.LastMan;
+import ha.membership.ledger.MembershipRecord;
 import ha.membership.ledger.Meta.Candidate;
 import ha.model.Durations;
 import ha.model.Incarnation;
@@ -12,6 +15,7 @@ import ha.model.Turns;
 import ha.model.ledger.LedgerEntry;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -92,6 +96,10 @@ final class TwoNodes {
     return state.electorate().otherOfTwo(state.self);
   }
 
+  boolean isOther(NodeName node) {
+    return other().equals(Optional.of(node));
+  }
+
   int rank() {
     return other().map(race::rank).orElse(-1);
   }
@@ -100,7 +108,7 @@ final class TwoNodes {
   boolean certainlyOver(NodeName node) {
     Incarnation newest = state.newestLife(node);
     return isOver(node)
-        || newest.equals(goodbyes.get(node))
+        || saidGoodbye(node, newest)
         || state.peers.processGone(node)
         || state.journal.tailMembership().isOneOf(node, newest, Standing.FENCED, Standing.LEFT);
   }
@@ -124,13 +132,13 @@ final class TwoNodes {
     if (beat.leaving()) {
       goodbyes.put(from, life);
     }
-    if (other().equals(Optional.of(from))) {
+    if (isOther(from)) {
       race.beat(from, life, beat);
     }
   }
 
   void promised(Candidate candidate) {
-    if (other().equals(Optional.of(candidate.node()))) {
+    if (isOther(candidate.node())) {
       race.promised(candidate);
     }
   }
@@ -161,7 +169,7 @@ final class TwoNodes {
   }
 
   /** The other's goodbye is recorded; if this node had not left before, it is the last man. */
-  void leftCommitted(LedgerEntry.NodeLeft left, ha.membership.ledger.MembershipRecord before) {
+  void leftCommitted(LedgerEntry.NodeLeft left, MembershipRecord before) {
     if (!left.node().equals(state.self)
         && before.isOneOf(state.self, state.incarnation, Standing.MEMBER)) {
       over.put(
@@ -286,12 +294,11 @@ final class TwoNodes {
     NodeName node = peer.get();
     Incarnation life = state.newestLife(node);
     boolean silent = state.peers.lost(node);
-    if (silent && companions.contains(node) && life.equals(goodbyes.get(node)) && !isOver(node)) {
+    if (silent && companions.contains(node) && saidGoodbye(node, life) && !isOver(node)) {
       over.put(node, new Over(life, true, false, "", "cluster", "said goodbye"));
     }
     // New definitions may make two of an open term the only voters.
-    boolean together = state.role.open() && life.equals(state.role.members().get(node));
-    if (together && !race.pairedWith(life)) {
+    if (state.role.isOpenWith(node, life) && !race.pairedWith(life)) {
       race.opened(node, life);
     }
     considerRecord(node, life);
@@ -336,7 +343,7 @@ final class TwoNodes {
             && !state.peers.isWaiting(node)
             && state.meta.lastMan().isEmpty()
             && !isOver(node)
-            && !life.equals(goodbyes.get(node))
+            && !saidGoodbye(node, life)
             && state.fit()
             && wouldHaveQuorum();
     if (!want) {
@@ -355,10 +362,7 @@ final class TwoNodes {
     boolean other = asked != null && !asked.incarnation.equals(life);
     if ((asked == null && !state.now.before(nextAttempt)) || sooner || other) {
       asked = new Asked(node, life, delay);
-      String reason =
-          gone
-              ? "its daemon is gone"
-              : "not heard for " + Durations.text(state.settings.detection());
+      String reason = state.peers.howLost(node);
       MonoTime since = state.now;
       lostAt = lostAt == null ? since.plus(doubt) : lostAt;
       state.power.fence(
@@ -377,25 +381,18 @@ final class TwoNodes {
   private AgreementEffect.FencePeer order(Asked whom, int rank, MonoTime since, String reason) {
     Duration waited = state.now.since(since);
     Duration left = whom.delay.compareTo(waited) > 0 ? whom.delay.minus(waited) : Duration.ZERO;
-    Turns turns = turns(rank);
+    // Counted from the loss, which both have noticed at nearly the same time.
+    Turns turns =
+        Turns.of(rank, state.settings.fenceDelay(), state.now.since(requireNonNull(lostAt)));
     boolean late = failed || waited.compareTo(state.tick()) > 0;
     Duration begin = late ? left.plus(turns.until(left)) : left;
     return new AgreementEffect.FencePeer(whom.node, whom.incarnation, begin, turns, reason);
   }
 
-  /** Counted from the loss, which both have noticed at nearly the same time. */
-  private Turns turns(int rank) {
-    MonoTime lost = lostAt == null ? state.now : lostAt;
-    lostAt = lost;
-    return Turns.of(rank, state.settings.fenceDelay(), state.now.since(lost));
-  }
-
   /** Whether being the last man would be enough, by every electorate in force. */
   private boolean wouldHaveQuorum() {
-    TreeSet<NodeName> alone = new TreeSet<>();
-    alone.add(state.self);
     return state.electorates().stream()
-        .allMatch(e -> e.hasQuorum(alone, node -> node.equals(state.self)));
+        .allMatch(e -> e.hasQuorum(Collections.singleton(state.self), state.self::equals));
   }
 
   private void cancelFence(String reason) {

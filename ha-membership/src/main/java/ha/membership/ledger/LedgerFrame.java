@@ -2,6 +2,7 @@ package ha.membership.ledger;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 
@@ -30,9 +31,7 @@ final class LedgerFrame {
     int at = 0;
     while (wholeAt(file, at)) {
       int length = ByteBuffer.wrap(file).getInt(at + 4);
-      byte[] content = new byte[length];
-      System.arraycopy(file, at + HEAD, content, 0, length);
-      contents.add(content);
+      contents.add(Arrays.copyOfRange(file, at + HEAD, at + HEAD + length));
       at += HEAD + length;
     }
     return new Scan(contents, at);

@@ -28,7 +28,7 @@ public final class LedgerStore implements AutoCloseable {
 
   private final Disk disk;
   private final List<String> notes = new ArrayList<>();
-  private Durable durable;
+  private Durable durable = Durable.fresh(Incarnation.UNKNOWN);
   private long generation;
   private long logLength;
   private boolean tailSuspect;
@@ -36,9 +36,9 @@ public final class LedgerStore implements AutoCloseable {
   /** What one write to the log held; JSON. */
   record Batch(List<LogEntry> entries, long commit) {}
 
-  private LedgerStore(Disk disk, Durable durable) {
+  private LedgerStore(Disk disk) throws IOException {
     this.disk = disk;
-    this.durable = durable;
+    load();
   }
 
   /**
@@ -50,8 +50,7 @@ public final class LedgerStore implements AutoCloseable {
    * @throws CorruptLedgerException if the files are damaged
    */
   public static LedgerStore open(Disk disk, Instant wall) throws IOException {
-    LedgerStore store = new LedgerStore(disk, Durable.fresh(Incarnation.UNKNOWN));
-    store.load();
+    LedgerStore store = new LedgerStore(disk);
     long drawn = Math.max(store.durable.meta().incarnation().number() + 1, wall.toEpochMilli());
     store.saveMeta(store.durable.meta().withIncarnation(new Incarnation(drawn)));
     return store;
@@ -65,9 +64,7 @@ public final class LedgerStore implements AutoCloseable {
         copy.write(file.getFileName().toString(), Files.readAllBytes(file));
       }
     }
-    LedgerStore store = new LedgerStore(copy, Durable.fresh(Incarnation.UNKNOWN));
-    store.load();
-    return store.durable;
+    return new LedgerStore(copy).durable;
   }
 
   /** What the disk held when it was opened, with this life's number. */
@@ -184,9 +181,7 @@ public final class LedgerStore implements AutoCloseable {
       throw new CorruptLedgerException(
           name, "entry " + entry.index() + " where " + (first + entries.size()) + " was expected");
     }
-    while (entries.size() > offset) {
-      entries.removeLast();
-    }
+    entries.subList((int) offset, entries.size()).clear();
     entries.add(entry);
   }
 

@@ -101,6 +101,17 @@ public record MembershipRecord(
     return new MembershipRecord(term, leader, next, raised, electorate);
   }
 
+  /** The lives that have neither left nor are lost or off. */
+  public SortedMap<NodeName, Incarnation> members() {
+    SortedMap<NodeName, Incarnation> members = new TreeMap<>();
+    lives.forEach((node, life) -> {
+      if (life.standing() == Standing.MEMBER) {
+        members.put(node, life.incarnation());
+      }
+    });
+    return members;
+  }
+
   /** Whether this life of the node may be a member of a new term. */
   public boolean welcomes(NodeName node, Incarnation incarnation) {
     Life known = lives.get(node);

@@ -93,13 +93,8 @@ public final class MemoryDisk implements Disk {
     node.synced = changed;
   }
 
-  private boolean powerGoes() {
-    steps++;
-    return steps >= powerLossAt;
-  }
-
   private void step() throws IOException {
-    if (powerGoes()) {
+    if (++steps >= powerLossAt) {
       throw new PowerLossException();
     }
   }
