@@ -24,6 +24,7 @@ import ha.membership.ledger.LedgerStore;
 import ha.membership.links.KeyRing;
 import ha.membership.links.LinksConfig;
 import ha.membership.links.LinksException;
+import ha.membership.links.LinksTuning;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Term;
@@ -208,7 +209,8 @@ public final class Daemon implements AutoCloseable {
         addresses.peers(),
         keys,
         nodeKeys.keys().own(),
-        nodeKeys.keys().known().present());
+        nodeKeys.keys().known().present(),
+        LinksTuning.DEFAULT);
   }
 
   private void rekey(KeyRing keys) {

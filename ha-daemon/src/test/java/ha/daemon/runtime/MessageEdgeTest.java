@@ -12,6 +12,7 @@ import ha.membership.links.Links;
 import ha.membership.links.LinksConfig;
 import ha.membership.links.LinksException;
 import ha.membership.links.LinksListener;
+import ha.membership.links.LinksTuning;
 import ha.membership.links.PeerHint;
 import ha.membership.links.PrivateNodeKey;
 import ha.model.Incarnation;
@@ -80,7 +81,8 @@ final class MessageEdgeTest {
         new TreeMap<>(Map.of(peer, List.of(addresses.get(peer)))),
         KeyRing.of(key()),
         PrivateNodeKey.of(Arrays.copyOf(self.value().getBytes(StandardCharsets.UTF_8), 32)),
-        Map.of());
+        Map.of(),
+        LinksTuning.DEFAULT);
   }
 
   /** Leaves out what an edge tells of its links. */

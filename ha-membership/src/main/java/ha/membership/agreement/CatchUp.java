@@ -37,7 +37,6 @@ final class CatchUp {
     this.term = term;
     this.source = best;
     this.newest = last;
-
     this.askedAt = state.now;
   }
 

@@ -100,7 +100,6 @@ final class Departure {
     if (!state.journal.committedMembership().isOneOf(from, life, Standing.LEFT)) {
       return;
     }
-
     boolean written = state.disk.durableMeta().lastMan().isPresent();
     if (!state.two.isOther(from) || written) {
       state.send(from, new PeerMessage.Farewell(life));

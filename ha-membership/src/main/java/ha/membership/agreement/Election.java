@@ -231,7 +231,6 @@ final class Election {
     for (NodeName node : state.others()) {
       Peers.Peer peer = state.peers.of(node);
       PeerMessage.Beat beat = peer.beat;
-
       if (beat != null
           && state.configured(node)
           && state.peers.usable(node)

@@ -51,7 +51,6 @@ final class Replication {
 
   private void start(NodeName member, Progress progress, Position commit) {
     long base = state.journal.base().position().index();
-
     boolean older = commit.index() < base;
     progress.reset = !older && !state.journal.has(commit);
     progress.snapshot = older || progress.reset;

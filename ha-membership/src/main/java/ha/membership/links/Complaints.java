@@ -1,9 +1,12 @@
 package ha.membership.links;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,15 +17,40 @@ import org.slf4j.LoggerFactory;
  * Owned by the wire's thread.
  */
 final class Complaints {
-  /** Causes, each counted for itself. */
+  /** Causes, each counted for itself, and what is said of them. */
   enum Cause {
-    WRONG_KEY,
-    FORGED,
-    VERSION,
-    WRONG_CLUSTER,
-    UNKNOWN_NODE,
-    DUPLICATE_NAME,
-    NODE_KEY
+    WRONG_KEY(
+        "datagrams from %s are sealed with a key that this node does not have; copy the key file"
+            + " from a node that works to the one that does not"),
+    FORGED(
+        "a datagram from %s fails authentication though its key is known: damaged on the way, or"
+            + " forged"),
+    VERSION(
+        "a datagram from %s is of version %s of the links, this node speaks version %s; run the"
+            + " same release on both"),
+    WRONG_CLUSTER(
+        "node %2$s at %1$s belongs to cluster '%3$s', this node to '%4$s'; correct the cluster"
+            + " name or the addresses of one of them"),
+    UNKNOWN_NODE(
+        "node %2$s at %1$s is not among this node's peers; add it to the nodes, or stop its"
+            + " daemon"),
+    DUPLICATE_NAME(
+        "two living processes are called %2$s: incarnation %3$s sends from %1$s; give every node a"
+            + " name of its own, and stop one of the two"),
+    NODE_KEY(
+        "%s has the cluster's key and says that it is %s, but %s; it is not heard: hactl status");
+
+    private final String sentence;
+
+    Cause(String sentence) {
+      this.sentence = sentence;
+    }
+
+    /** Made only if it is said: in a flood hardly any is. */
+    Supplier<String> sentence(InetSocketAddress source, Object... details) {
+      return () ->
+          sentence.formatted(Stream.concat(Stream.of(source), Stream.of(details)).toArray());
+    }
   }
 
   /** {@code peer} is null for all that are no peers: of them there may be any number. */
@@ -54,7 +82,7 @@ final class Complaints {
    *
    * @param peer address of the peer that it is about; null if it is none's
    */
-  boolean say(Cause cause, @Nullable InetAddress peer, long nowNanos, String sentence) {
+  boolean say(Cause cause, @Nullable InetAddress peer, long nowNanos, Supplier<String> sentence) {
     records.values().removeIf(said -> nowNanos - said.seenNanos > ENDED);
     Said said = records.computeIfAbsent(new Subject(cause, peer), s -> new Said(nowNanos));
     said.seenNanos = nowNanos;
@@ -63,7 +91,7 @@ final class Complaints {
       return false;
     }
     String more = said.unsaid == 0 ? "" : " (and " + said.unsaid + " times more since)";
-    LOG.warn("{}{}", sentence, more);
+    LOG.warn("{}{}", sentence.get(), more);
     said.pauseNanos = Math.min(2 * said.pauseNanos, LONGEST_PAUSE);
     said.saidNanos = nowNanos;
     said.unsaid = 0;

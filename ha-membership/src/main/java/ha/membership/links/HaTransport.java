@@ -3,7 +3,6 @@ package ha.membership.links;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.PhysicalAddress;
@@ -80,7 +79,7 @@ final class HaTransport extends TP {
   void incoming(Peer from, byte[] data, int offset, int length) {
     PeerIdentity process = from.identity();
     if (running && process != null) {
-      speaker = toJGroups(process.address());
+      speaker = process.address();
       receive(new IpAddress(from.links.getFirst()), data, offset, length);
     }
   }
@@ -106,11 +105,10 @@ final class HaTransport extends TP {
 
   @Override
   protected void sendTo(Address destination, byte[] data, int offset, int length) {
-    UUID address = fromJGroups(destination);
     for (Peer peer : wire.peers().values()) {
       PeerIdentity process = peer.identity();
-      if (process != null && process.address().equals(address)) {
-        wire.send(List.of(peer), Datagram.STACK, data, offset, length);
+      if (process != null && process.address().equals(destination)) {
+        wire.sender().send(Datagram.STACK, data, offset, length, List.of(peer));
         return;
       }
     }
@@ -119,17 +117,5 @@ final class HaTransport extends TP {
   @Override
   public void sendUnicast(PhysicalAddress destination, byte[] data, int offset, int length) {
     throw new IllegalStateException("only discovery sends to an address, and there is none");
-  }
-
-  static Address toJGroups(UUID address) {
-    return new org.jgroups.util.UUID(
-        address.getMostSignificantBits(), address.getLeastSignificantBits());
-  }
-
-  /** The process's address, or one that nobody has if it is of another kind. */
-  static UUID fromJGroups(Address address) {
-    return address instanceof org.jgroups.util.UUID uuid
-        ? new UUID(uuid.getMostSignificantBits(), uuid.getLeastSignificantBits())
-        : new UUID(0, 0);
   }
 }

@@ -2,10 +2,11 @@ package ha.membership.links;
 
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.UUID;
+import org.jgroups.util.UUID;
 
 /**
  * How two processes prove to each other that they are alive: each draws a challenge for the other,
@@ -47,26 +48,19 @@ record Hello(
 
   /** Reads an authentic body; empty if it is none. */
   static Optional<Hello> decode(byte[] bytes, int offset, int length) {
-    if (length < FIXED) {
-      return Optional.empty();
-    }
     ByteBuffer in = ByteBuffer.wrap(bytes, offset, length);
-    boolean answer = in.get() != 0;
-    Salt challenge = salt(in);
-    Salt echo = salt(in);
-    Salt echoOf = salt(in);
-    Salt known = salt(in);
-    Incarnation incarnation = new Incarnation(in.getLong());
-    UUID address = new UUID(in.getLong(), in.getLong());
-    Optional<String> name = text(in);
-    Optional<String> cluster = text(in);
-    if (name.isEmpty() || cluster.isEmpty() || in.hasRemaining()) {
-      return Optional.empty();
-    }
     try {
-      PeerIdentity sender = new PeerIdentity(new NodeName(name.get()), incarnation, address);
-      return Optional.of(new Hello(cluster.get(), sender, answer, challenge, echo, echoOf, known));
-    } catch (IllegalArgumentException e) {
+      boolean answer = in.get() != 0;
+      Salt challenge = salt(in);
+      Salt echo = salt(in);
+      Salt echoOf = salt(in);
+      Salt known = salt(in);
+      Incarnation incarnation = new Incarnation(in.getLong());
+      UUID address = new UUID(in.getLong(), in.getLong());
+      PeerIdentity sender = new PeerIdentity(new NodeName(name(in)), incarnation, address);
+      Hello hello = new Hello(name(in), sender, answer, challenge, echo, echoOf, known);
+      return in.hasRemaining() ? Optional.empty() : Optional.of(hello);
+    } catch (BufferUnderflowException | IllegalArgumentException e) {
       return Optional.empty();
     }
   }
@@ -75,16 +69,12 @@ record Hello(
     return new Salt(in.getLong(), in.getLong());
   }
 
-  private static Optional<String> text(ByteBuffer in) {
-    if (!in.hasRemaining()) {
-      return Optional.empty();
+  private static String name(ByteBuffer in) {
+    byte[] bytes = new byte[in.get() & 0xff];
+    if (bytes.length == 0 || bytes.length > LONGEST_NAME) {
+      throw new IllegalArgumentException("no name has " + bytes.length + " bytes");
     }
-    int length = in.get() & 0xff;
-    if (length == 0 || length > LONGEST_NAME || length > in.remaining()) {
-      return Optional.empty();
-    }
-    byte[] bytes = new byte[length];
     in.get(bytes);
-    return Optional.of(new String(bytes, StandardCharsets.UTF_8));
+    return new String(bytes, StandardCharsets.UTF_8);
   }
 }

@@ -1,6 +1,7 @@
 package ha.membership.links;
 
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
@@ -19,6 +20,8 @@ final class IncomingSession {
    */
   record Id(Salt salt, byte seal, @Nullable Pair pair) {}
 
+  private static final long ANSWER_PAUSE_NANOS = Duration.ofMillis(20).toNanos();
+
   final Id id;
   final Salt salt;
   final Pieces pieces = new Pieces();
@@ -30,8 +33,7 @@ final class IncomingSession {
   private final @Nullable ReplayWindow[] perLink = new ReplayWindow[LinksConfig.MOST_LINKS];
   private long floor;
 
-  /** When we last answered a hello of this session, while it was not proven. */
-  long answeredNanos;
+  private long answeredNanos;
 
   IncomingSession(Id id, KeyRing.Key root, Cipher cipher) {
     this.id = id;
@@ -66,6 +68,13 @@ final class IncomingSession {
     peer = by;
     floor = counter;
     window = new ReplayWindow(counter);
+  }
+
+  /** Whether a hello of this session, which is not proven, is answered now: not each one is. */
+  boolean mayAnswer(long now) {
+    boolean may = now - answeredNanos >= ANSWER_PAUSE_NANOS;
+    answeredNanos = may ? now : answeredNanos;
+    return may;
   }
 
   /** Whether this is the first copy. */

@@ -92,17 +92,12 @@ final class Introductions {
     }
     if (isKnown) {
       troubles.put(peer.name, new Seen(new KeyTrouble.Refused(from, shown, heard), now));
-      complaints.say(
-          Cause.NODE_KEY,
-          peer.links.getFirst().getAddress(),
-          now,
-          "%s has the cluster's key and says that it is %s, but %s; it is not heard: hactl status"
-              .formatted(
-                  from,
-                  peer.name,
-                  shown
-                      .map(key -> "its own key " + key + " is not the one of that node")
-                      .orElse("shows no key of its own, as that node did")));
+      String but =
+          shown
+              .map(key -> "its own key " + key + " is not the one of that node")
+              .orElse("shows no key of its own, as that node did");
+      var sentence = Cause.NODE_KEY.sentence(from, peer.name, but);
+      complaints.say(Cause.NODE_KEY, peer.links.getFirst().getAddress(), now, sentence);
     }
     return false;
   }

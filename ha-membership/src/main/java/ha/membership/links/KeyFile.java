@@ -2,8 +2,9 @@ package ha.membership.links;
 
 import ha.model.Shell;
 import ha.model.system.FileOwner;
+import ha.model.system.PrivateFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -41,10 +42,7 @@ public final class KeyFile {
             file,
             EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
             PosixFilePermissions.asFileAttribute(OWNER_ONLY))) {
-      ByteBuffer bytes = ByteBuffer.wrap(text);
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
+      Channels.newOutputStream(channel).write(text);
       channel.force(true);
     } catch (FileAlreadyExistsException e) {
       throw new LinksException(
@@ -70,11 +68,7 @@ public final class KeyFile {
         throw new LinksException(
             "key file " + file + " has " + size + " bytes; at most " + longest + " are expected");
       }
-      ByteBuffer bytes = ByteBuffer.allocate((int) size);
-      while (bytes.hasRemaining() && channel.read(bytes) >= 0) {
-        // until it is all there
-      }
-      return withoutEnd(Arrays.copyOf(bytes.array(), bytes.position()));
+      return withoutEnd(Channels.newInputStream(channel).readNBytes((int) size));
     } catch (NoSuchFileException e) {
       throw new LinksException(
           "key file " + file + " is missing; copy it from another node, or create it once", e);
@@ -83,8 +77,17 @@ public final class KeyFile {
     }
   }
 
+  /** Puts a secret in the place of whatever a file held, for good. */
+  static void replace(Path file, byte[] secret) throws LinksException {
+    try {
+      PrivateFiles.replaceForGood(Files.exists(file) ? file.toRealPath() : file, line(secret));
+    } catch (IOException e) {
+      throw new LinksException("cannot write key file " + file + ": " + e.getMessage(), e);
+    }
+  }
+
   /** As it is written: with a line's end. */
-  static byte[] line(byte[] secret) {
+  private static byte[] line(byte[] secret) {
     byte[] line = Arrays.copyOf(secret, secret.length + 1);
     line[secret.length] = '\n';
     return line;

@@ -40,7 +40,7 @@ public final class KeyRing {
     }
     List<Key> keys = new ArrayList<>();
     for (byte[] secret : secrets) {
-      Key key = Key.of(secret);
+      Key key = new Key(secret);
       if (keys.stream().anyMatch(k -> k.id == key.id)) {
         throw new IllegalArgumentException("the same key is given twice");
       }
@@ -84,16 +84,10 @@ public final class KeyRing {
     final int id;
     private final SecretKeySpec secret;
 
-    private Key(int id, SecretKeySpec secret) {
-      this.id = id;
-      this.secret = secret;
-    }
-
-    static Key of(byte[] bytes) {
+    private Key(byte[] bytes) {
       requireStrong(bytes);
-      SecretKeySpec secret = new SecretKeySpec(bytes, "Generic");
-      byte[] id = derive(secret, new byte[0], ID_INFO, Integer.BYTES).getEncoded();
-      return new Key(BigEndian.intAt(id, 0), secret);
+      secret = new SecretKeySpec(bytes, "Generic");
+      id = BigEndian.intAt(derive(secret, new byte[0], ID_INFO, Integer.BYTES).getEncoded(), 0);
     }
 
     /** The key of the session that drew {@code salt}. */

@@ -80,7 +80,7 @@ public final class KeyStore {
       List<byte[]> secrets = without(old);
       secrets.addFirst(old);
       write(secrets);
-      replace(file, fresh);
+      KeyFile.replace(file, fresh);
     }
     return read();
   }
@@ -136,15 +136,6 @@ public final class KeyStore {
 
   private void write(List<byte[]> secrets) throws LinksException {
     List<String> lines = secrets.stream().map(Base64.getEncoder()::encodeToString).toList();
-    replace(others, BigEndian.utf8(String.join("\n", lines)));
-  }
-
-  private static void replace(Path file, byte[] secret) throws LinksException {
-    try {
-      Path real = Files.exists(file) ? file.toRealPath() : file;
-      PrivateFiles.replaceForGood(real, KeyFile.line(secret));
-    } catch (IOException e) {
-      throw new LinksException("cannot write key file " + file + ": " + e.getMessage(), e);
-    }
+    KeyFile.replace(others, BigEndian.utf8(String.join("\n", lines)));
   }
 }

@@ -13,9 +13,7 @@ import java.util.OptionalInt;
  * @param up whether something authentic came over it within the link timeout
  * @param silence time since something authentic came over it; empty if nothing ever did
  * @param roundTrip smoothed round-trip time; empty until measured
- * @param received authentic datagrams that came over it
  * @param sent datagrams handed to the system for it
- * @param notSent datagrams that the system did not take: buffer full, no route, link down
  * @param way in which direction datagrams get through; a restart or a cut takes some seconds to
  *     show
  * @param longestPacket bytes of the longest IP packet that gets through to the peer; empty if all
@@ -25,14 +23,11 @@ import java.util.OptionalInt;
 public record LinkStatus(
     NodeName peer,
     int link,
-    InetSocketAddress local,
     InetSocketAddress remote,
     boolean up,
     Optional<Duration> silence,
     Optional<Duration> roundTrip,
-    long received,
     long sent,
-    long notSent,
     Way way,
     OptionalInt longestPacket,
     int lostPercent) {

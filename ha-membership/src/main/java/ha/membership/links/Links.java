@@ -5,16 +5,15 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jgroups.Address;
+import org.jgroups.Message;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +46,7 @@ public final class Links implements AutoCloseable {
     this.self = PeerIdentity.draw(config.self(), config.incarnation());
     this.wire = Wire.open(config, self, threads, new FromWire());
     try {
-      this.stack = new Stack(config, wire, self, new FromStack());
+      this.stack = new Stack(config, wire, self, this::received);
     } catch (LinksException e) {
       wire.close();
       throw e;
@@ -96,7 +95,7 @@ public final class Links implements AutoCloseable {
       throw new IllegalArgumentException(
           "beat has " + payload.length + " bytes; at most " + LONGEST_BEAT + " are allowed");
     }
-    wire.send(addressees, Datagram.BEAT, payload, 0, payload.length);
+    wire.sender().send(Datagram.BEAT, payload, 0, payload.length, addressees);
   }
 
   /**
@@ -110,7 +109,7 @@ public final class Links implements AutoCloseable {
    */
   public boolean send(NodeName to, byte[] payload) {
     PeerStream stream = streamFor(to, payload);
-    return stream != null && stream.send(payload);
+    return stream != null && stream.outbox.offer(payload, System.nanoTime());
   }
 
   /**
@@ -119,7 +118,7 @@ public final class Links implements AutoCloseable {
    */
   public boolean sendBetween(NodeName to, byte[] payload) {
     PeerStream stream = streamFor(to, payload);
-    return stream != null && stream.sendBetween(payload);
+    return stream != null && stream.outbox.offerBetween(payload, System.nanoTime());
   }
 
   private @Nullable PeerStream streamFor(NodeName to, byte[] payload) {
@@ -136,12 +135,11 @@ public final class Links implements AutoCloseable {
    * @throws IllegalArgumentException if a peer has no usable links or is this node itself
    */
   public void reconfigure(Map<NodeName, List<InetSocketAddress>> peers) {
-    SortedMap<NodeName, List<InetSocketAddress>> checked = new TreeMap<>();
-    peers.forEach(
-        (name, links) -> checked.put(name, LinksConfig.checkPeer(config.self(), name, links)));
-    wire.reconfigure(checked);
-    wire.execute(
-        () -> streams.keySet().stream().filter(n -> !checked.containsKey(n)).forEach(this::end));
+    var checked = LinksConfig.checked(config.self(), peers);
+    wire.execute(() -> {
+      wire.setPeers(checked);
+      streams.keySet().stream().filter(n -> !checked.containsKey(n)).forEach(this::end);
+    });
   }
 
   /** Changes the keys: seals with the first of the new ring from now on, opens with all of it. */
@@ -169,18 +167,22 @@ public final class Links implements AutoCloseable {
 
   /** How every link to every configured peer does, by name and link. */
   public List<LinkStatus> status() {
-    return wire.status();
+    long now = System.nanoTime();
+    return wire.peers().values().stream()
+        .flatMap(peer -> peer.lanes.stream())
+        .map(lane -> lane.status(now))
+        .toList();
   }
 
-  /** What became of the datagrams that came in. */
-  public LinksCounters counters() {
-    return wire.counters();
+  /** How many of the datagrams that came in since the start were judged so. */
+  long count(Reception.Verdict verdict) {
+    return wire.reception().count(verdict);
   }
 
   /** Bytes of messages that wait for a peer. */
   public long backlog(NodeName peer) {
     PeerStream stream = streams.get(peer);
-    return stream == null ? 0 : stream.backlog();
+    return stream == null ? 0 : stream.outbox.backlog();
   }
 
   /** Takes at most a few seconds. */
@@ -203,12 +205,14 @@ public final class Links implements AutoCloseable {
     }
   }
 
-  private Optional<NodeName> nameOf(UUID address) {
-    return streams.values().stream()
-        .map(s -> s.process)
-        .filter(p -> p.address().equals(address))
-        .map(PeerIdentity::name)
-        .findFirst();
+  private void received(Message message) {
+    for (PeerStream stream : streams.values()) {
+      if (stream.process.address().equals(message.getSrc())) {
+        StreamFrame.decode(message.getArray(), message.getOffset(), message.getLength())
+            .ifPresent(stream::received);
+        return;
+      }
+    }
   }
 
   private void safely(Runnable callback) {
@@ -258,22 +262,12 @@ public final class Links implements AutoCloseable {
     public void tick(long nowNanos) {
       for (PeerStream stream : streams.values()) {
         Peer peer = wire.peers().get(stream.process.name());
-        UUID address = stream.process.address();
+        Address address = stream.process.address();
         boolean delivering = stack.unacknowledged(address) > 0;
         if (peer != null && stream.tick(nowNanos, peer.heardNanos(), delivering)) {
           stack.forget(address);
         }
       }
-    }
-  }
-
-  private final class FromStack implements Stack.Events {
-    @Override
-    public void received(UUID from, byte[] array, int offset, int length) {
-      nameOf(from)
-          .map(streams::get)
-          .filter(Objects::nonNull)
-          .ifPresent(s -> StreamFrame.decode(array, offset, length).ifPresent(s::received));
     }
   }
 }

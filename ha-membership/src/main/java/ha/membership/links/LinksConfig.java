@@ -42,37 +42,24 @@ public record LinksConfig(
           "cluster name '" + cluster + "' must have 1 to " + Hello.LONGEST_NAME + " bytes");
     }
     known = Map.copyOf(known);
-    ownLinks = List.copyOf(ownLinks);
-    requireLinks(self, ownLinks);
+    ownLinks = checked(self, ownLinks);
+    peers = checked(self, peers);
+  }
+
+  /** A copy that nobody changes. */
+  static SortedMap<NodeName, List<InetSocketAddress>> checked(
+      NodeName self, Map<NodeName, List<InetSocketAddress>> peers) {
     TreeMap<NodeName, List<InetSocketAddress>> copy = new TreeMap<>();
-    peers.forEach((name, links) -> copy.put(name, checkPeer(self, name, links)));
-    peers = Collections.unmodifiableSortedMap(copy);
+    peers.forEach((name, links) -> {
+      if (name.equals(self)) {
+        throw new IllegalArgumentException("node " + self + " is listed as a peer of itself");
+      }
+      copy.put(name, checked(name, links));
+    });
+    return Collections.unmodifiableSortedMap(copy);
   }
 
-  /** With the usual tuning. */
-  public LinksConfig(
-      String cluster,
-      NodeName self,
-      Incarnation incarnation,
-      List<InetSocketAddress> ownLinks,
-      SortedMap<NodeName, List<InetSocketAddress>> peers,
-      KeyRing keys,
-      PrivateNodeKey nodeKey,
-      Map<NodeName, NodeKey> known) {
-    this(cluster, self, incarnation, ownLinks, peers, keys, nodeKey, known, LinksTuning.DEFAULT);
-  }
-
-  static List<InetSocketAddress> checkPeer(
-      NodeName self, NodeName name, List<InetSocketAddress> links) {
-    if (name.equals(self)) {
-      throw new IllegalArgumentException("node " + self + " is listed as a peer of itself");
-    }
-    List<InetSocketAddress> copy = List.copyOf(links);
-    requireLinks(name, copy);
-    return copy;
-  }
-
-  private static void requireLinks(NodeName name, List<InetSocketAddress> links) {
+  private static List<InetSocketAddress> checked(NodeName name, List<InetSocketAddress> links) {
     if (links.isEmpty() || links.size() > MOST_LINKS) {
       throw new IllegalArgumentException(
           "node " + name + " has " + links.size() + " links; 1 to " + MOST_LINKS + " are allowed");
@@ -83,5 +70,6 @@ public record LinksConfig(
             "link " + link + " of node " + name + " must be a literal address with a port");
       }
     }
+    return List.copyOf(links);
   }
 }

@@ -2,7 +2,9 @@ package ha.membership.links;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -63,6 +65,11 @@ final class OwnLink {
       }
       return false;
     }
+  }
+
+  /** Reads one datagram, and says where it is from; null if there is none. */
+  @Nullable SocketAddress receive(ByteBuffer into) throws IOException {
+    return channel == null ? null : channel.receive(into.clear());
   }
 
   /** Whether this machine has the address at the moment. */

@@ -2,7 +2,7 @@ package ha.membership.links;
 
 import ha.model.Incarnation;
 import ha.model.NodeName;
-import java.util.UUID;
+import org.jgroups.util.UUID;
 
 /**
  * Who is at the other end of a session.

@@ -32,7 +32,6 @@ final class PeerLink {
   final Passage passage;
   private final LongAdder received = new LongAdder();
   private final LongAdder sent = new LongAdder();
-  private final LongAdder notSent = new LongAdder();
   private volatile @Nullable DatagramChannel channel;
   private long sentWhenLookedAfter;
   private volatile boolean up;
@@ -74,17 +73,13 @@ final class PeerLink {
   /** Sends without waiting; returns whether the peer's host said that its port is closed. */
   boolean send(ByteBuffer datagram) {
     DatagramChannel open = channel;
-    if (open == null) {
-      notSent.increment();
-      return false;
-    }
     boolean closed = false;
-    for (int attempt = 0; attempt < 2; attempt++) {
+    for (int attempt = 0; open != null && attempt < 2; attempt++) {
       try {
-        datagram.rewind();
-        boolean taken = open.write(datagram) > 0;
-        (taken ? sent : notSent).increment();
-        return closed;
+        if (open.write(datagram.rewind()) > 0) {
+          sent.increment();
+        }
+        break;
       } catch (PortUnreachableException e) {
         // tells of an earlier datagram; this one was not sent
         closed = true;
@@ -95,7 +90,6 @@ final class PeerLink {
         // may be news of an earlier one as well, such as that a router wants shorter packets
       }
     }
-    notSent.increment();
     return closed;
   }
 
@@ -109,10 +103,7 @@ final class PeerLink {
   boolean receive(ByteBuffer into) throws PortUnreachableException {
     DatagramChannel open = channel;
     try {
-      into.clear();
-      boolean any = open != null && open.read(into) > 0;
-      into.flip();
-      return any;
+      return open != null && open.read(into.clear()) > 0;
     } catch (PortUnreachableException e) {
       throw e;
     } catch (IOException e) {
@@ -190,16 +181,13 @@ final class PeerLink {
     return new LinkStatus(
         peer,
         link,
-        local,
         remote,
         up,
         everHeard
             ? Optional.of(Duration.ofNanos(Math.max(0, nowNanos - heardNanos)))
             : Optional.empty(),
         roundTripNanos < 0 ? Optional.empty() : Optional.of(Duration.ofNanos(roundTripNanos)),
-        received.sum(),
         sent.sum(),
-        notSent.sum(),
         passage.way(nowNanos),
         passage.isNarrow() ? OptionalInt.of(passage.carries() + headers()) : OptionalInt.empty(),
         passage.lostPercent());

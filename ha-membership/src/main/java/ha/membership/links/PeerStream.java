@@ -14,7 +14,7 @@ final class PeerStream {
   private static final long ALIVE_NANOS = Duration.ofSeconds(1).toNanos();
 
   final PeerIdentity process;
-  private final Outbox outbox;
+  final Outbox outbox;
   private final Inbox inbox;
   private final long forgetNanos;
 
@@ -28,14 +28,6 @@ final class PeerStream {
     outbox = new Outbox(process.name().value(), out, epochs, tuning.queueBytes());
     inbox = new Inbox(out, deliver);
     forgetNanos = tuning.forget().toNanos();
-  }
-
-  boolean send(byte[] message) {
-    return outbox.offer(message, System.nanoTime());
-  }
-
-  boolean sendBetween(byte[] message) {
-    return outbox.offerBetween(message, System.nanoTime());
   }
 
   void received(StreamFrame frame) {
@@ -73,9 +65,5 @@ final class PeerStream {
           dropped);
     }
     return dropped > 0;
-  }
-
-  long backlog() {
-    return outbox.backlog();
   }
 }

@@ -16,36 +16,29 @@ final class Pieces {
 
   private static final int MOST_OPEN = 64;
 
-  private final Map<Key, Open> open =
+  private final Map<Key, Whole> open =
       new LinkedHashMap<>() {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Key, Open> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Key, Whole> eldest) {
           return size() > MOST_OPEN;
         }
       };
 
   private record Key(int link, long counter) {}
 
-  private static final class Open {
-    final byte[] content;
-    int missing;
-
-    Open(int length) {
-      content = new byte[length];
-      missing = length;
-    }
-  }
-
-  /** A datagram that is complete. */
+  /** A datagram, while it is put together and after that. */
   static final class Whole {
     final long counter;
 
     /** Type and body. */
     final byte[] content;
 
-    Whole(long counter, byte[] content) {
+    private int missing;
+
+    private Whole(long counter, int length) {
       this.counter = counter;
-      this.content = content;
+      this.content = new byte[length];
+      this.missing = length;
     }
   }
 
@@ -85,7 +78,7 @@ final class Pieces {
       return Optional.empty();
     }
     Key key = new Key(link, counter);
-    Open whole = open.computeIfAbsent(key, k -> new Open(total));
+    Whole whole = open.computeIfAbsent(key, k -> new Whole(counter, total));
     if (whole.content.length != total) {
       return Optional.empty();
     }
@@ -95,6 +88,6 @@ final class Pieces {
       return Optional.empty();
     }
     open.remove(key);
-    return Optional.of(new Whole(counter, whole.content));
+    return Optional.of(whole);
   }
 }

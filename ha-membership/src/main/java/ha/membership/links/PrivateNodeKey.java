@@ -1,7 +1,5 @@
 package ha.membership.links;
 
-import ha.model.system.PrivateFiles;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,11 +60,9 @@ public final class PrivateNodeKey {
   public static PrivateNodeKey readOrMake(Path file) throws LinksException {
     try {
       if (!Files.exists(file)) {
-        PrivateFiles.replaceForGood(file, KeyFile.line(KeyRing.draw()));
+        KeyFile.replace(file, KeyRing.draw());
       }
       return of(Base64.getDecoder().decode(KeyFile.read(file)));
-    } catch (IOException e) {
-      throw new LinksException("cannot write key file " + file + ": " + e.getMessage(), e);
     } catch (IllegalArgumentException e) {
       throw new LinksException(
           "key file "

@@ -2,6 +2,7 @@ package ha.membership.links;
 
 import ha.membership.links.Complaints.Cause;
 import ha.model.Incarnation;
+import ha.model.NodeName;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import javax.crypto.Cipher;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +20,27 @@ import org.jspecify.annotations.Nullable;
  * proven, first copy; only then is a payload looked at. Owned by the wire's thread.
  */
 final class Reception {
+  /** What becomes of a datagram. */
+  enum Verdict {
+    /** Authentic, of a proven session, first copy. */
+    DELIVERED,
+    /** Authentic but seen before: the other links' copies, and replays. */
+    COPY,
+    /** Of a session that has not answered a challenge: a restart, or a replay of a dead one. */
+    UNPROVEN,
+    /** Sealed with a key that this node does not have. */
+    UNKNOWN_KEY,
+    /** Of a known key, but changed or made up. */
+    FORGED,
+    /** Not ours at all, or of another version. */
+    MALFORMED,
+    /** Authentic, but of another cluster or of a node that is not configured. */
+    FOREIGN,
+    /** Not looked at, because too many unknown sessions came at once. */
+    SHED
+  }
+
   private static final int MOST_UNPROVEN = 64;
-  private static final long ANSWER_PAUSE_NANOS = Duration.ofMillis(20).toNanos();
 
   /** A life that is not newer may only follow one that was silent for so long. */
   private static final long SILENT_NANOS = Duration.ofSeconds(5).toNanos();
@@ -55,14 +76,7 @@ final class Reception {
   private volatile KeyRing keys;
   private Salt namesakeChallenge = Salt.draw();
 
-  private final LongAdder delivered = new LongAdder();
-  private final LongAdder copies = new LongAdder();
-  private final LongAdder unprovenCount = new LongAdder();
-  private final LongAdder unknownKey = new LongAdder();
-  private final LongAdder forged = new LongAdder();
-  private final LongAdder malformed = new LongAdder();
-  private final LongAdder foreign = new LongAdder();
-  private final LongAdder shed = new LongAdder();
+  private final Map<Verdict, LongAdder> counts = new ConcurrentHashMap<>();
 
   Reception(Wire wire, WireEvents events, LinksConfig config, PeerIdentity self) {
     this.wire = wire;
@@ -78,16 +92,12 @@ final class Reception {
     keys = ring;
   }
 
-  LinksCounters counters() {
-    return new LinksCounters(
-        delivered.sum(),
-        copies.sum(),
-        unprovenCount.sum(),
-        unknownKey.sum(),
-        forged.sum(),
-        malformed.sum(),
-        foreign.sum(),
-        shed.sum());
+  long count(Verdict verdict) {
+    return counts.getOrDefault(verdict, new LongAdder()).sum();
+  }
+
+  private void judged(Verdict verdict) {
+    counts.computeIfAbsent(verdict, _ -> new LongAdder()).increment();
   }
 
   /** The peer is no longer configured, or its links changed. */
@@ -106,30 +116,32 @@ final class Reception {
   void take(Origin origin, byte[] data, int length, long now) {
     InetSocketAddress source = origin.source;
     if (!Datagram.hasMagic(data, length)) {
-      malformed.increment();
+      judged(Verdict.MALFORMED);
       return;
     }
     if (data[2] != Datagram.VERSION) {
-      malformed.increment();
-      otherVersion(source, data[2], now);
+      judged(Verdict.MALFORMED);
+      complain(Cause.VERSION, source, now, data[2], Datagram.VERSION);
       return;
     }
     KeyRing.Key key = keys.byId(BigEndian.intAt(data, Datagram.KEY_ID));
     if (key == null) {
-      unknownKey.increment();
-      wrongKey(source, now);
+      judged(Verdict.UNKNOWN_KEY);
+      if (complain(Cause.WRONG_KEY, source, now)) {
+        events.hint(new PeerHint.WrongKey(source));
+      }
       return;
     }
     Salt salt = Salt.at(data, Datagram.SALT);
     if (wire.sender().isOurs(salt)) {
-      copies.increment();
+      judged(Verdict.COPY);
       return;
     }
     int tag = BigEndian.intAt(data, Datagram.CLUSTER);
     boolean paired = data[Datagram.SEAL] == Datagram.FOR_PAIR;
     Pair pair = paired ? introductions.pairOf(tag) : null;
     if (paired && pair == null) {
-      unprovenCount.increment();
+      judged(Verdict.UNPROVEN);
       return;
     }
     IncomingSession.Id id = new IncomingSession.Id(salt, data[Datagram.SEAL], pair);
@@ -139,17 +151,17 @@ final class Reception {
     }
     boolean unknown = session == null;
     if (session == null) {
-      if (!budget(source).take(now)) {
-        shed.increment();
+      if (!(isPeers(source) ? peerSessions : strangeSessions).take(now)) {
+        judged(Verdict.SHED);
         return;
       }
       session = new IncomingSession(id, key, cipher);
     }
     int opened = session.open(data, length, plain);
     if (opened < 1) {
-      forged.increment();
+      judged(Verdict.FORGED);
       if (!paired || !unknown) { // Else it is for or by another key, and the cards say so.
-        forged(source, now);
+        complain(Cause.FORGED, source, now);
       }
       return;
     }
@@ -161,15 +173,12 @@ final class Reception {
     dispatch(new Opened(origin, length, session, counter, opened, now), ownCluster);
   }
 
-  private Budget budget(InetSocketAddress source) {
-    return isPeers(source) ? peerSessions : strangeSessions;
-  }
-
   private boolean isPeers(InetSocketAddress source) {
     return wire.peers().values().stream().anyMatch(peer -> peer.isAt(source.getAddress()));
   }
 
-  private boolean complain(Cause cause, InetSocketAddress source, long now, String sentence) {
+  private boolean complain(Cause cause, InetSocketAddress source, long now, Object... details) {
+    var sentence = cause.sentence(source, details);
     return complaints.say(cause, isPeers(source) ? source.getAddress() : null, now, sentence);
   }
 
@@ -199,14 +208,12 @@ final class Reception {
     if (peer == null) {
       if (type == Datagram.HELLO) {
         Hello.decode(plain, 1, datagram.length - 1)
-            .ifPresentOrElse(hello -> stranger(datagram, hello), malformed::increment);
+            .ifPresentOrElse(hello -> stranger(datagram, hello), () -> judged(Verdict.MALFORMED));
       } else if (type == Datagram.CARD) {
         Card.decode(plain, 1, datagram.length - 1)
-            .ifPresentOrElse(card -> introduced(datagram, card), malformed::increment);
-      } else if (ownCluster) {
-        unprovenCount.increment();
+            .ifPresentOrElse(card -> introduced(datagram, card), () -> judged(Verdict.MALFORMED));
       } else {
-        foreign.increment();
+        judged(ownCluster ? Verdict.UNPROVEN : Verdict.FOREIGN);
       }
       return;
     }
@@ -216,7 +223,7 @@ final class Reception {
       wire.heard(peer, link, datagram.now);
     }
     if (!datagram.session.first(datagram.counter)) {
-      copies.increment();
+      judged(Verdict.COPY);
       return;
     }
     if (type == Datagram.PIECE) {
@@ -227,22 +234,21 @@ final class Reception {
           .ifPresent(whole -> piecesMade(peer, datagram, whole));
       return;
     }
-    delivered.increment();
     deliver(peer, datagram);
   }
 
   private void piecesMade(Peer peer, Opened last, Pieces.Whole whole) {
     if (!last.session.first(whole.counter)) {
-      copies.increment();
+      judged(Verdict.COPY);
       return;
     }
     int length = whole.content.length;
     System.arraycopy(whole.content, 0, plain, 0, length);
-    delivered.increment();
     deliver(peer, new Opened(last.origin, length, last.session, whole.counter, length, last.now));
   }
 
   private void deliver(Peer peer, Opened datagram) {
+    judged(Verdict.DELIVERED);
     switch (plain[0]) {
       case Datagram.STACK -> events.stack(peer, plain, 1, datagram.length - 1);
       case Datagram.BEAT -> {
@@ -251,51 +257,52 @@ final class Reception {
           events.beat(who, Arrays.copyOfRange(plain, 1, datagram.length));
         }
       }
-      case Datagram.PING -> answerPing(peer, datagram);
-      case Datagram.PONG -> takePong(peer, datagram);
+      case Datagram.PING, Datagram.PONG -> pingOrPong(peer, datagram);
       case Datagram.RECEIPT ->
           Receipt.decode(plain, 1, datagram.length - 1)
               .ifPresent(receipt -> peer.told(receipt, datagram.now));
       case Datagram.HELLO ->
           Hello.decode(plain, 1, datagram.length - 1)
               .ifPresent(hello -> known(peer, datagram, hello));
-      default -> malformed.increment();
+      default -> judged(Verdict.MALFORMED);
     }
   }
 
-  private void answerPing(Peer peer, Opened datagram) {
+  private void pingOrPong(Peer peer, Opened datagram) {
     PeerLink lane = peer.lane(datagram.link().index);
-    if (lane != null && datagram.length == 1 + Long.BYTES) {
-      wire.sender().send(Datagram.PONG, Arrays.copyOfRange(plain, 1, 1 + Long.BYTES), peer, lane);
+    if (lane == null || datagram.length != 1 + Long.BYTES) {
+      return;
     }
-  }
-
-  private void takePong(Peer peer, Opened datagram) {
-    PeerLink lane = peer.lane(datagram.link().index);
-    if (lane != null && datagram.length == 1 + Long.BYTES) {
+    if (plain[0] == Datagram.PING) {
+      wire.sender().send(Datagram.PONG, Arrays.copyOfRange(plain, 1, datagram.length), peer, lane);
+    } else {
       lane.ponged(BigEndian.longAt(plain, 1), datagram.now);
     }
   }
 
   /** The peer whose name a hello gives; if it is none, that is said. */
   private @Nullable Peer named(Opened datagram, Hello hello) {
+    NodeName name = hello.sender().name();
+    InetSocketAddress source = datagram.source();
     if (!hello.cluster().equals(cluster)) {
-      foreign.increment();
-      wrongCluster(datagram, hello);
+      judged(Verdict.FOREIGN);
+      if (complain(Cause.WRONG_CLUSTER, source, datagram.now, name, hello.cluster(), cluster)) {
+        events.hint(new PeerHint.WrongCluster(source, hello.cluster()));
+      }
       answerForeigner(datagram, hello);
       return null;
     }
-    if (hello.sender().name().equals(self.name())) {
+    if (name.equals(self.name())) {
       namesake(datagram, hello);
       return null;
     }
-    Peer peer = wire.peers().get(hello.sender().name());
+    Peer peer = wire.peers().get(name);
     if (peer == null) {
-      foreign.increment();
-      unknownNode(datagram, hello);
+      judged(Verdict.FOREIGN);
+      complain(Cause.UNKNOWN_NODE, source, datagram.now, name);
       return null;
     }
-    unprovenCount.increment();
+    judged(Verdict.UNPROVEN);
     return peer;
   }
 
@@ -339,8 +346,7 @@ final class Reception {
   }
 
   private void greetBack(Peer peer, Opened datagram) {
-    if (datagram.now - datagram.session.answeredNanos >= ANSWER_PAUSE_NANOS) {
-      datagram.session.answeredNanos = datagram.now;
+    if (datagram.session.mayAnswer(datagram.now)) {
       wire.hello(peer, datagram.now);
       wire.helloBack(peer, datagram.link().index, datagram.now);
     }
@@ -351,11 +357,9 @@ final class Reception {
    * what names no cluster.
    */
   private void answerForeigner(Opened datagram, Hello hello) {
-    if (!hello.answer() || datagram.now - datagram.session.answeredNanos < ANSWER_PAUSE_NANOS) {
-      return;
+    if (hello.answer() && datagram.session.mayAnswer(datagram.now)) {
+      reply(datagram, hello, Salt.NONE);
     }
-    datagram.session.answeredNanos = datagram.now;
-    reply(datagram, hello, Salt.NONE);
   }
 
   private void prove(Peer peer, Opened datagram, Hello hello) {
@@ -397,7 +401,7 @@ final class Reception {
 
   /** Our own name in a session that is not ours: make sure that it lives, and tell it so. */
   private void namesake(Opened datagram, Hello hello) {
-    foreign.increment();
+    judged(Verdict.FOREIGN);
     Salt ours = wire.sender().salt();
     if (hello.echo().equals(namesakeChallenge) && hello.echoOf().equals(ours)) {
       namesakeChallenge = Salt.draw();
@@ -419,79 +423,10 @@ final class Reception {
   }
 
   private void duplicateName(Opened datagram, Hello hello) {
-    String sentence =
-        "two living processes are called "
-            + hello.sender().name()
-            + ": incarnation "
-            + hello.sender().incarnation()
-            + " sends from "
-            + datagram.source()
-            + "; give every node a name of its own, and stop one of the two";
-    if (complain(Cause.DUPLICATE_NAME, datagram.source(), datagram.now, sentence)) {
-      events.hint(new PeerHint.DuplicateName(hello.sender().name(), datagram.source()));
+    PeerIdentity who = hello.sender();
+    InetSocketAddress source = datagram.source();
+    if (complain(Cause.DUPLICATE_NAME, source, datagram.now, who.name(), who.incarnation())) {
+      events.hint(new PeerHint.DuplicateName(who.name(), source));
     }
-  }
-
-  private void wrongCluster(Opened datagram, Hello hello) {
-    String sentence =
-        "node "
-            + hello.sender().name()
-            + " at "
-            + datagram.source()
-            + " belongs to cluster '"
-            + hello.cluster()
-            + "', this node to '"
-            + cluster
-            + "'; correct the cluster name or the addresses of one of them";
-    if (complain(Cause.WRONG_CLUSTER, datagram.source(), datagram.now, sentence)) {
-      events.hint(new PeerHint.WrongCluster(datagram.source(), hello.cluster()));
-    }
-  }
-
-  private void unknownNode(Opened datagram, Hello hello) {
-    complain(
-        Cause.UNKNOWN_NODE,
-        datagram.source(),
-        datagram.now,
-        "node "
-            + hello.sender().name()
-            + " at "
-            + datagram.source()
-            + " is not among this node's peers; add it to the nodes, or stop its daemon");
-  }
-
-  private void wrongKey(InetSocketAddress source, long now) {
-    String sentence =
-        "datagrams from "
-            + source
-            + " are sealed with a key that this node does not have; copy the key file from a node"
-            + " that works to the one that does not";
-    if (complain(Cause.WRONG_KEY, source, now, sentence)) {
-      events.hint(new PeerHint.WrongKey(source));
-    }
-  }
-
-  private void forged(InetSocketAddress source, long now) {
-    complain(
-        Cause.FORGED,
-        source,
-        now,
-        "a datagram from "
-            + source
-            + " fails authentication though its key is known: damaged on the way, or forged");
-  }
-
-  private void otherVersion(InetSocketAddress source, byte version, long now) {
-    complain(
-        Cause.VERSION,
-        source,
-        now,
-        "a datagram from "
-            + source
-            + " is of version "
-            + version
-            + " of the links, this node speaks version "
-            + Datagram.VERSION
-            + "; run the same release on both");
   }
 }

@@ -8,16 +8,18 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.locks.ReentrantLock;
 import javax.crypto.Cipher;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Seals a datagram for each addressee and sends the same bytes over all its lanes. Any thread may
  * call; one at a time is served, and none waits for the network.
  */
 final class Sender {
-  private final ReentrantLock lock = new ReentrantLock();
+  private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
+
   private final OutgoingSession session;
   private final byte[] sealed = new byte[Datagram.LONGEST];
   private final byte[] piece = new byte[Datagram.LONGEST_BODY];
@@ -52,43 +54,33 @@ final class Sender {
     return session.isOurs(salt);
   }
 
-  void renew(KeyRing.Key with) {
-    lock.lock();
-    try {
-      session.renew(with);
-    } finally {
-      lock.unlock();
-    }
+  synchronized void renew(KeyRing.Key with) {
+    session.renew(with);
   }
 
   /** Sends to every lane of the peers; in pieces where a lane does not carry it as it is. */
-  void send(byte type, byte[] body, int offset, int length, Collection<Peer> peers) {
-    boolean closed = false;
-    lock.lock();
-    try {
-      for (Peer peer : peers) {
-        Pair pair = peer.pair();
-        seal(pair, type, body, offset, length);
-        long counter = session.lastCounter();
-        List<PeerLink> narrow = new ArrayList<>();
-        for (PeerLink lane : peer.lanes) {
-          if (packet.limit() <= lane.passage.carries()
-              || type == Datagram.HELLO
-              || type == Datagram.CARD) {
-            closed |= sendOn(peer, lane);
-          } else {
-            narrow.add(lane);
-          }
-        }
-        for (PeerLink lane : narrow) {
-          sendPieces(pair, counter, type, ByteBuffer.wrap(body, offset, length), lane);
+  synchronized void send(byte type, byte[] body, int offset, int length, Collection<Peer> peers) {
+    if (length > Datagram.LONGEST_BODY) {
+      LOG.warn("dropped a datagram of {} bytes; {} fit", length, Datagram.LONGEST_BODY);
+      return;
+    }
+    for (Peer peer : peers) {
+      Pair pair = peer.pair();
+      seal(pair, type, body, offset, length);
+      long counter = session.lastCounter();
+      List<PeerLink> narrow = new ArrayList<>();
+      for (PeerLink lane : peer.lanes) {
+        if (packet.limit() <= lane.passage.carries()
+            || type == Datagram.HELLO
+            || type == Datagram.CARD) {
+          sendOn(peer, lane);
+        } else {
+          narrow.add(lane);
         }
       }
-    } finally {
-      lock.unlock();
-    }
-    if (closed) {
-      portClosed.run();
+      for (PeerLink lane : narrow) {
+        sendPieces(pair, counter, type, ByteBuffer.wrap(body, offset, length), lane);
+      }
     }
   }
 
@@ -107,22 +99,13 @@ final class Sender {
   }
 
   /** Sends over one lane only. */
-  void send(byte type, byte[] body, Peer peer, PeerLink lane) {
-    boolean closed;
-    lock.lock();
-    try {
-      seal(peer.pair(), type, body, 0, body.length);
-      closed = sendOn(peer, lane);
-    } finally {
-      lock.unlock();
-    }
-    if (closed) {
-      portClosed.run();
-    }
+  synchronized void send(byte type, byte[] body, Peer peer, PeerLink lane) {
+    seal(peer.pair(), type, body, 0, body.length);
+    sendOn(peer, lane);
   }
 
   /** Sends to an address that is no configured peer's. */
-  void send(
+  synchronized void send(
       @Nullable Pair pair,
       byte type,
       byte[] body,
@@ -131,15 +114,11 @@ final class Sender {
     if (from == null) {
       return;
     }
-    lock.lock();
     try {
       seal(pair, type, body, 0, body.length);
-      packet.rewind();
       from.send(packet, to);
     } catch (IOException e) {
       // whoever it was, he asks again
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -150,11 +129,10 @@ final class Sender {
     packet.put(sealed, 0, sealedLength).flip();
   }
 
-  private boolean sendOn(Peer peer, PeerLink lane) {
-    boolean closed = lane.send(packet);
-    if (closed) {
+  private void sendOn(Peer peer, PeerLink lane) {
+    if (lane.send(packet)) {
       peer.unreachable(lane);
+      portClosed.run();
     }
-    return closed;
   }
 }

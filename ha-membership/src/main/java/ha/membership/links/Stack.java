@@ -1,7 +1,7 @@
 package ha.membership.links;
 
 import java.util.List;
-import java.util.UUID;
+import java.util.function.Consumer;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.JChannel;
@@ -22,12 +22,6 @@ import org.jgroups.util.NameCache;
  * by themselves; {@link Outbox} bounds what is on its way.
  */
 final class Stack implements AutoCloseable {
-  /** What comes out of the channel, on JGroups' threads. */
-  interface Events {
-    /** A payload; the array is used again after the call. */
-    void received(UUID from, byte[] array, int offset, int length);
-  }
-
   /** Clusters are told apart by the wire; a short name here saves bytes in every message. */
   private static final String CHANNEL = "ha";
 
@@ -43,15 +37,17 @@ final class Stack implements AutoCloseable {
   private final FRAG4 fragmentation = new FRAG4();
   private final JChannel channel;
 
-  Stack(LinksConfig config, Wire wire, PeerIdentity self, Events events) throws LinksException {
+  /** {@code receiver} is called on JGroups' threads; a message's array is used again after that. */
+  Stack(LinksConfig config, Wire wire, PeerIdentity self, Consumer<Message> receiver)
+      throws LinksException {
     int bundle = config.tuning().bundleBytes();
     transport = new HaTransport(wire, config.ownLinks().getFirst(), bundle);
     try {
       channel = new JChannel(protocols(bundle));
-      channel.addAddressGenerator(() -> HaTransport.toJGroups(self.address()));
+      channel.addAddressGenerator(self::address);
       channel.setName(self.name().value());
       channel.setDiscardOwnMessages(true);
-      channel.setReceiver(new Incoming(events));
+      channel.setReceiver(new Incoming(receiver));
     } catch (Exception e) {
       throw new LinksException("cannot set up JGroups: " + e.getMessage(), e);
     }
@@ -73,8 +69,8 @@ final class Stack implements AutoCloseable {
   }
 
   /** Sends, reliably and in order; returns at once. */
-  void send(UUID to, byte[] payload) {
-    channel.down(new BytesMessage(HaTransport.toJGroups(to), payload));
+  void send(Address to, byte[] payload) {
+    channel.down(new BytesMessage(to, payload));
   }
 
   void incoming(Peer from, byte[] data, int offset, int length) {
@@ -82,17 +78,16 @@ final class Stack implements AutoCloseable {
   }
 
   /** Drops all that is kept for a process that is no more. */
-  void forget(UUID process) {
-    Address address = HaTransport.toJGroups(process);
-    unicast.removeSendConnection(address);
-    unicast.removeReceiveConnection(address);
-    fragmentation.clearFragmentsFor(address);
-    NameCache.remove(address);
+  void forget(Address process) {
+    unicast.removeSendConnection(process);
+    unicast.removeReceiveConnection(process);
+    fragmentation.clearFragmentsFor(process);
+    NameCache.remove(process);
   }
 
   /** Messages that JGroups keeps for a process because they are not acknowledged. */
-  int unacknowledged(UUID process) {
-    return unicast.getNumUnackedMessages(HaTransport.toJGroups(process));
+  int unacknowledged(Address process) {
+    return unicast.getNumUnackedMessages(process);
   }
 
   @Override
@@ -100,15 +95,11 @@ final class Stack implements AutoCloseable {
     channel.close();
   }
 
-  private record Incoming(Events events) implements Receiver {
+  private record Incoming(Consumer<Message> receiver) implements Receiver {
     @Override
     public void receive(Message message) {
       if (message.hasArray()) {
-        events.received(
-            HaTransport.fromJGroups(message.getSrc()),
-            message.getArray(),
-            message.getOffset(),
-            message.getLength());
+        receiver.accept(message);
       }
     }
   }

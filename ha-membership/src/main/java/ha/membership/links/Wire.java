@@ -5,15 +5,11 @@ import ha.model.definition.ClusterSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
-import java.net.SocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.DatagramChannel;
-import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -139,23 +135,10 @@ final class Wire implements AutoCloseable {
     return peers;
   }
 
-  LinksCounters counters() {
-    return reception.counters();
-  }
-
-  List<LinkStatus> status() {
-    long now = System.nanoTime();
-    return peers.values().stream().flatMap(p -> p.lanes.stream()).map(l -> l.status(now)).toList();
-  }
-
   /** Runs something on the wire's thread. */
   void execute(Runnable task) {
     tasks.add(task);
     selector.wakeup();
-  }
-
-  void reconfigure(Map<NodeName, List<InetSocketAddress>> wanted) {
-    execute(() -> setPeers(wanted));
   }
 
   void rekey(KeyRing keys) {
@@ -164,14 +147,6 @@ final class Wire implements AutoCloseable {
       sender.renew(keys.sealing());
       greet(System.nanoTime());
     });
-  }
-
-  void send(Collection<Peer> to, byte type, byte[] body, int offset, int length) {
-    if (length <= Datagram.LONGEST_BODY) {
-      sender.send(type, body, offset, length, to);
-    } else {
-      LOG.warn("dropped a datagram of {} bytes; {} fit", length, Datagram.LONGEST_BODY);
-    }
   }
 
   /** Tells the peer who we are, with its challenge and ours. On the wire's thread. */
@@ -206,7 +181,8 @@ final class Wire implements AutoCloseable {
     }
   }
 
-  private void setPeers(Map<NodeName, List<InetSocketAddress>> wanted) {
+  /** On the wire's thread. */
+  void setPeers(Map<NodeName, List<InetSocketAddress>> wanted) {
     SortedMap<NodeName, Peer> old = peers;
     SortedMap<NodeName, Peer> now = new TreeMap<>();
     wanted.forEach((name, links) -> {
@@ -264,51 +240,29 @@ final class Wire implements AutoCloseable {
       nextTick = now + TICK_NANOS - Math.min(now - nextTick, TICK_SLACK_NANOS);
     }
     long wait = Math.min(nextTick + TICK_SLACK_NANOS - now, watchProcesses(now));
-    selector.select(this::ready, Math.max(1, wait / 1_000_000 + 1));
+    selector.select(key -> ((Runnable) key.attachment()).run(), Math.max(1, wait / 1_000_000 + 1));
     for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
       task.run();
     }
   }
 
-  private void ready(SelectionKey key) {
-    if (key.attachment() instanceof Runnable reader) {
-      reader.run();
-    }
-  }
-
   private Runnable reader(OwnLink link) {
     return () -> {
-      for (int i = 0; i < DATAGRAMS_PER_TURN; i++) {
-        if (!readOne(link)) {
-          return;
+      try {
+        for (int i = 0;
+            i < DATAGRAMS_PER_TURN && link.receive(incoming) instanceof InetSocketAddress from;
+            i++) {
+          judge(link, from, false);
         }
+      } catch (IOException e) {
+        LOG.debug("link {}: {}", link.index, e.toString());
       }
     };
   }
 
-  private boolean readOne(OwnLink link) {
-    DatagramChannel channel = link.channel();
-    if (channel == null) {
-      return false;
-    }
-    try {
-      incoming.clear();
-      SocketAddress source = channel.receive(incoming);
-      if (!(source instanceof InetSocketAddress from)) {
-        return false;
-      }
-      incoming.flip();
-      judge(link, from, false);
-      return true;
-    } catch (IOException e) {
-      LOG.debug("link {}: {}", link.index, e.toString());
-      return false;
-    }
-  }
-
   /** {@code answer}: it came to the socket that we send from, not to the one that is known. */
   private void judge(OwnLink link, InetSocketAddress source, boolean answer) {
-    int length = incoming.remaining();
+    int length = incoming.flip().remaining();
     incoming.get(datagram, 0, length);
     try {
       Reception.Origin origin = new Reception.Origin(link, source, answer);
@@ -338,12 +292,11 @@ final class Wire implements AutoCloseable {
   private long watchProcesses(long now) {
     long wait = TICK_NANOS;
     for (Peer peer : peers.values()) {
-      if (peer.session() != null
-          && !peer.reportedGone
-          && peer.gone.gone(now)
-          && !peer.isDeaf(now)) {
+      PeerIdentity who = peer.identity();
+      if (who != null && !peer.reportedGone && peer.gone.gone(now) && !peer.isDeaf(now)) {
         peer.reportedGone = true;
-        reportGone(peer);
+        LOG.info("node {}: its host says that the daemon's port is closed", peer.name);
+        events.hint(new PeerHint.ProcessGone(peer.name, who.incarnation()));
       }
       long until = peer.gone.untilProbe(now);
       if (until <= 0) {
@@ -356,14 +309,6 @@ final class Wire implements AutoCloseable {
       wait = Math.min(wait, Math.max(0, until));
     }
     return wait;
-  }
-
-  private void reportGone(Peer peer) {
-    PeerIdentity who = peer.identity();
-    if (who != null) {
-      LOG.info("node {}: its host says that the daemon's port is closed", peer.name);
-      events.hint(new PeerHint.ProcessGone(peer.name, who.incarnation()));
-    }
   }
 
   /** So many ticks it takes until all peers had their turn. */
@@ -437,7 +382,7 @@ final class Wire implements AutoCloseable {
   }
 
   /** Sends to where the peer's datagrams over this link come from. */
-  void answer(Peer peer, PeerLink lane, byte type, byte[] body) {
+  private void answer(Peer peer, PeerLink lane, byte type, byte[] body) {
     InetSocketAddress source = lane.passage.source();
     if (source != null) {
       sender.send(peer.pair(), type, body, ownLinks.get(lane.link).channel(), source);
@@ -467,10 +412,8 @@ final class Wire implements AutoCloseable {
   private void ping(Peer peer, long now) {
     for (PeerLink lane : peer.lanes) {
       long id = random.nextLong();
-      byte[] body = new byte[Long.BYTES];
-      BigEndian.putLong(body, 0, id);
       lane.pinged(id, now);
-      sender.send(Datagram.PING, body, peer, lane);
+      sender.send(Datagram.PING, ByteBuffer.allocate(Long.BYTES).putLong(id).array(), peer, lane);
     }
   }
 

@@ -29,7 +29,8 @@ final class ChildNode {
             peers,
             TestNode.keys(1),
             TestNode.nodeKey("child"),
-            Map.of());
+            Map.of(),
+            LinksTuning.DEFAULT);
     try (ScheduledExecutorService beater = Executors.newSingleThreadScheduledExecutor();
         Links links = Links.open(config, TestNode.THREADS, new Silent())) {
       byte[] beat = "beat".getBytes(StandardCharsets.UTF_8);

@@ -41,7 +41,8 @@ class ComplaintsTest {
   @Test
   void aFloodIsOneLineAndACount() {
     for (long i = 0; i <= 3000; i++) {
-      complaints.say(Cause.WRONG_KEY, null, i * 4 * MILLISECOND, "wrong key at " + i % 200);
+      String sentence = "wrong key at " + i % 200;
+      complaints.say(Cause.WRONG_KEY, null, i * 4 * MILLISECOND, () -> sentence);
     }
     assertThat(said())
         .containsExactly("wrong key at 0", "wrong key at 100 (and 2499 times more since)");
@@ -51,18 +52,18 @@ class ComplaintsTest {
   void whatLastsIsSaidFurtherAndFurtherApart() {
     long day = Duration.ofDays(1).toNanos();
     for (long now = 0; now < day; now += 200 * MILLISECOND) {
-      complaints.say(Cause.WRONG_KEY, null, now, "wrong key");
+      complaints.say(Cause.WRONG_KEY, null, now, () -> "wrong key");
     }
     assertThat(said()).hasSizeBetween(24, 34);
-    complaints.say(Cause.WRONG_KEY, null, day + Duration.ofMinutes(2).toNanos(), "again");
+    complaints.say(Cause.WRONG_KEY, null, day + Duration.ofMinutes(2).toNanos(), () -> "again");
     assertThat(said()).last().isEqualTo("again");
   }
 
   @Test
   void eachPeerAndEachCauseIsNamed() throws Exception {
-    complaints.say(Cause.WRONG_KEY, InetAddress.ofLiteral("10.0.0.2"), 0, "bob");
-    complaints.say(Cause.WRONG_KEY, InetAddress.ofLiteral("10.0.0.3"), 0, "carol");
-    complaints.say(Cause.FORGED, InetAddress.ofLiteral("10.0.0.3"), 0, "damaged");
+    complaints.say(Cause.WRONG_KEY, InetAddress.ofLiteral("10.0.0.2"), 0, () -> "bob");
+    complaints.say(Cause.WRONG_KEY, InetAddress.ofLiteral("10.0.0.3"), 0, () -> "carol");
+    complaints.say(Cause.FORGED, InetAddress.ofLiteral("10.0.0.3"), 0, () -> "damaged");
     assertThat(said()).containsExactly("bob", "carol", "damaged");
   }
 }

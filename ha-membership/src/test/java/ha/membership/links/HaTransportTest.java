@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jgroups.BytesMessage;
 import org.jgroups.Message;
@@ -25,7 +24,7 @@ import org.jgroups.util.Util;
 import org.junit.jupiter.api.Test;
 
 /** What JGroups is handed of a peer's datagrams. */
-class HaTransportTest implements WireEvents, Stack.Events {
+class HaTransportTest implements WireEvents {
   private final PeerIdentity self = identity("a");
   private final List<String> received = new CopyOnWriteArrayList<>();
   private long seqno;
@@ -41,7 +40,7 @@ class HaTransportTest implements WireEvents, Stack.Events {
     LinksConfig config = TestNode.config("test", "a", nodes, TestNode.keys(1));
     PeerIdentity witness = identity("w");
     try (Wire wire = Wire.open(config, self, TestNode.THREADS, this);
-        Stack stack = new Stack(config, wire, self, this)) {
+        Stack stack = new Stack(config, wire, self, this::received)) {
       stack.start();
       Peer peer = Objects.requireNonNull(wire.peers().get(witness.name()));
       IncomingSession.Id id = new IncomingSession.Id(Salt.draw(), Datagram.BY_KEYLESS, null);
@@ -60,8 +59,8 @@ class HaTransportTest implements WireEvents, Stack.Events {
   }
 
   private Message message(PeerIdentity named, String text) {
-    return new BytesMessage(HaTransport.toJGroups(self.address()), BigEndian.utf8(text))
-        .setSrc(HaTransport.toJGroups(named.address()))
+    return new BytesMessage(self.address(), BigEndian.utf8(text))
+        .setSrc(named.address())
         .putHeader(ClassConfigurator.getProtocolId(TP.class), new TpHeader("ha"));
   }
 
@@ -77,9 +76,10 @@ class HaTransportTest implements WireEvents, Stack.Events {
     stack.incoming(by, out.buffer(), 0, out.position());
   }
 
-  @Override
-  public void received(UUID from, byte[] array, int offset, int length) {
-    received.add(new String(array, offset, length, StandardCharsets.UTF_8));
+  private void received(Message message) {
+    received.add(
+        new String(
+            message.getArray(), message.getOffset(), message.getLength(), StandardCharsets.UTF_8));
   }
 
   @Override

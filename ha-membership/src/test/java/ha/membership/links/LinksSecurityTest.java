@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ha.membership.links.Reception.Verdict;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InvalidClassException;
@@ -47,7 +48,7 @@ class LinksSecurityTest {
         TestNode b = TestNode.open(config("test", "b", TestNode.keys(2))).beating()) {
       await().atMost(SOON).until(() -> !a.hints(PeerHint.WrongKey.class).isEmpty());
       await().atMost(SOON).until(() -> !b.hints(PeerHint.WrongKey.class).isEmpty());
-      await().atMost(SOON).until(() -> a.links.counters().unknownKey() > 20);
+      await().atMost(SOON).until(() -> a.links.count(Verdict.UNKNOWN_KEY) > 20);
       assertThat(a.hints(PeerHint.WrongKey.class)).hasSize(1);
       assertThat(a.hints(PeerHint.WrongKey.class).getFirst().address().getAddress())
           .isEqualTo(at("b").getFirst().getAddress());
@@ -126,10 +127,10 @@ class LinksSecurityTest {
         await().atMost(SOON).until(() -> b.beats.size() == 20 && b.messages.size() >= 20);
         toB.capture(false);
         int messages = b.messages.size();
-        long copies = b.links.counters().copies();
+        long copies = b.links.count(Verdict.COPY);
         int captured = toB.captured().size();
         toB.replay();
-        await().atMost(SOON).until(() -> b.links.counters().copies() >= copies + captured);
+        await().atMost(SOON).until(() -> b.links.count(Verdict.COPY) >= copies + captured);
         assertThat(b.beats).hasSize(20);
         assertThat(b.messages).hasSize(messages);
       }
@@ -154,7 +155,7 @@ class LinksSecurityTest {
       // b was started anew and knows nothing of what it heard before
       try (TestNode b = TestNode.open(config("test", "b", keys)).beating()) {
         toB.replay();
-        await().atMost(SOON).until(() -> b.links.counters().unproven() >= 20);
+        await().atMost(SOON).until(() -> b.links.count(Verdict.UNPROVEN) >= 20);
         assertThat(b.beats).isEmpty();
         assertThat(b.messages).isEmpty();
         assertThat(b.links.status()).allMatch(s -> s.silence().isEmpty());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ha.membership.links.Reception.Verdict;
 import ha.model.NodeName;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -218,7 +219,7 @@ class LinksTest {
         TestNode b = start("b");
         TestNode c = start("c")) {
       await().atMost(SOON).until(() -> a.hears("b") && b.hears("c") && c.hears("b"));
-      await().atMost(SOON).until(() -> a.links.counters().foreign() > 0);
+      await().atMost(SOON).until(() -> a.links.count(Verdict.FOREIGN) > 0);
       assertThat(a.hears("c")).isFalse();
       assertThat(c.hears("a")).isFalse();
       a.links.reconfigure(peers("b", "c"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ha.membership.links.Reception.Verdict;
 import ha.model.NodeName;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ class NodeKeysTest {
     try (TestNode a = open("a", "a", Map.of(B, key("b")));
         TestNode other = open("b", "other", Map.of())) {
       await().atMost(SOON).until(() -> other.links.keyTroubles().containsKey(A));
-      await().atMost(SOON).until(() -> a.links.counters().forged() > 5);
+      await().atMost(SOON).until(() -> a.links.count(Verdict.FORGED) > 5);
       assertThat(other.links.keyTroubles().get(A))
           .isEqualTo(new KeyTrouble.Unwelcome(B, key("other")));
       assertThat(a.links.keyTroubles().get(B))
@@ -64,8 +65,8 @@ class NodeKeysTest {
       a.links.know(Map.of(B, key("b")));
       await().atMost(SOON).until(() -> a.links.keyTroubles().containsKey(B));
       a.beats.clear();
-      long forged = a.links.counters().forged();
-      await().atMost(SOON).until(() -> a.links.counters().forged() > forged + 3);
+      long forged = a.links.count(Verdict.FORGED);
+      await().atMost(SOON).until(() -> a.links.count(Verdict.FORGED) > forged + 3);
       assertThat(a.beats).isEmpty();
     }
   }

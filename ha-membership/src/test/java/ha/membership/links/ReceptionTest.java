@@ -2,6 +2,7 @@ package ha.membership.links;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.membership.links.Reception.Verdict;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import java.net.InetSocketAddress;
@@ -13,10 +14,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
+import org.jgroups.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -244,11 +245,11 @@ class ReceptionTest implements WireEvents {
       take(datagram, datagram.length);
     }
     assertThat(delivered).hasValue(0);
-    LinksCounters counters = wire().counters();
-    assertThat(counters.delivered()).isZero();
-    assertThat(counters.forged()).isPositive();
-    assertThat(counters.malformed()).isPositive();
-    assertThat(counters.unknownKey()).isPositive();
+
+    assertThat(wire().reception().count(Verdict.DELIVERED)).isZero();
+    assertThat(wire().reception().count(Verdict.FORGED)).isPositive();
+    assertThat(wire().reception().count(Verdict.MALFORMED)).isPositive();
+    assertThat(wire().reception().count(Verdict.UNKNOWN_KEY)).isPositive();
   }
 
   @Test
@@ -270,7 +271,7 @@ class ReceptionTest implements WireEvents {
       }
       take(sealed, seal(type, body));
     }
-    assertThat(wire().counters().delivered()).isPositive();
+    assertThat(wire().reception().count(Verdict.DELIVERED)).isPositive();
     assertThat(peerB().identity()).isEqualTo(peer);
   }
 
@@ -304,8 +305,8 @@ class ReceptionTest implements WireEvents {
           i);
       take(datagram, datagram.length);
     }
-    assertThat(wire().counters().shed()).isGreaterThan(sent - 1000);
-    assertThat(wire().counters().forged()).isLessThan(1000);
+    assertThat(wire().reception().count(Verdict.SHED)).isGreaterThan(sent - 1000);
+    assertThat(wire().reception().count(Verdict.FORGED)).isLessThan(1000);
     // a proven session does not suffer
     now += 1_000_000_000L;
     prove();

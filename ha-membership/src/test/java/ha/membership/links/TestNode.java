@@ -162,6 +162,14 @@ final class TestNode implements AutoCloseable, LinksListener {
     all.forEach((name, links) -> peers.put(new NodeName(name), links));
     List<InetSocketAddress> own = Objects.requireNonNull(peers.remove(new NodeName(self)));
     return new LinksConfig(
-        cluster, new NodeName(self), nextIncarnation(), own, peers, keys, nodeKey, known);
+        cluster,
+        new NodeName(self),
+        nextIncarnation(),
+        own,
+        peers,
+        keys,
+        nodeKey,
+        known,
+        LinksTuning.DEFAULT);
   }
 }
