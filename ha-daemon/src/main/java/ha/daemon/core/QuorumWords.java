@@ -129,8 +129,8 @@ final class QuorumWords {
     programs.put(view.self(), new Program(view.build().version(), Optional.empty()));
     view.peers().stream()
         .filter(PeerView::heard)
-        .forEach(
-            peer -> programs.put(peer.node(), new Program(peer.build().version(), peer.quarrel())));
+        .forEach(peer ->
+            programs.put(peer.node(), new Program(peer.build().version(), peer.incompatibility())));
     return programs;
   }
 

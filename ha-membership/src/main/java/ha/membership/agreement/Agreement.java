@@ -184,7 +184,7 @@ public final class Agreement {
         state.power.underWay(under.nodes());
       }
       case AgreementEvent.ClaimChanged changed -> state.claim = changed.claim();
-      case AgreementEvent.SettingsChanged changed -> state.retiming.take(changed.settings());
+      case AgreementEvent.SettingsChanged changed -> state.detectionChange.take(changed.settings());
       case AgreementEvent.RecordWritten written ->
           state.journal.compact(written.index(), written.term(), written.state());
       case AgreementEvent.LeaveRequested ignored -> state.departure.request();
@@ -402,7 +402,7 @@ public final class Agreement {
               state.peers.alive(node),
               theirs,
               state.formats.of(node),
-              heard ? state.formats.quarrel(node) : Optional.empty()));
+              heard ? state.formats.incompatibility(node) : Optional.empty()));
     }
     boolean acts = mayAct(state.now);
     return new AgreementView(

@@ -39,7 +39,7 @@ final class AgreementState {
   final AwaitingFence awaitingFence;
   final Formats formats;
   final Silences silences;
-  final Retiming retiming;
+  final DetectionChange detectionChange;
   final Supplier<JsonText> report;
   final List<AgreementEffect> out = new ArrayList<>();
 
@@ -96,7 +96,7 @@ final class AgreementState {
     this.awaitingFence = new AwaitingFence(this);
     this.formats = new Formats(this);
     this.silences = new Silences(this);
-    this.retiming = new Retiming(this);
+    this.detectionChange = new DetectionChange(this);
   }
 
   boolean unsafe(Unsafe rule) {

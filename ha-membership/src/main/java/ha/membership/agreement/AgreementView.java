@@ -50,7 +50,7 @@ public record AgreementView(
    *
    * @param heard whether beats come from it at all
    * @param bothWays whether it hears this node too
-   * @param quarrel why the daemons there and here cannot work together; empty if they can
+   * @param incompatibility why the daemons there and here cannot work together; empty if they can
    */
   public record PeerView(
       NodeName node,
@@ -59,5 +59,5 @@ public record AgreementView(
       boolean bothWays,
       PeerMessage.Role role,
       Build build,
-      Optional<String> quarrel) {}
+      Optional<String> incompatibility) {}
 }

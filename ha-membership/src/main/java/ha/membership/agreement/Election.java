@@ -112,13 +112,13 @@ final class Election {
     if (state.electorate().isWitness(state.self)) {
       return Optional.of("a witness never leads");
     }
-    Optional<String> outdated = state.formats.quarrel(state.self);
+    Optional<String> outdated = state.formats.incompatibility(state.self);
     if (outdated.isPresent() || state.hubs.includeSelf()) {
       return outdated;
     }
     return state
         .formats
-        .quarrel()
+        .incompatibility()
         .or(() -> lacksQuorum(state.peers.hearsWithSelf()))
         .or(() -> Optional.of(NOT_ITS_TURN));
   }
@@ -195,7 +195,7 @@ final class Election {
       @Nullable LeaderTerm leaderTerm, SortedSet<NodeName> candidates) {
     Optional<String> lacks = lacksQuorum(desired.keySet());
     if (lacks.isPresent()) {
-      return state.formats.quarrel().or(() -> lacks);
+      return state.formats.incompatibility().or(() -> lacks);
     }
     Optional<String> missing = missing(candidates);
     if (missing.isPresent()) {

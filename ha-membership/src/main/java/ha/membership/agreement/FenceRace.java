@@ -1,7 +1,7 @@
 package ha.membership.agreement;
 
 import ha.membership.ledger.Electorate;
-import ha.membership.ledger.Meta.Candidate;
+import ha.membership.ledger.Meta.NodeLife;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 
@@ -47,7 +47,7 @@ final class FenceRace {
   }
 
   /** Bound by a peer that may open the term, and take rank 0, before this node hears of it. */
-  void promised(Candidate leader) {
+  void promised(NodeLife leader) {
     if (!pairedWith.equals(leader.incarnation())) {
       pairedWith = leader.incarnation();
       rank = 1;

@@ -31,7 +31,7 @@ final class Formats {
   }
 
   /** Why this daemon and that of a node, or of this one, cannot work; empty if they can. */
-  Optional<String> quarrel(NodeName node) {
+  Optional<String> incompatibility(NodeName node) {
     Build mine = own();
     Build theirs = of(node);
     if (theirs.outdates(theirs)) {
@@ -54,23 +54,23 @@ final class Formats {
   }
 
   /** The same of any node that is heard. */
-  Optional<String> quarrel() {
+  Optional<String> incompatibility() {
     return state.peers.hears().stream()
         .filter(state::configured)
-        .flatMap(node -> quarrel(node).stream())
+        .flatMap(node -> incompatibility(node).stream())
         .findFirst();
   }
 
   /** Whether a node can be worked with; if not, says so once. */
   boolean suits(NodeName node) {
-    Optional<String> quarrel = quarrel(node);
+    Optional<String> incompatibility = incompatibility(node);
     String before = said.getOrDefault(node, "");
-    String now = quarrel.orElse("");
+    String now = incompatibility.orElse("");
     if (!now.equals(before)) {
       said.put(node, now);
-      quarrel.ifPresent(why -> state.say("Not with " + node + ": " + why + "."));
+      incompatibility.ifPresent(why -> state.say("Not with " + node + ": " + why + "."));
     }
-    return quarrel.isEmpty();
+    return incompatibility.isEmpty();
   }
 
   /**

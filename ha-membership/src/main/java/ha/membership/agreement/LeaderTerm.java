@@ -1,7 +1,7 @@
 package ha.membership.agreement;
 
 import ha.membership.ledger.MembershipRecord;
-import ha.membership.ledger.Meta.Candidate;
+import ha.membership.ledger.Meta.NodeLife;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -121,7 +121,7 @@ final class LeaderTerm {
     asked = new TreeSet<>(members.keySet());
     progressAt = state.now;
     state.say("Proposing term " + term + " with " + members.keySet() + ".");
-    Candidate self = new Candidate(state.self, state.incarnation);
+    NodeLife self = new NodeLife(state.self, state.incarnation);
     state.role.promise(
         term, self, members, firstBeat, () -> accept(state.self, state.role.promiseMessage()));
     ask();
@@ -333,7 +333,7 @@ final class LeaderTerm {
     }
     Optional<String> lacks =
         members.keySet().stream()
-            .flatMap(node -> state.formats.quarrel(node).stream())
+            .flatMap(node -> state.formats.incompatibility(node).stream())
             .findFirst()
             .or(() -> state.election.lacksQuorum(members.keySet()));
     if (lacks.isPresent()) {
@@ -342,7 +342,7 @@ final class LeaderTerm {
       return;
     }
     stage = Stage.BEGINNING;
-    List<LedgerEntry> entries = Opening.entries(state, membership, term, members);
+    List<LedgerEntry> entries = TermOpening.entries(state, membership, term, members);
     state.journal.append(term, entries);
     beginning = state.journal.last().index() - entries.size() + 1;
     promises.forEach(replication::begin);

@@ -1,6 +1,6 @@
 package ha.membership.agreement;
 
-import ha.membership.ledger.Meta.Candidate;
+import ha.membership.ledger.Meta.NodeLife;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Turns;
@@ -24,9 +24,9 @@ final class PeerPower {
   private final AgreementState state;
 
   /** What a former life of this daemon has left; not what this one is about to do. */
-  private final List<Candidate> left;
+  private final List<NodeLife> left;
 
-  private Optional<Candidate> asked = Optional.empty();
+  private Optional<NodeLife> asked = Optional.empty();
   private MonoTime next;
   private Duration pause = FIRST_PAUSE;
 
@@ -41,7 +41,7 @@ final class PeerPower {
    *
    * @param order asked for by then; empty if it is not wanted any more
    */
-  void fence(Candidate target, Supplier<Optional<AgreementEffect.FencePeer>> order) {
+  void fence(NodeLife target, Supplier<Optional<AgreementEffect.FencePeer>> order) {
     note(List.of(target), () -> order.get().ifPresent(state.out::add));
   }
 
@@ -50,12 +50,12 @@ final class PeerPower {
    * member still, and a leader whose disk hangs must be able to get rid of it.
    */
   void underWay(Set<NodeName> nodes) {
-    note(nodes.stream().map(n -> new Candidate(n, state.newestLife(n))).toList(), () -> {});
+    note(nodes.stream().map(n -> new NodeLife(n, state.newestLife(n))).toList(), () -> {});
   }
 
-  private void note(List<Candidate> targets, Runnable then) {
+  private void note(List<NodeLife> targets, Runnable then) {
     targets.forEach(target -> left.removeIf(of(target.node())));
-    List<Candidate> all = new ArrayList<>(state.meta.fencing());
+    List<NodeLife> all = new ArrayList<>(state.meta.fencing());
     targets.forEach(target -> all.removeIf(of(target.node())));
     all.addAll(targets);
     boolean noted = state.meta.fencing().containsAll(targets);
@@ -98,7 +98,7 @@ final class PeerPower {
   }
 
   private void settled(Predicate<NodeName> nodes) {
-    List<Candidate> open =
+    List<NodeLife> open =
         state.meta.fencing().stream().filter(peer -> !nodes.test(peer.node())).toList();
     left.removeIf(peer -> nodes.test(peer.node()));
     if (!open.equals(state.meta.fencing())) {
@@ -112,7 +112,7 @@ final class PeerPower {
     if (open && !left.isEmpty() && nothingIsLate()) {
       List<NodeName> members =
           left.stream()
-              .map(Candidate::node)
+              .map(NodeLife::node)
               .filter(n -> state.role.members().containsKey(n))
               .toList();
       settled(members::contains);
@@ -135,7 +135,7 @@ final class PeerPower {
     });
   }
 
-  private static Predicate<Candidate> of(NodeName node) {
+  private static Predicate<NodeLife> of(NodeName node) {
     return peer -> peer.node().equals(node);
   }
 }

@@ -1,6 +1,6 @@
 package ha.membership.agreement;
 
-import ha.membership.ledger.Meta.Candidate;
+import ha.membership.ledger.Meta.NodeLife;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -43,7 +43,7 @@ final class TermRole {
   private Term term = Term.NONE;
 
   /** Says nothing while this node is free. */
-  private Candidate leader;
+  private NodeLife leader;
 
   private SortedMap<NodeName, Incarnation> members = Collections.emptySortedMap();
   private MonoTime since;
@@ -56,7 +56,7 @@ final class TermRole {
 
   TermRole(AgreementState state) {
     this.state = state;
-    this.leader = new Candidate(state.self, Incarnation.UNKNOWN);
+    this.leader = new NodeLife(state.self, Incarnation.UNKNOWN);
     this.since = state.now;
     this.freeSince = state.now;
     this.leaseUntil = state.now;
@@ -94,7 +94,7 @@ final class TermRole {
   }
 
   boolean ledBy(NodeName node, Incarnation incarnation) {
-    return stage != Stage.FREE && new Candidate(node, incarnation).equals(leader);
+    return stage != Stage.FREE && new NodeLife(node, incarnation).equals(leader);
   }
 
   /** Whether this node is bound by its promise of that term to that life. */
@@ -153,7 +153,7 @@ final class TermRole {
   /** Gives the promise to {@code candidate}, which may be this node; then {@code kept} runs. */
   void promise(
       Term next,
-      Candidate candidate,
+      NodeLife candidate,
       SortedMap<NodeName, Incarnation> taking,
       long candidateBeat,
       Runnable kept) {
@@ -195,7 +195,7 @@ final class TermRole {
     Predicate<NodeName> isOut = node -> !taking.containsKey(node) && !state.two.certainlyOver(node);
     if (state.journal.tailMembership().members().keySet().stream().anyMatch(isOut)) {
       // What this node said in a former life counts too.
-      end = end.max(state.bornAt.plus(state.retiming.formerLease()));
+      end = end.max(state.bornAt.plus(state.detectionChange.formerLease()));
     }
     for (NodeName node : state.others()) {
       if (isOut.test(node)) {
@@ -211,7 +211,7 @@ final class TermRole {
 
   /** A proposal came; it is promised, refused or left unanswered. */
   void proposed(NodeName from, Incarnation life, PeerMessage.Propose propose) {
-    Candidate candidate = new Candidate(from, life);
+    NodeLife candidate = new NodeLife(from, life);
     if (!free() && term.equals(propose.term()) && candidate.equals(leader)) {
       if (stage == Stage.BOUND) {
         answer();
@@ -237,7 +237,7 @@ final class TermRole {
         .noneMatch(e -> state.newestLife(e.getKey()).newerThan(e.getValue()));
   }
 
-  private Optional<String> objection(Candidate candidate, PeerMessage.Propose propose) {
+  private Optional<String> objection(NodeLife candidate, PeerMessage.Propose propose) {
     Term promised = state.meta.promised();
     boolean stale = !propose.term().newerThan(promised);
     if (stale && !state.unsafe(Unsafe.FORGET_PROMISES)) {
@@ -246,9 +246,9 @@ final class TermRole {
     if (!state.fit()) {
       return Optional.of("cannot take part now");
     }
-    Optional<String> quarrel = state.formats.quarrel(candidate.node());
-    if (quarrel.isPresent()) {
-      return quarrel;
+    Optional<String> incompatibility = state.formats.incompatibility(candidate.node());
+    if (incompatibility.isPresent()) {
+      return incompatibility;
     }
     if (open() && !candidate.equals(leader) && authority(state.now)) {
       return Optional.of("in term " + term + " led by " + leader.node());

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import ha.membership.ledger.Electorate;
 import ha.membership.ledger.LastMan;
 import ha.membership.ledger.MembershipRecord;
-import ha.membership.ledger.Meta.Candidate;
+import ha.membership.ledger.Meta.NodeLife;
 import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
@@ -137,7 +137,7 @@ final class TwoNodes {
     }
   }
 
-  void promised(Candidate candidate) {
+  void promised(NodeLife candidate) {
     if (isOther(candidate.node())) {
       race.promised(candidate);
     }
@@ -356,7 +356,7 @@ final class TwoNodes {
     // firewall that is told on both sides to reject the links says the same as a closed port.
     int handicap = slept && !gone ? SLEEPERS_HANDICAP : 0;
     int rank = Math.abs(race.rank(node));
-    Duration doubt = gone ? Duration.ZERO : state.retiming.doubt(node);
+    Duration doubt = gone ? Duration.ZERO : state.detectionChange.doubt(node);
     Duration delay = state.settings.fenceDelay().multipliedBy(rank + handicap).plus(doubt);
     boolean sooner = asked != null && delay.compareTo(asked.delay) < 0;
     boolean other = asked != null && !asked.incarnation.equals(life);
@@ -366,7 +366,7 @@ final class TwoNodes {
       MonoTime since = state.now;
       lostAt = lostAt == null ? since.plus(doubt) : lostAt;
       state.power.fence(
-          new Candidate(node, life),
+          new NodeLife(node, life),
           () ->
               Optional.ofNullable(asked)
                   .filter(present -> present.incarnation.equals(life))

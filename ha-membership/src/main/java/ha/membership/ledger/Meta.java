@@ -18,15 +18,15 @@ import java.util.Optional;
 public record Meta(
     Incarnation incarnation,
     Term promised,
-    Optional<Candidate> promisedTo,
+    Optional<NodeLife> promisedTo,
     Optional<LastMan> lastMan,
-    List<Candidate> fencing) {
+    List<NodeLife> fencing) {
   public Meta {
     fencing = List.copyOf(fencing);
   }
 
-  /** A life of another node. */
-  public record Candidate(NodeName node, Incarnation incarnation) {}
+  /** One life of a node. */
+  public record NodeLife(NodeName node, Incarnation incarnation) {}
 
   /** Of a node that never took part. */
   public static Meta fresh(Incarnation incarnation) {
@@ -37,7 +37,7 @@ public record Meta(
     return new Meta(next, promised, promisedTo, lastMan, fencing);
   }
 
-  public Meta withPromise(Term term, Candidate to) {
+  public Meta withPromise(Term term, NodeLife to) {
     return new Meta(incarnation, term, Optional.of(to), lastMan, fencing);
   }
 
@@ -45,7 +45,7 @@ public record Meta(
     return new Meta(incarnation, promised, promisedTo, next, fencing);
   }
 
-  public Meta withFencing(List<Candidate> next) {
+  public Meta withFencing(List<NodeLife> next) {
     return new Meta(incarnation, promised, promisedTo, lastMan, next);
   }
 }

@@ -35,7 +35,7 @@ final class Datagram {
   /** Sealed with the cluster's key, by a daemon that has its own. Older ones see no difference. */
   static final byte FOR_ALL = 1;
 
-  /** Sealed with the cluster's key and the secret of a {@link Pair}. */
+  /** Sealed with the cluster's key and a {@link PairSecret}. */
   static final byte FOR_PAIR = 2;
 
   static final byte HELLO = 1;

@@ -18,7 +18,7 @@ final class IncomingSession {
    * @param seal as its datagrams say
    * @param pair null if they are sealed with the cluster's key alone
    */
-  record Id(Salt salt, byte seal, @Nullable Pair pair) {}
+  record Id(Salt salt, byte seal, @Nullable PairSecret pair) {}
 
   private static final long ANSWER_PAUSE_NANOS = Duration.ofMillis(20).toNanos();
 

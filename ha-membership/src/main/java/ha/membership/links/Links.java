@@ -150,7 +150,7 @@ public final class Links implements AutoCloseable {
   /** From now on these peers are heard with these keys only. */
   public void know(Map<NodeName, NodeKey> keys) {
     Map<NodeName, NodeKey> copy = Map.copyOf(keys);
-    wire.execute(() -> wire.reception().introductions.know(copy));
+    wire.execute(() -> wire.reception().peerKeys.know(copy));
   }
 
   /** The keys with which peers have proved their names; of older daemons there is none. */
@@ -162,15 +162,15 @@ public final class Links implements AutoCloseable {
 
   /** Where a node's own key stands in the way at present, by peer. */
   public SortedMap<NodeName, KeyTrouble> keyTroubles() {
-    return wire.reception().introductions.troubles(System.nanoTime());
+    return wire.reception().peerKeys.troubles(System.nanoTime());
   }
 
   /** How every link to every configured peer does, by name and link. */
   public List<LinkStatus> status() {
     long now = System.nanoTime();
     return wire.peers().values().stream()
-        .flatMap(peer -> peer.lanes.stream())
-        .map(lane -> lane.status(now))
+        .flatMap(peer -> peer.paths.stream())
+        .map(path -> path.status(now))
         .toList();
   }
 

@@ -79,7 +79,7 @@ final class OutgoingSession {
    *
    * @return length of the datagram
    */
-  int seal(@Nullable Pair pair, byte type, byte[] body, int offset, int length, byte[] out) {
+  int seal(@Nullable PairSecret pair, byte type, byte[] body, int offset, int length, byte[] out) {
     renewAfterPause(System.nanoTime(), System.currentTimeMillis());
     long number = counter++;
     if (pair == null) {

@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A configured peer: its lanes, its proven session if there is one, our challenge to it. */
+/** A configured peer: its paths, its proven session if there is one, our challenge to it. */
 final class Peer {
   private static final long CHALLENGE_NANOS = 10_000_000_000L;
 
   final NodeName name;
   final int tag;
   final List<InetSocketAddress> links;
-  final List<PeerLink> lanes;
+  final List<PeerLink> paths;
   final GoneDetector gone = new GoneDetector();
   private volatile @Nullable PeerIdentity identity;
-  private volatile @Nullable Pair pair;
+  private volatile @Nullable PairSecret pair;
   private volatile long heardNanos = System.nanoTime();
   private @Nullable IncomingSession session;
   private Salt challenge = Salt.NONE;
@@ -44,9 +44,9 @@ final class Peer {
     long now = System.nanoTime();
     List<PeerLink> made = new ArrayList<>();
     for (int i = 0; i < Math.min(own.size(), links.size()); i++) {
-      made.add(new PeerLink(name, i, own.get(i), links.get(i), new Passage(longest, now)));
+      made.add(new PeerLink(name, i, own.get(i), links.get(i), new PathState(longest, now)));
     }
-    lanes = List.copyOf(made);
+    paths = List.copyOf(made);
   }
 
   /** The process that is alive behind the name, as far as we know; null before the first one. */
@@ -55,7 +55,7 @@ final class Peer {
   }
 
   /** What seals between it and us; null while it has shown no key of its own. */
-  @Nullable Pair pair() {
+  @Nullable PairSecret pair() {
     return pair;
   }
 
@@ -65,13 +65,13 @@ final class Peer {
 
   /** The key with which a process has proved this name. */
   Optional<NodeKey> provenKey() {
-    Pair with = pair;
+    PairSecret with = pair;
     // The identity goes before another pair comes, so this one is not that of a former pair.
     return identity == null ? Optional.empty() : Optional.ofNullable(with).map(p -> p.theirs);
   }
 
   /** Another key stands for the name: nothing counts that was proven before. */
-  void pairedBy(@Nullable Pair next) {
+  void pairedBy(@Nullable PairSecret next) {
     identity = null;
     session = null;
     knownToPeer = Salt.NONE;
@@ -92,13 +92,13 @@ final class Peer {
     session = proven;
     identity = who;
     challenge = Salt.NONE;
-    lanes.forEach(PeerLink::begin);
+    paths.forEach(PeerLink::begin);
     heard(nowNanos);
   }
 
-  /** The host behind this lane said that the port is closed. */
-  void unreachable(PeerLink lane) {
-    if (lane.heardInSession()) {
+  /** The host behind this path said that the port is closed. */
+  void unreachable(PeerLink path) {
+    if (path.heardInSession()) {
       gone.unreachable(System.nanoTime());
     }
   }
@@ -143,18 +143,18 @@ final class Peer {
 
   /** Whether it speaks where it does not hear: a firewall says "closed" of a port in use, too. */
   boolean isDeaf(long nowNanos) {
-    return lanes.stream().anyMatch(lane -> lane.passage.way(nowNanos) == Way.ONLY_THEIRS);
+    return paths.stream().anyMatch(path -> path.state.way(nowNanos) == Way.ONLY_THEIRS);
   }
 
   /** What came of the peer over each link. */
   Receipt receipt() {
-    return new Receipt(lanes.stream().map(PeerLink::receipt).toList());
+    return new Receipt(paths.stream().map(PeerLink::receipt).toList());
   }
 
   /** The peer says what came of ours. */
   void told(Receipt receipt, long nowNanos) {
-    for (int i = 0; i < Math.min(lanes.size(), receipt.links().size()); i++) {
-      lanes.get(i).told(receipt.links().get(i), nowNanos);
+    for (int i = 0; i < Math.min(paths.size(), receipt.links().size()); i++) {
+      paths.get(i).told(receipt.links().get(i), nowNanos);
     }
   }
 
@@ -176,11 +176,11 @@ final class Peer {
     return links.stream().anyMatch(link -> link.getAddress().equals(address));
   }
 
-  @Nullable PeerLink lane(int link) {
-    return link < lanes.size() ? lanes.get(link) : null;
+  @Nullable PeerLink path(int link) {
+    return link < paths.size() ? paths.get(link) : null;
   }
 
   void close() {
-    lanes.forEach(PeerLink::close);
+    paths.forEach(PeerLink::close);
   }
 }

@@ -29,7 +29,7 @@ final class PeerLink {
   final int link;
   final InetSocketAddress local;
   final InetSocketAddress remote;
-  final Passage passage;
+  final PathState state;
   private final LongAdder received = new LongAdder();
   private final LongAdder sent = new LongAdder();
   private volatile @Nullable DatagramChannel channel;
@@ -43,12 +43,12 @@ final class PeerLink {
   private long pingNanos;
 
   PeerLink(
-      NodeName peer, int link, InetSocketAddress local, InetSocketAddress remote, Passage passage) {
+      NodeName peer, int link, InetSocketAddress local, InetSocketAddress remote, PathState state) {
     this.peer = peer;
     this.link = link;
     this.local = local;
     this.remote = remote;
-    this.passage = passage;
+    this.state = state;
   }
 
   /** Opens the socket unless it is open. Fails quietly while the link's address is missing. */
@@ -125,7 +125,7 @@ final class PeerLink {
   /** A new session of the peer begins; the link still has to prove itself for it. */
   void begin() {
     heardInSession = false;
-    passage.begin();
+    state.begin();
   }
 
   /** Whether the present session was ever heard here, so that a closed port tells something. */
@@ -152,7 +152,7 @@ final class PeerLink {
       return;
     }
     pingId = 0;
-    passage.reached(nowNanos);
+    state.reached(nowNanos);
     long sample = nowNanos - pingNanos;
     long old = roundTripNanos;
     roundTripNanos = old < 0 ? sample : old + (sample - old) / 4;
@@ -160,7 +160,7 @@ final class PeerLink {
 
   /** What came of the peer over this link. */
   Receipt.Entry receipt() {
-    return new Receipt.Entry(received.sum(), passage.longest());
+    return new Receipt.Entry(received.sum(), state.longest());
   }
 
   /** Whether anything went over it since it was last looked after. */
@@ -174,7 +174,7 @@ final class PeerLink {
 
   /** The peer says what came of ours. */
   void told(Receipt.Entry entry, long nowNanos) {
-    passage.told(entry, sent.sum(), nowNanos);
+    state.told(entry, sent.sum(), nowNanos);
   }
 
   LinkStatus status(long nowNanos) {
@@ -188,9 +188,9 @@ final class PeerLink {
             : Optional.empty(),
         roundTripNanos < 0 ? Optional.empty() : Optional.of(Duration.ofNanos(roundTripNanos)),
         sent.sum(),
-        passage.way(nowNanos),
-        passage.isNarrow() ? OptionalInt.of(passage.carries() + headers()) : OptionalInt.empty(),
-        passage.lostPercent());
+        state.way(nowNanos),
+        state.isNarrow() ? OptionalInt.of(state.carries() + headers()) : OptionalInt.empty(),
+        state.lostPercent());
   }
 
   /** Of IP and UDP. */

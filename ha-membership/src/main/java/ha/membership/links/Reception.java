@@ -45,7 +45,7 @@ final class Reception {
   /** A life that is not newer may only follow one that was silent for so long. */
   private static final long SILENT_NANOS = Duration.ofSeconds(5).toNanos();
 
-  final Introductions introductions;
+  final PeerKeys peerKeys;
 
   private final Wire wire;
   private final WireEvents events;
@@ -57,12 +57,12 @@ final class Reception {
   private final byte[] plain = new byte[Datagram.LONGEST];
 
   /** Unknown sessions cost work; a flood from elsewhere must not keep the configured peers out. */
-  private final Budget peerSessions = new Budget(400);
+  private final RateLimit peerSessions = new RateLimit(400);
 
-  private final Budget strangeSessions = new Budget(100);
+  private final RateLimit strangeSessions = new RateLimit(100);
 
   /** Two namesakes would answer each other for ever at full speed. */
-  private final Budget namesakeAnswers = new Budget(10);
+  private final RateLimit namesakeAnswers = new RateLimit(10);
 
   private final Map<IncomingSession.Id, IncomingSession> proven = new HashMap<>();
   private final Map<IncomingSession.Id, IncomingSession> unproven =
@@ -85,7 +85,7 @@ final class Reception {
     this.clusterTag = Datagram.clusterTag(config.cluster());
     this.keys = config.keys();
     this.self = self;
-    this.introductions = new Introductions(wire, config);
+    this.peerKeys = new PeerKeys(wire, config);
   }
 
   void keys(KeyRing ring) {
@@ -139,7 +139,7 @@ final class Reception {
     }
     int tag = BigEndian.intAt(data, Datagram.CLUSTER);
     boolean paired = data[Datagram.SEAL] == Datagram.FOR_PAIR;
-    Pair pair = paired ? introductions.pairOf(tag) : null;
+    PairSecret pair = paired ? peerKeys.pairOf(tag) : null;
     if (paired && pair == null) {
       judged(Verdict.UNPROVEN);
       return;
@@ -195,9 +195,9 @@ final class Reception {
 
     /** It came over a link of this peer, as it should. */
     void cameFrom(Peer peer) {
-      PeerLink lane = peer.lane(origin.link.index);
-      if (lane != null && !origin.answer) {
-        lane.passage.arrived(sealed, origin.source, now);
+      PeerLink path = peer.path(origin.link.index);
+      if (path != null && !origin.answer) {
+        path.state.arrived(sealed, origin.source, now);
       }
     }
   }
@@ -269,14 +269,14 @@ final class Reception {
   }
 
   private void pingOrPong(Peer peer, Opened datagram) {
-    PeerLink lane = peer.lane(datagram.link().index);
-    if (lane == null || datagram.length != 1 + Long.BYTES) {
+    PeerLink path = peer.path(datagram.link().index);
+    if (path == null || datagram.length != 1 + Long.BYTES) {
       return;
     }
     if (plain[0] == Datagram.PING) {
-      wire.sender().send(Datagram.PONG, Arrays.copyOfRange(plain, 1, datagram.length), peer, lane);
+      wire.sender().send(Datagram.PONG, Arrays.copyOfRange(plain, 1, datagram.length), peer, path);
     } else {
-      lane.ponged(BigEndian.longAt(plain, 1), datagram.now);
+      path.ponged(BigEndian.longAt(plain, 1), datagram.now);
     }
   }
 
@@ -312,9 +312,9 @@ final class Reception {
       return;
     }
     boolean news = !peer.key().equals(Optional.of(card.key()));
-    if (introductions.takes(peer, Optional.of(card.key()), datagram.source(), datagram.now)
-        && (!introductions.isWelcome(peer, card, datagram.now) || news)) {
-      if (!introductions.isHeard(peer, datagram.now)) {
+    if (peerKeys.takes(peer, Optional.of(card.key()), datagram.source(), datagram.now)
+        && (!peerKeys.isWelcome(peer, card, datagram.now) || news)) {
+      if (!peerKeys.isHeard(peer, datagram.now)) {
         datagram.cameFrom(peer);
       }
       greetBack(peer, datagram);
@@ -326,7 +326,7 @@ final class Reception {
     IncomingSession.Id id = datagram.session.id;
     return id.pair() == null
         ? id.seal() == Datagram.BY_KEYLESS
-            && introductions.takes(peer, Optional.empty(), datagram.source(), datagram.now)
+            && peerKeys.takes(peer, Optional.empty(), datagram.source(), datagram.now)
         : id.pair() == peer.pair() && hello.sender().hasOwnAddress();
   }
 
@@ -381,7 +381,7 @@ final class Reception {
     proven.put(datagram.session.id, datagram.session);
     datagram.session.prove(peer, datagram.counter);
     peer.begin(datagram.session, hello.sender(), datagram.now);
-    introductions.proven(peer);
+    peerKeys.proven(peer);
     events.proven(hello.sender());
     if (!datagram.origin.answer) {
       wire.heard(peer, datagram.link().index, datagram.now);

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Seals a datagram for each addressee and sends the same bytes over all its lanes. Any thread may
+ * Seals a datagram for each addressee and sends the same bytes over all its paths. Any thread may
  * call; one at a time is served, and none waits for the network.
  */
 final class Sender {
@@ -58,39 +58,39 @@ final class Sender {
     session.renew(with);
   }
 
-  /** Sends to every lane of the peers; in pieces where a lane does not carry it as it is. */
+  /** Sends to every path of the peers; in pieces where a path does not carry it as it is. */
   synchronized void send(byte type, byte[] body, int offset, int length, Collection<Peer> peers) {
     if (length > Datagram.LONGEST_BODY) {
       LOG.warn("dropped a datagram of {} bytes; {} fit", length, Datagram.LONGEST_BODY);
       return;
     }
     for (Peer peer : peers) {
-      Pair pair = peer.pair();
+      PairSecret pair = peer.pair();
       seal(pair, type, body, offset, length);
       long counter = session.lastCounter();
       List<PeerLink> narrow = new ArrayList<>();
-      for (PeerLink lane : peer.lanes) {
-        if (packet.limit() <= lane.passage.carries()
+      for (PeerLink path : peer.paths) {
+        if (packet.limit() <= path.state.carries()
             || type == Datagram.HELLO
             || type == Datagram.CARD) {
-          sendOn(peer, lane);
+          sendOn(peer, path);
         } else {
-          narrow.add(lane);
+          narrow.add(path);
         }
       }
-      for (PeerLink lane : narrow) {
-        sendPieces(pair, counter, type, ByteBuffer.wrap(body, offset, length), lane);
+      for (PeerLink path : narrow) {
+        sendPieces(pair, counter, type, ByteBuffer.wrap(body, offset, length), path);
       }
     }
   }
 
   private void sendPieces(
-      @Nullable Pair pair, long counter, byte type, ByteBuffer body, PeerLink lane) {
-    int room = lane.passage.carries() - Datagram.SHORTEST;
+      @Nullable PairSecret pair, long counter, byte type, ByteBuffer body, PeerLink path) {
+    int room = path.state.carries() - Datagram.SHORTEST;
     for (int begin = 0; begin <= body.remaining(); begin += room - Pieces.HEADER) {
       int length = Pieces.cut(counter, type, body, begin, room, piece);
       seal(pair, Datagram.PIECE, piece, 0, length);
-      lane.send(packet);
+      path.send(packet);
     }
   }
 
@@ -98,15 +98,15 @@ final class Sender {
     send(type, body, 0, body.length, List.of(peer));
   }
 
-  /** Sends over one lane only. */
-  synchronized void send(byte type, byte[] body, Peer peer, PeerLink lane) {
+  /** Sends over one path only. */
+  synchronized void send(byte type, byte[] body, Peer peer, PeerLink path) {
     seal(peer.pair(), type, body, 0, body.length);
-    sendOn(peer, lane);
+    sendOn(peer, path);
   }
 
   /** Sends to an address that is no configured peer's. */
   synchronized void send(
-      @Nullable Pair pair,
+      @Nullable PairSecret pair,
       byte type,
       byte[] body,
       @Nullable DatagramChannel from,
@@ -122,16 +122,16 @@ final class Sender {
     }
   }
 
-  private void seal(@Nullable Pair pair, byte type, byte[] body, int offset, int length) {
+  private void seal(@Nullable PairSecret pair, byte type, byte[] body, int offset, int length) {
     int sealedLength =
         session.seal(type == Datagram.CARD ? null : pair, type, body, offset, length, sealed);
     packet.clear();
     packet.put(sealed, 0, sealedLength).flip();
   }
 
-  private void sendOn(Peer peer, PeerLink lane) {
-    if (lane.send(packet)) {
-      peer.unreachable(lane);
+  private void sendOn(Peer peer, PeerLink path) {
+    if (path.send(packet)) {
+      peer.unreachable(path);
       portClosed.run();
     }
   }

@@ -33,7 +33,7 @@ final class Stack implements AutoCloseable {
   }
 
   private final HaTransport transport;
-  private final UNICAST3 unicast = new PatientUnicast();
+  private final UNICAST3 unicast = new BackoffUnicast();
   private final FRAG4 fragmentation = new FRAG4();
   private final JChannel channel;
 

@@ -157,15 +157,15 @@ final class Wire implements AutoCloseable {
 
   /** The same to where its own hello came from, if it seems to hear nothing else of us. */
   void helloBack(Peer peer, int link, long now) {
-    PeerLink lane = peer.lane(link);
-    if (lane != null && lane.passage.way(now) == LinkStatus.Way.ONLY_THEIRS) {
-      answer(peer, lane, Datagram.CARD, cardTo(peer));
-      answer(peer, lane, Datagram.HELLO, helloTo(peer, now));
+    PeerLink path = peer.path(link);
+    if (path != null && path.state.way(now) == LinkStatus.Way.ONLY_THEIRS) {
+      answer(peer, path, Datagram.CARD, cardTo(peer));
+      answer(peer, path, Datagram.HELLO, helloTo(peer, now));
     }
   }
 
   private byte[] cardTo(Peer peer) {
-    return reception.introductions.cardFor(peer, config.cluster(), self).encode();
+    return reception.peerKeys.cardFor(peer, config.cluster(), self).encode();
   }
 
   private byte[] helloTo(Peer peer, long now) {
@@ -175,8 +175,8 @@ final class Wire implements AutoCloseable {
   /** Something authentic and new came from the peer over this link. On the wire's thread. */
   void heard(Peer peer, int link, long now) {
     peer.heard(now);
-    PeerLink lane = peer.lane(link);
-    if (lane != null && lane.heard(now)) {
+    PeerLink path = peer.path(link);
+    if (path != null && path.heard(now)) {
       events.hint(new PeerHint.LinkUp(peer.name, link));
     }
   }
@@ -194,7 +194,7 @@ final class Wire implements AutoCloseable {
               ? peer
               : new Peer(name, config.ownLinks(), links, config.tuning().longestDatagram()));
     });
-    now.values().forEach(reception.introductions::recognise);
+    now.values().forEach(reception.peerKeys::recognise);
     peers = Collections.unmodifiableSortedMap(now);
     for (Peer peer : old.values()) {
       if (now.get(peer.name) != peer) {
@@ -203,17 +203,15 @@ final class Wire implements AutoCloseable {
       }
     }
     int turns = turns();
-    peers
-        .values()
-        .forEach(peer -> peer.lanes.forEach(lane -> lane.passage.lookedAfterEvery(turns)));
-    openLanes();
+    peers.values().forEach(peer -> peer.paths.forEach(path -> path.state.lookedAfterEvery(turns)));
+    openPaths();
     greet(System.nanoTime());
   }
 
-  private void openLanes() {
+  private void openPaths() {
     for (Peer peer : peers.values()) {
-      for (PeerLink lane : peer.lanes) {
-        lane.ensureOpen(selector, answers(peer, lane));
+      for (PeerLink path : peer.paths) {
+        path.ensureOpen(selector, answers(peer, path));
       }
     }
   }
@@ -272,14 +270,14 @@ final class Wire implements AutoCloseable {
     }
   }
 
-  private Runnable answers(Peer peer, PeerLink lane) {
+  private Runnable answers(Peer peer, PeerLink path) {
     return () -> {
       try {
-        for (int i = 0; i < DATAGRAMS_PER_TURN && lane.receive(incoming); i++) {
-          judge(ownLinks.get(lane.link), lane.remote, true);
+        for (int i = 0; i < DATAGRAMS_PER_TURN && path.receive(incoming); i++) {
+          judge(ownLinks.get(path.link), path.remote, true);
         }
       } catch (PortUnreachableException e) {
-        peer.unreachable(lane);
+        peer.unreachable(path);
       }
     };
   }
@@ -343,9 +341,9 @@ final class Wire implements AutoCloseable {
   }
 
   private void lookAfter(Peer peer, long now, boolean measure) {
-    for (PeerLink lane : peer.lanes) {
-      if (lane.expired(now, linkTimeoutNanos())) {
-        events.hint(new PeerHint.LinkDown(peer.name, lane.link));
+    for (PeerLink path : peer.paths) {
+      if (path.expired(now, linkTimeoutNanos())) {
+        events.hint(new PeerHint.LinkDown(peer.name, path.link));
       }
     }
     if (peer.session() != null) {
@@ -353,7 +351,7 @@ final class Wire implements AutoCloseable {
       if (measure) {
         ping(peer, now);
       }
-      peer.lanes.forEach(PeerLink::lookedAfter);
+      peer.paths.forEach(PeerLink::lookedAfter);
     }
   }
 
@@ -363,29 +361,29 @@ final class Wire implements AutoCloseable {
    * answers through.
    */
   private void tellWhatCame(Peer peer, long now, boolean measure) {
-    for (PeerLink lane : peer.lanes) {
-      Passage passage = lane.passage;
+    for (PeerLink path : peer.paths) {
+      PathState state = path.state;
       // Where beats show that the link is up and nothing is in doubt, each fifth turn is enough.
-      if (lane.hasSentMeanwhile() && !measure && passage.isBeyondDoubt(now)) {
+      if (path.hasSentMeanwhile() && !measure && state.isBeyondDoubt(now)) {
         continue;
       }
       Receipt receipt = peer.receipt();
-      sender.send(Datagram.RECEIPT, receipt.encode(0), peer, lane);
-      if (measure || passage.isSearching()) {
-        int length = passage.probe(now) - Datagram.SHORTEST;
-        sender.send(Datagram.RECEIPT, receipt.encode(length), peer, lane);
+      sender.send(Datagram.RECEIPT, receipt.encode(0), peer, path);
+      if (measure || state.isSearching()) {
+        int length = state.probe(now) - Datagram.SHORTEST;
+        sender.send(Datagram.RECEIPT, receipt.encode(length), peer, path);
       }
-      if (passage.way(now) == LinkStatus.Way.ONLY_THEIRS) {
-        answer(peer, lane, Datagram.RECEIPT, receipt.encode(0));
+      if (state.way(now) == LinkStatus.Way.ONLY_THEIRS) {
+        answer(peer, path, Datagram.RECEIPT, receipt.encode(0));
       }
     }
   }
 
   /** Sends to where the peer's datagrams over this link come from. */
-  private void answer(Peer peer, PeerLink lane, byte type, byte[] body) {
-    InetSocketAddress source = lane.passage.source();
+  private void answer(Peer peer, PeerLink path, byte type, byte[] body) {
+    InetSocketAddress source = path.state.source();
     if (source != null) {
-      sender.send(peer.pair(), type, body, ownLinks.get(lane.link).channel(), source);
+      sender.send(peer.pair(), type, body, ownLinks.get(path.link).channel(), source);
     }
   }
 
@@ -397,7 +395,7 @@ final class Wire implements AutoCloseable {
         LOG.warn("{}", e.getMessage());
       }
     }
-    openLanes();
+    openPaths();
   }
 
   /** Says hello to those that we do not know, or that may not know us. */
@@ -410,10 +408,10 @@ final class Wire implements AutoCloseable {
   }
 
   private void ping(Peer peer, long now) {
-    for (PeerLink lane : peer.lanes) {
+    for (PeerLink path : peer.paths) {
       long id = random.nextLong();
-      lane.pinged(id, now);
-      sender.send(Datagram.PING, ByteBuffer.allocate(Long.BYTES).putLong(id).array(), peer, lane);
+      path.pinged(id, now);
+      sender.send(Datagram.PING, ByteBuffer.allocate(Long.BYTES).putLong(id).array(), peer, path);
     }
   }
 

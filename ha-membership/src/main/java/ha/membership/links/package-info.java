@@ -14,8 +14,8 @@
  * replays.
  *
  * <p>That alone would let anybody who has the cluster's key speak for any node. So each node has a
- * key of its own as well, and between two that have, the key of a session also takes the secret of
- * their {@code Pair}. {@code Introductions} says which key a name stands for.
+ * key of its own as well, and between two that have, the key of a session also takes their {@code
+ * PairSecret}. {@code PeerKeys} says which key a name stands for.
  *
  * <p>Three datagrams make two processes known to each other: a hello with A's challenge, a hello
  * with its echo and B's challenge, and one with the echo of that. Until then, and after a restart,
@@ -23,10 +23,10 @@
  *
  * <p>Each also tells the other what came over each link ({@code Receipt}), once a second, and five
  * times where there is doubt; among many peers more seldom. From that follow the links that carry
- * datagrams in one direction only ({@code Passage}), what share gets lost, and the longest datagram
- * that arrives ({@code PathSize}). Longer ones travel over that link in pieces ({@code Pieces}), so
- * that none depends on fragments of IP or on what a router says. A daemon that sends no receipts is
- * older and gets all in one piece.
+ * datagrams in one direction only ({@code PathState}), what share gets lost, and the longest
+ * datagram that arrives ({@code PathSize}). Longer ones travel over that link in pieces ({@code
+ * Pieces}), so that none depends on fragments of IP or on what a router says. A daemon that sends
+ * no receipts is older and gets all in one piece.
  */
 @NullMarked
 package ha.membership.links;

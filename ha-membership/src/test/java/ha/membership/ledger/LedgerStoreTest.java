@@ -48,7 +48,7 @@ final class LedgerStoreTest {
         new Meta(
             new Incarnation(2000),
             new Term(term),
-            Optional.of(new Meta.Candidate(bob, new Incarnation(3))),
+            Optional.of(new Meta.NodeLife(bob, new Incarnation(3))),
             term % 2 == 0 ? Optional.of(last) : Optional.empty(),
             List.of()));
   }

@@ -38,7 +38,7 @@ class ReceptionTest implements WireEvents {
   private final InetSocketAddress source = new InetSocketAddress("127.0.0.9", 9);
   private final OwnLink link = new OwnLink(0, source);
   private @Nullable Wire opened;
-  private final Map<String, Pair> pairs = new TreeMap<>();
+  private final Map<String, PairSecret> pairs = new TreeMap<>();
   private long now = System.nanoTime();
 
   @BeforeEach
@@ -82,9 +82,9 @@ class ReceptionTest implements WireEvents {
   }
 
   /** What that node seals with for this one. */
-  private Pair pairOf(String name) {
+  private PairSecret pairOf(String name) {
     return pairs.computeIfAbsent(
-        name, n -> Pair.of(TestNode.nodeKey(n), TestNode.nodeKey("a").shown()).orElseThrow());
+        name, n -> PairSecret.of(TestNode.nodeKey(n), TestNode.nodeKey("a").shown()).orElseThrow());
   }
 
   private void take(byte[] datagram, int length) {
@@ -146,7 +146,8 @@ class ReceptionTest implements WireEvents {
   void aProvenSessionTakesNothingThatAnotherHasSealed() {
     prove();
     take(sealed, session.seal(null, Datagram.BEAT, new byte[5], 0, 5, sealed));
-    Pair ofWitness = Pair.of(TestNode.nodeKey("w"), TestNode.nodeKey("a").shown()).orElseThrow();
+    PairSecret ofWitness =
+        PairSecret.of(TestNode.nodeKey("w"), TestNode.nodeKey("a").shown()).orElseThrow();
     take(sealed, session.seal(ofWitness, Datagram.BEAT, new byte[5], 0, 5, sealed));
     assertThat(delivered).hasValue(0);
     take(sealed, seal(Datagram.BEAT, new byte[5]));
@@ -180,9 +181,9 @@ class ReceptionTest implements WireEvents {
   void anOlderDaemonIsHeardOnlyWhereNoKeyIsKnown() throws Exception {
     keylessHello();
     assertThat(peerB().identity()).isNull();
-    assertThat(wire().reception().introductions.troubles(now))
+    assertThat(wire().reception().peerKeys.troubles(now))
         .containsEntry(peer.name(), new KeyTrouble.Refused(source, Optional.empty(), false));
-    wire().reception().introductions.know(Map.of());
+    wire().reception().peerKeys.know(Map.of());
     keylessHello();
     assertThat(peerB().identity()).isEqualTo(peer);
   }

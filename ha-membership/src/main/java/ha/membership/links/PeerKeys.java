@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * any other peer the key is taken that it shows, or none from an older daemon, unless another
  * process is heard under that name. Owned by the wire's thread.
  */
-final class Introductions {
+final class PeerKeys {
   /** Cards come five times a second while two do not talk. */
   private static final long LASTS_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -30,7 +30,7 @@ final class Introductions {
 
   private record Seen(KeyTrouble trouble, long nanos) {}
 
-  Introductions(Wire wire, LinksConfig config) {
+  PeerKeys(Wire wire, LinksConfig config) {
     this.wire = wire;
     this.self = config.self();
     this.own = config.nodeKey();
@@ -48,18 +48,18 @@ final class Introductions {
   void recognise(Peer peer) {
     NodeKey key = known.get(peer.name);
     if (key != null && !peer.key().equals(Optional.of(key))) {
-      use(peer, Pair.of(own, key).orElse(null));
+      use(peer, PairSecret.of(own, key).orElse(null));
     }
   }
 
-  private void use(Peer peer, @Nullable Pair pair) {
+  private void use(Peer peer, @Nullable PairSecret pair) {
     wire.reception().forget(peer);
     peer.pairedBy(pair);
     troubles.remove(peer.name);
   }
 
   /** Of the peer whose name has this tag. */
-  @Nullable Pair pairOf(int tag) {
+  @Nullable PairSecret pairOf(int tag) {
     for (Peer peer : wire.peers().values()) {
       if (peer.tag == tag) {
         return peer.pair();
@@ -87,7 +87,7 @@ final class Introductions {
     }
     boolean heard = isHeard(peer, now);
     if (!isKnown && !heard) {
-      use(peer, shown.flatMap(key -> Pair.of(own, key)).orElse(null));
+      use(peer, shown.flatMap(key -> PairSecret.of(own, key)).orElse(null));
       return shown.equals(peer.key());
     }
     if (isKnown) {

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /** The entries that begin a term: who takes part, and what became of members that do not. */
-final class Opening {
-  private Opening() {}
+final class TermOpening {
+  private TermOpening() {}
 
   static List<LedgerEntry> entries(
       AgreementState state,

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * What gets through one link to one peer, and what does not: judged from what came of the peer, and
  * from what it says of ours. Any thread may ask; no clock but the caller's.
  */
-final class Passage {
+final class PathState {
   /** Both ends say something several times a second, and what came at least once. */
   private static final long RECENT_NANOS = Duration.ofMillis(1500).toNanos();
 
@@ -43,7 +43,7 @@ final class Passage {
   private int lostBefore;
 
   /** {@code whole} is the longest datagram that is ever sent to a peer that takes pieces. */
-  Passage(int whole, long nowNanos) {
+  PathState(int whole, long nowNanos) {
     size = new PathSize(whole, nowNanos);
     arrivedNanos = nowNanos - GRACE_NANOS;
     reachedNanos = arrivedNanos;

@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class PatienceTest {
+class BackoffTest {
   private static final long ASKED_EVERY = Duration.ofMillis(100).toNanos();
 
-  private final Patience patience = new Patience(Duration.ofSeconds(10));
+  private final Backoff backoff = new Backoff(Duration.ofSeconds(10));
   private long now;
 
   /** How often something is repeated that is asked for ten times a second. */
   private int repeats(Duration time, long reached) {
     int repeats = 0;
     for (long end = now + time.toNanos(); now < end; now += ASKED_EVERY) {
-      repeats += patience.allows(reached, now) ? 1 : 0;
+      repeats += backoff.allows(reached, now) ? 1 : 0;
     }
     return repeats;
   }
@@ -30,9 +30,9 @@ class PatienceTest {
   @Test
   void progressMakesItPromptAgain() {
     repeats(Duration.ofHours(1), 7);
-    assertThat(patience.allows(8, now)).isTrue();
-    assertThat(patience.isFirst()).isTrue();
-    assertThat(patience.allows(8, now + ASKED_EVERY)).isTrue();
-    assertThat(patience.isFirst()).isFalse();
+    assertThat(backoff.allows(8, now)).isTrue();
+    assertThat(backoff.isFirst()).isTrue();
+    assertThat(backoff.allows(8, now + ASKED_EVERY)).isTrue();
+    assertThat(backoff.isFirst()).isFalse();
   }
 }

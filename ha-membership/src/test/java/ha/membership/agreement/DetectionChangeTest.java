@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The leader is cut off at the moment when it alone knows that the detection has changed. */
-final class RetimingTest {
+final class DetectionChangeTest {
   private static World cutWhenChangedTo(Duration detection, String... nodes) {
     World world = new World(5, Set.of(), nodes);
     Duration former = world.settings.detection();

@@ -5,7 +5,7 @@ import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
 /** What this node and one peer have in common and nobody else, and the sessions' keys from it. */
-final class Pair {
+final class PairSecret {
   final NodeKey theirs;
   private final NodeKey ours;
   private final SecretKey secret;
@@ -15,15 +15,15 @@ final class Pair {
 
   private Salt sealingSalt = Salt.NONE;
 
-  private Pair(NodeKey ours, NodeKey theirs, SecretKey secret) {
+  private PairSecret(NodeKey ours, NodeKey theirs, SecretKey secret) {
     this.ours = ours;
     this.theirs = theirs;
     this.secret = secret;
   }
 
   /** Empty if {@code theirs} is a key with which no secret can be had. */
-  static Optional<Pair> of(PrivateNodeKey own, NodeKey theirs) {
-    return own.with(theirs).map(secret -> new Pair(own.shown(), theirs, secret));
+  static Optional<PairSecret> of(PrivateNodeKey own, NodeKey theirs) {
+    return own.with(theirs).map(secret -> new PairSecret(own.shown(), theirs, secret));
   }
 
   /** The key with which our session seals for the peer. */

@@ -6,7 +6,7 @@ import java.time.Duration;
  * When to repeat what did not get through: at once, and then after twice as long each time, until
  * there is progress. Pure.
  */
-final class Patience {
+final class Backoff {
   private static final long SHORTEST_NANOS = Duration.ofMillis(100).toNanos();
 
   private final long longestNanos;
@@ -14,7 +14,7 @@ final class Patience {
   private long pauseNanos;
   private long lastNanos;
 
-  Patience(Duration longest) {
+  Backoff(Duration longest) {
     longestNanos = longest.toNanos();
   }
 

@@ -1,12 +1,12 @@
 package ha.membership.links;
 
 /** Allows so many a second, and as many at once. */
-final class Budget {
+final class RateLimit {
   private final int perSecond;
   private double left;
   private long lastNanos;
 
-  Budget(int perSecond) {
+  RateLimit(int perSecond) {
     this.perSecond = perSecond;
     this.left = perSecond;
   }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * differ, and for good if they are cut just then. Leases do not mind, for each is as long as the
  * beat said that it stems from. Here is what else has to allow for it.
  */
-final class Retiming {
+final class DetectionChange {
   /** Fence delays after which every rank has had its turn. */
   private static final int ALL_RANKS = 3;
 
@@ -26,7 +26,7 @@ final class Retiming {
   /** When one who has not has had its turn, at the latest. */
   private Duration formerTurnsEnd = Duration.ZERO;
 
-  Retiming(AgreementState state) {
+  DetectionChange(AgreementState state) {
     this.state = state;
   }
 

@@ -20,19 +20,19 @@ import org.jspecify.annotations.Nullable;
  * ever. This one does so less and less often while nothing gets through, and only a little of it;
  * and while nothing is on its way, its timer wakes nobody.
  */
-final class PatientUnicast extends UNICAST3 {
+final class BackoffUnicast extends UNICAST3 {
   private static final Duration LONGEST_SENDING = Duration.ofSeconds(10);
   private static final Duration LONGEST_ASKING = Duration.ofSeconds(1);
 
   /** Enough to see whether the path carries something again. */
   private static final int SAMPLE = 16;
 
-  private final Map<Address, Patience> newest = new ConcurrentHashMap<>();
-  private final Map<Address, Patience> asked = new ConcurrentHashMap<>();
-  private final Map<Address, Patience> asking = new ConcurrentHashMap<>();
+  private final Map<Address, Backoff> newest = new ConcurrentHashMap<>();
+  private final Map<Address, Backoff> asked = new ConcurrentHashMap<>();
+  private final Map<Address, Backoff> asking = new ConcurrentHashMap<>();
   private final AtomicBoolean roundIsDue = new AtomicBoolean();
 
-  PatientUnicast() {
+  BackoffUnicast() {
     // What others know it by, in every message.
     setId(ClassConfigurator.getProtocolId(UNICAST3.class));
   }
@@ -93,7 +93,7 @@ final class PatientUnicast extends UNICAST3 {
   @Override
   protected void retransmit(Message message) {
     Address peer = message.getDest();
-    if (patience(newest, peer, LONGEST_SENDING).allows(acknowledged(peer), System.nanoTime())) {
+    if (backoff(newest, peer, LONGEST_SENDING).allows(acknowledged(peer), System.nanoTime())) {
       super.retransmit(message);
     }
   }
@@ -101,11 +101,11 @@ final class PatientUnicast extends UNICAST3 {
   /** The peer lacks these messages. */
   @Override
   protected void handleXmitRequest(Address peer, SeqnoList missing) {
-    Patience patience = patience(asked, peer, LONGEST_SENDING);
-    if (missing.isEmpty() || !patience.allows(acknowledged(peer), System.nanoTime())) {
+    Backoff backoff = backoff(asked, peer, LONGEST_SENDING);
+    if (missing.isEmpty() || !backoff.allows(acknowledged(peer), System.nanoTime())) {
       return;
     }
-    if (!patience.isFirst()) {
+    if (!backoff.isFirst()) {
       missing.removeHigherThan(missing.getFirst() + SAMPLE);
     }
     super.handleXmitRequest(peer, missing);
@@ -114,7 +114,7 @@ final class PatientUnicast extends UNICAST3 {
   /** This node lacks these messages. */
   @Override
   protected void retransmit(SeqnoList missing, Address peer, Address realPeer) {
-    if (patience(asking, peer, LONGEST_ASKING).allows(missing.getFirst(), System.nanoTime())) {
+    if (backoff(asking, peer, LONGEST_ASKING).allows(missing.getFirst(), System.nanoTime())) {
       super.retransmit(missing, peer, realPeer);
     }
   }
@@ -124,8 +124,8 @@ final class PatientUnicast extends UNICAST3 {
     return window == null ? 0 : window.getLow();
   }
 
-  private static Patience patience(Map<Address, Patience> all, Address peer, Duration longest) {
-    return all.computeIfAbsent(peer, p -> new Patience(longest));
+  private static Backoff backoff(Map<Address, Backoff> all, Address peer, Duration longest) {
+    return all.computeIfAbsent(peer, p -> new Backoff(longest));
   }
 
   @Override
