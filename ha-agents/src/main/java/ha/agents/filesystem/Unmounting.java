@@ -46,14 +46,18 @@ record Unmounting(
         }
         Optional<Mount> next = next(mounts, mount);
         if (!call.remaining().isPositive()) {
+          // On a busy machine the first look may have taken all the time.
           return left.isPresent()
-              ? AgentResult.failed("unmounted, but " + left.get() + busy)
+              ? AgentResult.failed(
+                  "unmounted, but "
+                      + left.get()
+                      + (busy.isEmpty() ? usedBy(hiddenUsers(mounts)) : busy))
               : new TimedOut(
                   "still mounted after " + Durations.rounded(call.timeout()) + ": " + busy);
         } else if (next.isEmpty()) {
-          List<MountUsers.User> users = leftovers.users(mounts).find(call.resource(), force);
+          List<MountUsers.User> users = hiddenUsers(mounts);
           end(users);
-          busy = users.isEmpty() ? "" : "; used by " + MountRemains.words(users);
+          busy = usedBy(users);
         } else {
           switch (unmount(mounts, next.get())) {
             case UmountResult.Failed failed -> {
@@ -68,6 +72,15 @@ record Unmounting(
       }
       pause.rest(call.remaining());
     }
+  }
+
+  /** Of what is not mounted here any more. */
+  private List<MountUsers.User> hiddenUsers(Mounts mounts) throws IOException {
+    return leftovers.users(mounts).find(call.resource(), force);
+  }
+
+  private static String usedBy(List<MountUsers.User> users) {
+    return users.isEmpty() ? "" : "; used by " + MountRemains.words(users);
   }
 
   /**

@@ -36,6 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Namespace.TAG)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class FilesystemContract extends AgentContract {
+  /** Time for a stop that cannot succeed to find out why, on a busy machine too. */
+  private static final Duration A_FEW_LOOKS = Duration.ofSeconds(3);
+
   @TempDir Path disks;
   private final String type;
   private final List<Process> started = new ArrayList<>();
@@ -182,7 +185,7 @@ abstract class FilesystemContract extends AgentContract {
     Path deeper = Files.createDirectories(below.resolve("deeper"));
     LoopDevice.run("mount", "-t", "tmpfs", "second", deeper.toString());
     Process inside = program(Map.of(), "sh", "-c", "cd 'by hand/deeper'; exec sleep 3600");
-    assertThat(agent.perform(calls.of(Operation.STOP, Duration.ofSeconds(1))).reason())
+    assertThat(agent.perform(calls.of(Operation.STOP, A_FEW_LOOKS)).reason())
         .contains("mounted below it", "first", "second");
     assertThat(perform(Operation.FORCE_STOP)).isEqualTo(AgentResult.OK);
     assertThat(inside.waitFor(5, TimeUnit.SECONDS)).isTrue();
@@ -198,7 +201,7 @@ abstract class FilesystemContract extends AgentContract {
     LoopDevice.run("mkfs.ext4", "-q", image.toString());
     Path elsewhere = Files.createDirectories(directory.resolve("elsewhere"));
     LoopDevice.run("mount", "-o", "loop", image.toString(), elsewhere.toString());
-    assertThat(agent.perform(calls.of(Operation.STOP, Duration.ofSeconds(1))).reason())
+    assertThat(agent.perform(calls.of(Operation.STOP, A_FEW_LOOKS)).reason())
         .contains("a loop device");
     assertThat(perform(Operation.FORCE_STOP)).isEqualTo(AgentResult.OK);
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.NOT_RUNNING);
@@ -217,7 +220,7 @@ abstract class FilesystemContract extends AgentContract {
     LoopDevice.run("umount", "--lazy", point().toString());
     String held = "the kernel still has a file system on " + path();
     assertThat(perform(Operation.MONITOR).reason()).contains(held);
-    assertThat(agent.perform(calls.of(Operation.STOP, Duration.ofSeconds(1))).reason())
+    assertThat(agent.perform(calls.of(Operation.STOP, Duration.ZERO)).reason())
         .contains(held, writer.pid() + " sleep", "of resource 'db'");
     assertThat(perform(Operation.FORCE_STOP)).isEqualTo(AgentResult.OK);
     assertThat(writer.waitFor(5, TimeUnit.SECONDS)).isTrue();
@@ -278,8 +281,7 @@ abstract class FilesystemContract extends AgentContract {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     Path copy = Files.createDirectories(directory.resolve("copy"));
     LoopDevice.run("mount", "--bind", point().toString(), copy.toString());
-    Duration second = Duration.ofSeconds(1);
-    assertThat(agent.perform(calls.of(Operation.STOP, second)))
+    assertThat(agent.perform(calls.of(Operation.STOP, A_FEW_LOOKS)))
         .isInstanceOfSatisfying(
             Failed.class, f -> assertThat(f.reason()).contains("still there").contains("copy"));
     assertThat(perform(Operation.FORCE_STOP)).isEqualTo(AgentResult.OK);
@@ -293,10 +295,10 @@ abstract class FilesystemContract extends AgentContract {
             Scripts.running("sleep 3600") > 0
                 && Files.readString(Path.of("/proc/" + container.pid() + "/comm"))
                     .startsWith("sleep"));
-    assertThat(agent.perform(calls.of(Operation.STOP, second)).reason())
+    assertThat(agent.perform(calls.of(Operation.STOP, A_FEW_LOOKS)).reason())
         .contains("mount namespaces of processes")
         .contains(Long.toString(container.pid()));
-    assertThat(agent.perform(calls.of(Operation.FORCE_STOP, second)).reason())
+    assertThat(agent.perform(calls.of(Operation.FORCE_STOP, A_FEW_LOOKS)).reason())
         .contains("mount namespaces of processes");
     assertThat(perform(Operation.MONITOR)).isInstanceOf(Failed.class);
     container.destroyForcibly();
