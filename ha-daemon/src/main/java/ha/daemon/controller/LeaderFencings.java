@@ -216,6 +216,8 @@ final class LeaderFencings {
   /** The plan that takes over what the node ran does not wait for this. */
   void powerEnded(NodeName node, Optional<String> staysOff, Step step) {
     restored.add(node);
+    // The fence may be of a former term, and this leader waiting to switch the node on itself.
+    open.values().removeIf(f -> f.node.equals(node) && f.mode == FenceMode.ON && !f.running);
     entries.note(List.of(OwedPower.ended(step.wall(), node, staysOff)), step);
   }
 

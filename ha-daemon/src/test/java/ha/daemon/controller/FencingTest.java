@@ -174,6 +174,18 @@ final class FencingTest {
   }
 
   @Test
+  void whomTheFenceOfAFormerTermHasSwitchedOnIsLeftAlone() {
+    progress(fenced(), OFF);
+    alice.plan = Plan.EMPTY;
+    Fence on = Stage.of(Fence.class, alice.lead(ALICE)).getFirst();
+    progress(on, new FenceProgress.Withdrawn("bob is being switched on already"));
+
+    alice.step(new ControllerEvent.PowerEnded(BOB, Optional.empty()));
+
+    assertThat(Stage.of(Fence.class, alice.pass(Duration.ofSeconds(5)))).isEmpty();
+  }
+
+  @Test
   void whatStaysOffAllTheSameIsLeftToPeople() {
     progress(fenced(), OFF);
     alice.plan = Plan.EMPTY;
