@@ -136,7 +136,7 @@ class AnswersTest extends CommandTest {
             event(359, "bob is off: read as off", "cluster"));
     daemon().on(Endpoints.HISTORY, query -> new HistoryPage(events, false));
 
-    Run run = run().hactl("history", "--since", "22:00", "--until", "06:00");
+    Run run = run().hactl("history", "--since", "22:00:30", "--until", "06:00");
 
     assertThat(run.out())
         .isEqualTo(
@@ -146,7 +146,7 @@ class AnswersTest extends CommandTest {
             """);
     assertThat(daemon().received(Queries.OfHistory.class))
         .singleElement()
-        .returns(Optional.of(Instant.parse("2026-03-03T22:00:00Z")), Queries.OfHistory::since);
+        .returns(Optional.of(Instant.parse("2026-03-03T22:00:30Z")), Queries.OfHistory::since);
     assertThat(run().hactl("history", "--until", "now").err()).contains("for example 2h, 14:00");
   }
 

@@ -13,7 +13,7 @@ import java.time.ZonedDateTime;
 
 /**
  * Moments as people write them: an ISO 8601 time ({@code 2026-01-02T14:00}, local unless it names a
- * zone), a time of day ({@code 14:00}), or a duration from now ({@code 2h}).
+ * zone), a time of day ({@code 14:00}, {@code 14:00:30}), or a duration from now ({@code 2h}).
  */
 final class TimeArguments {
   private static final int AHEAD = 1;
@@ -41,13 +41,13 @@ final class TimeArguments {
 
   private static Instant read(String text, Instant from, ZoneId zone, int direction) {
     try {
-      if (text.matches("\\d{1,2}:\\d{2}")) {
+      if (text.matches("\\d{1,2}:\\d{2}(:\\d{2})?")) {
         ZonedDateTime now = from.atZone(zone);
         String[] parts = text.split(":");
         ZonedDateTime then =
             now.withHour(Integer.parseInt(parts[0]))
                 .withMinute(Integer.parseInt(parts[1]))
-                .withSecond(0)
+                .withSecond(parts.length > 2 ? Integer.parseInt(parts[2]) : 0)
                 .withNano(0);
         boolean right = direction == AHEAD ? then.isAfter(now) : !then.isAfter(now);
         return (right ? then : then.plusDays(direction)).toInstant();
