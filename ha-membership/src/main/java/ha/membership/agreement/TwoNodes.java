@@ -331,7 +331,7 @@ final class TwoNodes {
     LastMan last =
         new LastMan(
             state.wall, node, life, known.left(), known.device(), known.author(), how, atLeast);
-    state.say("This node is the last man: " + node + " " + how + ".");
+    state.say("This node is the last man, without " + node + ": " + how + ".");
     state.saveMeta(state.meta.withLastMan(Optional.of(last)), () -> {});
   }
 
