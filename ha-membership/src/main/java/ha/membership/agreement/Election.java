@@ -5,6 +5,7 @@ import ha.membership.ledger.MembershipRecord;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.Term;
 import ha.model.ledger.Position;
 import ha.model.snapshot.Standing;
@@ -392,7 +393,7 @@ final class Election {
     if (nobodyHasLedger && !ordered && !unseen.isEmpty()) {
       return Optional.of(
           "waiting for "
-              + NodeWords.all(unseen)
+              + Phrases.all(unseen)
               + ": the very first term needs every configured node that votes");
     }
     return Optional.empty();
@@ -407,6 +408,6 @@ final class Election {
         + " of "
         + electorate.votesOfAll()
         + " votes are here, more than half are needed; waiting for "
-        + NodeWords.any(absent);
+        + Phrases.any(absent);
   }
 }

@@ -5,6 +5,7 @@ import ha.membership.ledger.Meta.NodeLife;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.Term;
 import ha.model.json.JsonText;
 import ha.model.ledger.LedgerEntry;
@@ -464,13 +465,13 @@ final class LeaderTerm {
       case INVITING, ASKING -> {
         TreeSet<NodeName> missing = new TreeSet<>(asked);
         missing.removeAll(promises.keySet());
-        yield "waiting for the promise of " + NodeWords.all(missing);
+        yield "waiting for the promise of " + Phrases.all(missing);
       }
       case FETCHING ->
           "fetching newer entries" + (catchUp == null ? "" : " from " + catchUp.source());
       case WAITING -> "waiting until the leases of those left out have run out";
       case BEGINNING ->
-          "waiting for the ledger to reach " + NodeWords.all(replication.behind(beginning));
+          "waiting for the ledger to reach " + Phrases.all(replication.behind(beginning));
       case CLEARING -> "writing that this node is not the last one any more";
       case OPEN -> "open";
     };
