@@ -11,7 +11,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
-import java.util.Set;
 
 /** Small files of our own: mode 0600 in directories of mode 0700, replaced as a whole. */
 public final class PrivateFiles {
@@ -39,10 +38,12 @@ public final class PrivateFiles {
     makeDirectory(directory);
     Path fresh = directory.resolve("." + file.getFileName() + ".new");
     Files.deleteIfExists(fresh);
-    var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-    Set<java.nio.file.OpenOption> options =
-        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
-    try (FileChannel channel = FileChannel.open(fresh, options, owner)) {
+    try (FileChannel channel =
+        OwnerOnly.open(
+            fresh,
+            StandardOpenOption.CREATE_NEW,
+            StandardOpenOption.WRITE,
+            LinkOption.NOFOLLOW_LINKS)) {
       ByteBuffer bytes = ByteBuffer.wrap(content);
       while (bytes.hasRemaining()) {
         channel.write(bytes);
