@@ -26,13 +26,13 @@ public record ApplyAnswer(
     findings = List.copyOf(findings);
   }
 
-  /** The same with further findings and risks. */
-  public ApplyAnswer with(List<Finding> moreFindings, List<String> risks) {
+  /** The same with further findings, and the plan that knows of them. */
+  public ApplyAnswer with(List<Finding> moreFindings, PlanSummary knowing) {
     return new ApplyAnswer(
         base,
         Stream.concat(findings.stream(), moreFindings.stream()).toList(),
         diff,
-        plan.with(risks),
+        knowing,
         revision,
         cursor);
   }

@@ -130,7 +130,7 @@ record ConfigCommands(Context context) {
     @Override
     public Integer call() {
       Revision found = new Session(context).revision(Optional.of(revision));
-      DefinitionsFile file = new DefinitionsFile("revision " + revision, found.yaml());
+      DefinitionsFile file = new DefinitionsFile(Revision.label(revision), found.yaml());
       ApplyRunner runner = new ApplyRunner(context, options);
       String back = "back to revision " + revision;
       String reason = options.reason().isEmpty() ? back : back + ": " + options.reason();

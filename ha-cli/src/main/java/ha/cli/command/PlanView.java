@@ -52,9 +52,10 @@ final class PlanView {
   private static String way(Step step) {
     String from = step.from().map(NodeName::value).orElse("");
     String to = step.to().map(NodeName::value).orElse("");
-    if (from.isEmpty() && to.isEmpty()) {
-      return "";
+
+    if (to.isEmpty()) {
+      return from.isEmpty() ? "" : " on " + from;
     }
-    return from.isEmpty() || to.isEmpty() ? " on " + from + to : " " + from + " → " + to;
+    return from.isEmpty() || from.equals(to) ? " on " + to : " " + from + " → " + to;
   }
 }

@@ -38,6 +38,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -230,6 +231,6 @@ final class Answers {
     PlanSummary summary = PlanSummaries.of(plan, s);
     SortedMap<NodeName, NodeNeeds> needs = ResourceNeeds.of(plan, s);
     return Considered.Asking.of(
-        needs, answers -> summary.with(new UnmetNeeds(definitions, needs, answers).risks()));
+        needs, answers -> new UnmetNeeds(definitions, needs, answers).in(summary, Map.of()));
   }
 }

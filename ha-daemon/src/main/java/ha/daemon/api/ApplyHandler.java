@@ -70,10 +70,13 @@ public final class ApplyHandler {
       requireHarmless(s, next);
       s.definitions().ifPresent(now -> findings.addAll(LinkChanges.needingRestart(now, next)));
     }
-    List<Finding> undone = RevertedRevisions.by(request.yaml(), s.record().revisions());
+    List<Revision> revisions = s.record().revisions();
+    boolean rollback =
+        revisions.stream().anyMatch(r -> Revision.label(r.number()).equals(request.file()));
+    List<Finding> undone = rollback ? List.of() : RevertedRevisions.by(request.yaml(), revisions);
     findings.addAll(undone);
     String before = s.record().revision().map(Revision::yaml).orElse("");
-    String diff = diff(before, request.yaml(), "revision " + base, request.file());
+    String diff = diff(before, request.yaml(), Revision.label(base), request.file());
     PlanSummary plan =
         read.definitions()
             .map(d -> planned(d, s, decider))
@@ -125,7 +128,7 @@ public final class ApplyHandler {
         needs,
         answers -> {
           UnmetNeeds unmet = new UnmetNeeds(next, needs, answers);
-          return answer.with(unmet.findings(), unmet.risks(already));
+          return answer.with(unmet.findings(), unmet.in(answer.plan(), already));
         });
   }
 

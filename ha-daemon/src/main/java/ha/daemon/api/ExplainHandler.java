@@ -1,5 +1,6 @@
 package ha.daemon.api;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.Explanation;
 import ha.api.Explanation.Event;
@@ -11,6 +12,7 @@ import ha.daemon.controller.DaemonAbsence;
 import ha.daemon.controller.Decider;
 import ha.daemon.controller.PlanInputs;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.ledger.HistoryEvent;
@@ -53,7 +55,7 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
             .map(situation.diagnosis()::withoutLivingOff)
             .toList();
     if (answers.isEmpty()) {
-      throw nothing(name);
+      throw nothing(name, why.names());
     }
     List<Decision> decisions =
         why.decisions(name).stream()
@@ -124,7 +126,12 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
         decision.nodes().stream().filter(v -> v.node().equals(node)).toList());
   }
 
-  private Refusal nothing(String name) {
+  private Refusal nothing(String name, List<String> known) {
+    if (!known.contains(name)) {
+      String unknown = "there is no resource or node '" + name + "'";
+      return new Refusal(
+          new ApiError(Kind.NOT_FOUND, unknown, "", Phrases.perhaps(name, known), "hactl status"));
+    }
     Set<NodeName> awaited = situation.leading().orElseThrow().waitingFor();
     return awaited.isEmpty()
         ? new Refusal(Kind.NOT_FOUND, "nothing was decided about '" + name + "'", "hactl status")

@@ -4,6 +4,9 @@ import ha.api.NodeLacks;
 import ha.api.NodeLacks.Lack;
 import ha.api.NodeNeeds;
 import ha.api.NodeNeeds.Need;
+import ha.api.PlanSummary;
+import ha.api.PlanSummary.Downtime;
+import ha.api.PlanSummary.Step;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
@@ -12,12 +15,16 @@ import ha.model.definition.MountedFileSystem;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
 import ha.model.yaml.Finding;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -77,13 +84,41 @@ final class UnmetNeeds {
         .toList();
   }
 
-  /** What cannot run. */
-  List<String> risks() {
-    return risks(Map.of());
+  /**
+   * The plan, which promises nothing of what cannot run.
+   *
+   * @param already what was to run somewhere as it is, and so is no new risk
+   */
+  PlanSummary in(PlanSummary plan, Map<NodeName, NodeNeeds> already) {
+    Map<String, Set<NodeName>> prevented = new TreeMap<>();
+    found.forEach((lack, nodes) -> {
+      if (lack.prevents()) {
+        prevented.computeIfAbsent(lack.resource().value(), r -> new TreeSet<>()).addAll(nodes);
+      }
+    });
+    List<Step> steps = new ArrayList<>();
+    Set<ResourceId> failing = new TreeSet<>();
+    for (Step step : plan.steps()) {
+      Optional<NodeName> vain =
+          step.to().filter(prevented.getOrDefault(resource(step).base(), Set.of())::contains);
+      vain.ifPresent(node -> failing.add(resource(step)));
+      String reason = vain.map(node -> "will fail: it cannot run on " + node).orElse(step.reason());
+      steps.add(new Step(step.action(), step.subject(), step.from(), step.to(), reason));
+    }
+    List<Downtime> downtime =
+        plan.downtime().stream()
+            .map(
+                d -> failing.contains(d.resource()) ? new Downtime(d.resource(), Duration.ZERO) : d)
+            .sorted(Comparator.comparing(Downtime::estimate).reversed())
+            .toList();
+    return new PlanSummary(steps, downtime, plan.risks()).with(risks(already));
   }
 
-  /** What cannot run, unless it was to run there as it is {@code already}. */
-  List<String> risks(Map<NodeName, NodeNeeds> already) {
+  private static ResourceId resource(Step step) {
+    return new ResourceId(step.subject());
+  }
+
+  private List<String> risks(Map<NodeName, NodeNeeds> already) {
     return found.entrySet().stream()
         .filter(e -> e.getKey().prevents())
         .filter(e ->

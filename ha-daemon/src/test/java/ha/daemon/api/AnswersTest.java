@@ -2,7 +2,10 @@ package ha.daemon.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.api.ApplyAnswer;
+import ha.api.ApplyRequest;
 import ha.api.ClusterSituation;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
@@ -27,6 +30,7 @@ import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Term;
 import ha.model.definition.SourcePosition;
+import ha.model.json.Json;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.plan.Answer;
@@ -60,6 +64,29 @@ final class AnswersTest extends HandlerScene {
         .isEqualTo(Kind.NOT_FOUND);
     assertThat(error(call(Endpoints.EXPLAIN, "resource=web", "", alone())).kind())
         .isEqualTo(Kind.NO_QUORUM);
+  }
+
+  @Test
+  void aNameThatIsNotDefinedIsToldFromOneOfWhichNothingIsDecided() {
+    ApiError unknown = error(call(Endpoints.EXPLAIN, "resource=wbe", "", leading()));
+    assertThat(unknown.kind()).isEqualTo(Kind.NOT_FOUND);
+    assertThat(unknown.message()).isEqualTo("there is no resource or node 'wbe'");
+    assertThat(unknown.expected()).isEqualTo("perhaps web");
+    assertThat(error(call(Endpoints.EXPLAIN, "resource=web", "", leading())).message())
+        .isEqualTo("nothing was decided about 'web'");
+  }
+
+  @Test
+  void aRollbackIsNotWarnedOfWhatItIsFor() {
+    commit(new LedgerEntry.DefinitionsApplied(AT, YAML + "  db: {agent: dummy}\n", "anna@bob", ""));
+    assertThat(dryRunOfTheFirstAs("stale.yaml")).contains("takes back");
+    assertThat(dryRunOfTheFirstAs("revision 1")).doesNotContain("takes back");
+  }
+
+  private String dryRunOfTheFirstAs(String file) {
+    ApplyRequest request = new ApplyRequest(file, YAML, true, Optional.empty(), "");
+    return Json.text(
+        answer(call(Endpoints.APPLY, "", Json.text(request), leading()), ApplyAnswer.class));
   }
 
   @Test

@@ -12,12 +12,15 @@ import ha.api.NodeNeeds.Need;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.PlanSummary;
+import ha.api.PlanSummary.Downtime;
+import ha.api.PlanSummary.Step;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.Considered;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.json.Json;
 import ha.model.yaml.Finding;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -154,5 +157,31 @@ class NodeLacksTest extends HandlerScene {
     PlanSummary plan =
         (PlanSummary) asking.answer().apply(List.of(says(BOB, "web", true, "no such user")));
     assertThat(risks(plan)).containsExactly("'web' cannot run on bob: no such user");
+  }
+
+  @Test
+  void thePlanPromisesNothingOfWhatCannotRun() {
+    ResourceId db = new ResourceId("db:0");
+    Step restart = new Step("restart", "db:0", Optional.of(BOB), Optional.of(BOB), "it changed");
+    Step leave = new Step("move", "web", Optional.of(BOB), Optional.of(ALICE), "it is better");
+    Downtime brief = new Downtime(WEB, Duration.ofSeconds(1));
+    List<NodeLacks> answers =
+        List.of(
+            says(BOB, "db", true, "no such user"),
+            says(BOB, "web", true, "no such user"),
+            says(ALICE, "web", false, "each boot interrupts it"));
+    PlanSummary hoped =
+        new PlanSummary(
+            List.of(restart, leave),
+            List.of(new Downtime(db, Duration.ofSeconds(2)), brief),
+            List.of());
+
+    PlanSummary plan =
+        new UnmetNeeds(definitions().orElseThrow(), new TreeMap<>(), answers).in(hoped, Map.of());
+
+    assertThat(plan.steps())
+        .extracting(Step::reason)
+        .containsExactly("will fail: it cannot run on bob", "it is better");
+    assertThat(plan.downtime()).containsExactly(brief, new Downtime(db, Duration.ZERO));
   }
 }

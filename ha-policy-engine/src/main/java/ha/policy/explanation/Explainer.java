@@ -74,7 +74,10 @@ public final class Explainer {
       names.add(d.base().value());
       names.add(known.top(d.base()).value());
     }
+    known.definitions.resources().keySet().forEach(r -> names.add(r.value()));
+    known.definitions.primitives().forEach(p -> names.add(p.id().value()));
     known.definitions.nodes().keySet().forEach(n -> names.add(n.value()));
+    known.witnesses.forEach(n -> names.add(n.value()));
     return List.copyOf(names);
   }
 }
