@@ -176,6 +176,11 @@ class AnswersTest extends CommandTest {
                     List.of(
                         fencing(Optional.empty(), Outcome.UNDER_WAY, "", ""),
                         fencing(
+                            Optional.of(Duration.ZERO),
+                            Outcome.CONFIRMED,
+                            "alice-bmc",
+                            "by the last man"),
+                        fencing(
                             Optional.of(Duration.ofMillis(1800)),
                             Outcome.CONFIRMED,
                             "alice-bmc",

@@ -113,7 +113,8 @@ class SimulateTest {
           Endpoints.SITUATION,
           all ->
               SituationAnswer.of(
-                  new ClusterSituation(at, 7, definitions, WhatIf.allUp(definitions))));
+                  new ClusterSituation(
+                      at.plusNanos(240_581_197), 7, definitions, WhatIf.allUp(definitions))));
       Run.How how = new Run.How(daemon.socket());
 
       Run live = how.hactl("simulate", "--standby", "alice", "--save", saved);

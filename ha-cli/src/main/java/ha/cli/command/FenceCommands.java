@@ -43,10 +43,11 @@ record FenceCommands(Context context) {
         new FenceDiskCommands(context).group());
   }
 
-  /** {@code " in 1.8 s"}; empty while it is under way. */
+  /** {@code " in 1.8 s"}; empty while it is under way, and where only its end is on record. */
   static String took(FenceRecord fencing) {
     return fencing
         .ended()
+        .filter(end -> end.isAfter(fencing.ordered()))
         .map(end -> " in " + Times.precise(Duration.between(fencing.ordered(), end)))
         .orElse("");
   }

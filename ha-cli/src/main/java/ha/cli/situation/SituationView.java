@@ -15,6 +15,7 @@ import ha.model.plan.Problem;
 import ha.model.plan.Reason;
 import ha.model.snapshot.NodeState;
 import ha.model.snapshot.Standing;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,7 +57,7 @@ record SituationView(SimulatedPlan situation, boolean everything) {
             n -> nodes.computeIfAbsent(Standing.UNSEEN, s -> new ArrayList<>()).add(n.value()));
     page.add(
         Line.of(Tone.STRONG, situation.name())
-            .plus(Tone.FAINT, "  as of " + situation.facts().at()));
+            .plus(Tone.FAINT, "  as of " + situation.facts().at().truncatedTo(ChronoUnit.SECONDS)));
     Table table = Table.of(2);
     nodes.forEach((standing, names) ->
         table.row(
@@ -180,7 +181,7 @@ record SituationView(SimulatedPlan situation, boolean everything) {
     int watched = PlanStep.hidden(situation.plan(), everything);
     if (watched > 0) {
       page.remark(
-          "  and " + Phrases.times(watched) + " watching begins or ends; -o wide shows each");
+          "  and " + Phrases.counted(watched, "monitor") + " to begin or end; -o wide shows each");
     }
   }
 

@@ -126,7 +126,10 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
         decision.nodes().stream().filter(v -> v.node().equals(node)).toList());
   }
 
-  private Refusal nothing(String name, List<String> known) {
+  private Refusal nothing(String name, List<String> decided) {
+    Set<String> known = new TreeSet<>(decided);
+    definitions.resources().keySet().forEach(r -> known.add(r.value()));
+    definitions.primitives().forEach(p -> known.add(p.id().value()));
     if (!known.contains(name)) {
       String unknown = "there is no resource or node '" + name + "'";
       return new Refusal(

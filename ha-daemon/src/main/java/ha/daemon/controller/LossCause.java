@@ -4,6 +4,7 @@ import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.HistoryEvent;
 import ha.model.ledger.LedgerEntry;
+import ha.model.snapshot.Standing;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -44,18 +45,16 @@ public final class LossCause {
 
   /** Why the node asked to be fenced, if it has not been off since. */
   static Optional<String> askedFor(NodeName node, ClusterRecord record) {
+    if (record.node(node).standing() == Standing.FENCED) {
+      return Optional.empty();
+    }
     for (HistoryEvent event : record.history().reversed()) {
       if (event.text().startsWith("term ")
           && List.of(event.text().split("[ ,]+")).contains(node.value())) {
         return Optional.empty(); // It took part again, or has only begun to.
       }
-      if (event.node().equals(Optional.of(node))) {
-        if (event.text().startsWith(node + ASKS)) {
-          return Optional.of(event.text().substring((node + ASKS).length()));
-        }
-        if (event.text().startsWith(node + " is off: ")) {
-          return Optional.empty();
-        }
+      if (event.node().equals(Optional.of(node)) && event.text().startsWith(node + ASKS)) {
+        return Optional.of(event.text().substring((node + ASKS).length()));
       }
     }
     return Optional.empty();

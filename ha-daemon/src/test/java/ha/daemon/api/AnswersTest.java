@@ -31,6 +31,7 @@ import ha.model.Role;
 import ha.model.Term;
 import ha.model.definition.SourcePosition;
 import ha.model.json.Json;
+import ha.model.ledger.HistoryEvent;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.plan.Answer;
@@ -163,6 +164,36 @@ final class AnswersTest extends HandlerScene {
     assertThat(web.headline()).isEqualTo("web goes on running on bob, whose daemon is away");
     assertThat(web.places().getFirst())
         .isEqualTo(new Answer.Place("bob", Answer.Verdict.HERE, List.of()));
+  }
+
+  @Test
+  void whatIsOrderedToMoveIsExplainedByTheOrder() {
+    OperatorOverride move =
+        new OperatorOverride.Move(WEB, Optional.of(BOB), Optional.of(ALICE), Optional.empty());
+    commit(new LedgerEntry.OverrideSet(AT, move, "root@alice", "noise"));
+    assertThat(explained("web").places())
+        .filteredOn(place -> place.name().equals("bob"))
+        .flatExtracting(Answer.Place::causes)
+        .extracting(Answer.Cause::text)
+        .containsExactly("it is to be on alice, ordered by root@alice: noise");
+  }
+
+  @Test
+  void aFencingIsToldOnce() {
+    for (String how : List.of("is off, read back by pdu", "was off already, read by pdu")) {
+      commit(
+          new LedgerEntry.FenceConfirmed(
+              AT, CAROL, new Incarnation(1), "pdu", "cluster", "carol " + how));
+    }
+    assertThat(record.history())
+        .extracting(HistoryEvent::text)
+        .endsWith(
+            "carol is off: read back by pdu", "carol is off: it was off already, read by pdu");
+    Answer carol = explained("carol");
+    assertThat(carol.headline()).isEqualTo("carol takes no part");
+    assertThat(carol.causes())
+        .extracting(Answer.Cause::text)
+        .containsExactly("it was switched off, and has taken no part since");
   }
 
   /** What is said first of it, by the plan that follows from the situation. */

@@ -112,7 +112,7 @@ final class HistoryText {
               .orElse(e.node() + " is not guarded by a watchdog any more");
       case LedgerEntry.NodeLost e -> e.node() + " lost: " + e.how();
       case LedgerEntry.FenceOrdered e -> "fencing " + e.node() + because(e.reason());
-      case LedgerEntry.FenceConfirmed e -> e.node() + " is off: " + e.how() + by(e.device());
+      case LedgerEntry.FenceConfirmed e -> e.node() + " is off: " + how(e);
       case LedgerEntry.FenceFailed e ->
           "fencing " + e.node() + " failed: " + e.cause() + by(e.device());
       case LedgerEntry.AttributeChanged e -> e.attribute() + " of " + e.node() + " changed";
@@ -132,6 +132,14 @@ final class HistoryText {
               .formatted(Durations.text(e.to()), Durations.text(e.from()), because(e.reason()));
       case LedgerEntry.Noted e -> e.text();
     };
+  }
+
+  /** A fencer tells it in a sentence of its own, which names the node and the devices. */
+  private static String how(LedgerEntry.FenceConfirmed e) {
+    String subject = e.node() + " ";
+    return e.device().isEmpty() || !e.how().startsWith(subject)
+        ? e.how() + by(e.device())
+        : ("it " + e.how().substring(subject.length())).replace("it is off, ", "");
   }
 
   private static String failure(LedgerEntry.OperationFailed e) {

@@ -75,9 +75,16 @@ public sealed interface OperatorOverride {
       Optional<NodeName> to,
       Optional<Instant> expires)
       implements OperatorOverride {
+    private static final String KIND = "move/";
+
     @Override
     public String key() {
-      return "move/" + resource;
+      return KIND + resource;
+    }
+
+    /** Whether a constraint of that name stands for such an order. */
+    public static boolean isKey(String constraint) {
+      return constraint.startsWith(KIND);
     }
   }
 

@@ -70,7 +70,10 @@ public final class PrimitiveActions {
       need(Reason.of("multiple-active", r + " is active on " + r.active));
     }
     if (current != null && chosen != null && next.isActive() && !r.active.contains(chosen)) {
-      String better = chosen + " is better for " + r + " than " + current;
+      String better =
+          graph.places.isOrdered(r, current, chosen)
+              ? "an operator ordered " + r + " to move"
+              : chosen + " is better for " + r + " than " + current;
       need(Reason.of("move", current.unavailability().map(Meaning::text).orElse(better)));
     } else if (migrating && chosen != current) {
       need(Reason.of("move", "the migration of " + r + " to " + chosen + " is continued"));

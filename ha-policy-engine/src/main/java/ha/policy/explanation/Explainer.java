@@ -52,6 +52,10 @@ public final class Explainer {
           .map(a -> on.map(node -> ResourceAnswers.only(a, node)).orElse(a))
           .toList();
     }
+    if (known.witnesses.stream().anyMatch(witness -> witness.value().equals(name))) {
+      String votes = name + " is a witness: it votes, and runs nothing";
+      return List.of(new Answer(name, Answer.Assessment.FINE, votes, List.of(), List.of()));
+    }
     return node(name).map(nodes::of).stream().toList();
   }
 
@@ -74,8 +78,7 @@ public final class Explainer {
       names.add(d.base().value());
       names.add(known.top(d.base()).value());
     }
-    known.definitions.resources().keySet().forEach(r -> names.add(r.value()));
-    known.definitions.primitives().forEach(p -> names.add(p.id().value()));
+
     known.definitions.nodes().keySet().forEach(n -> names.add(n.value()));
     known.witnesses.forEach(n -> names.add(n.value()));
     return List.copyOf(names);

@@ -68,12 +68,11 @@ final class NodeAnswers {
           unsure
               ? "must be fenced, and cannot be"
               : obstacle.isPresent() ? "takes part, but takes no resources" : "takes part";
-      case JOINING -> "is joining";
-      case LEAVING -> "is leaving";
-      case LEFT -> "has left";
+      // How they are, the cause says.
+      case JOINING -> "takes no part yet";
+      case LEAVING -> "takes no resources any more";
+      case LEFT, FENCED, UNSEEN -> "takes no part";
       case LOST -> "is lost, and nobody knows yet whether it is off";
-      case FENCED -> "was switched off, and has taken no part since";
-      case UNSEEN -> "was never seen";
     };
   }
 

@@ -7,6 +7,7 @@ import ha.model.Shell;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Preference;
 import ha.model.definition.Rule;
+import ha.model.ledger.OperatorOverride.Move;
 import ha.model.plan.Answer.Cause;
 import ha.model.plan.Answer.Remedy;
 import ha.model.plan.Decision;
@@ -85,7 +86,7 @@ final class NodeObjections {
     boolean never = PlanFacts.score(reason).isMinusInfinite();
     String id = constraint(reason);
     Constraint found = known.constraint(reason.definition()).orElse(null);
-    if (id.startsWith("move/")) {
+    if (Move.isKey(id)) {
       return plain(
           reason,
           "it is being moved" + known.ordered(id),

@@ -5,6 +5,7 @@ import ha.model.Phrases;
 import ha.model.Score;
 import ha.model.definition.OptionNames;
 import ha.model.definition.SourcePosition;
+import ha.model.ledger.OperatorOverride.Move;
 import ha.model.plan.Answer.Cause;
 import ha.model.plan.Answer.Place;
 import ha.model.plan.Answer.Remedy;
@@ -182,6 +183,14 @@ final class PlaceAnswers {
     List<Remedy> remedies = new ArrayList<>();
     if (!d.activeOn().isEmpty()) {
       remedies.add(Remedy.command("hactl migrate " + top + " --to " + verdict.node()));
+    }
+    Optional<String> order =
+        winner.get().contributions().stream()
+            .flatMap(c -> c.definition().filter(Move::isKey).stream())
+            .findFirst();
+    if (order.isPresent()) {
+      String text = "it is to be on " + chosen.get() + known.ordered(order.get());
+      return List.of(new Cause(text, SourcePosition.NONE, remedies));
     }
     Score here = verdict.score();
     Score there = winner.get().score();

@@ -3,6 +3,7 @@ package ha.policy.placement;
 import ha.model.Role;
 import ha.model.Score;
 import ha.model.definition.Constraint.Discovery;
+import ha.model.ledger.OperatorOverride.Move;
 import ha.model.plan.Reason;
 import ha.policy.facts.DecisionFacts;
 import ha.policy.facts.NextRole;
@@ -11,7 +12,9 @@ import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Where each resource will be. */
@@ -163,5 +166,19 @@ public final class Placements {
   /** Where one cannot go on, half of the resource may be anywhere. */
   public boolean mayMigrate(Resource r) {
     return r.liveMigration && (r.partialTarget == null || of(r).migratesOn);
+  }
+
+  /** Whether an operator's order for it, or for what it is in, drives it that way. */
+  public boolean isOrdered(Resource r, Node from, Node to) {
+    return Stream.iterate(r, Objects::nonNull, level -> level.parent)
+        .anyMatch(level -> ordered(level, from) < 0 || ordered(level, to) > 0);
+  }
+
+  private int ordered(Resource r, Node node) {
+    return scores(r).contributions(node.index).stream()
+        .filter(c -> c.definition().filter(Move::isKey).isPresent())
+        .flatMap(c -> c.score().stream())
+        .mapToInt(Score::value)
+        .sum();
   }
 }

@@ -2,6 +2,7 @@ package ha.policy.placement;
 
 import ha.model.Role;
 import ha.model.Score;
+import ha.model.ledger.OperatorOverride.Move;
 import ha.model.plan.Meaning;
 import ha.model.plan.Meaning.NoPromotionScore;
 import ha.model.plan.Meaning.NoQuorum;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Which instances of a promotable clone are promoted. */
 final class Promotion {
@@ -85,10 +87,7 @@ final class Promotion {
           promotedOn[node.index]++;
         }
         promoted++;
-        Reason best =
-            reason(
-                instance + " has the best promotion score", places.of(instance).promotionPriority);
-        setRole(instance, Role.PROMOTED, best);
+        setRole(instance, Role.PROMOTED, whyPromoted(instance, node));
       } else if (places.placeOf(instance) != null) {
         setRole(instance, Role.UNPROMOTED, refusal.get());
       }
@@ -323,6 +322,19 @@ final class Promotion {
         .map(r -> r.historyIds.getOrDefault(node, ""))
         .findFirst()
         .orElse(instance.id.value());
+  }
+
+  private Reason whyPromoted(Resource instance, @Nullable Node node) {
+    Place place = places.of(instance);
+    boolean ordered =
+        place.promotedLocations.stream()
+            .filter(l -> (l.node() == node) == (l.score() > 0))
+            .anyMatch(l -> l.reason().definition().filter(Move::isKey).isPresent());
+    return reason(
+        ordered
+            ? "an operator ordered the promoted role to move"
+            : instance + " has the best promotion score",
+        place.promotionPriority);
   }
 
   private static Reason reason(String text, int score) {
