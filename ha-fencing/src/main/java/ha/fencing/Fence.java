@@ -5,6 +5,7 @@ import ha.fencing.FenceOutcome.Ending;
 import ha.fencing.FenceOutcome.OnPhase;
 import ha.fencing.device.Cause;
 import ha.fencing.device.FenceDevice;
+import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.Turns;
@@ -282,7 +283,7 @@ final class Fence {
       return false;
     } else {
       Duration left = requests.delayEnd().since(now);
-      call(Step.WATCH, levels.getFirst(), shorter(left, settings.readTimeout()));
+      call(Step.WATCH, levels.getFirst(), Durations.min(left, settings.readTimeout()));
     }
     return true;
   }
@@ -295,8 +296,7 @@ final class Fence {
     if (now.before(notBefore)) {
       return false;
     }
-    report.limited(budget.exhausted(now));
-    if (report.isLimited()) {
+    if (isLimited()) {
       awaitOrders();
     } else {
       // No level may use up the time of those after it.
@@ -306,11 +306,15 @@ final class Fence {
     return true;
   }
 
+  private boolean isLimited() {
+    return report.limited(budget.objection(life, level == 1, now));
+  }
+
   private void orderedOff(List<FenceDevice> devices) {
     orders.owePower(devices.stream().filter(d -> calls.has(d, Cause.OFF_CONFIRMED)).toList());
     if (!orders.areNone() && calls.any(Cause::mayHaveActed)) {
       orders.leaveOpen(devices);
-      budget.spend(now);
+      budget.spend(life, report.failures(), now);
     }
     if (!calls.areOff(devices)) {
       nextLevel();
@@ -346,7 +350,7 @@ final class Fence {
       return;
     }
     notBefore = requests.inTurn(now.plus(lasting ? settings.lastingBackOff() : backOff));
-    backOff = shorter(backOff.multipliedBy(2), settings.lastBackOff());
+    backOff = Durations.min(backOff.multipliedBy(2), settings.lastBackOff());
     level = 1;
     lasting = true;
   }
@@ -366,7 +370,7 @@ final class Fence {
   private boolean readLate() {
     if (requests.areOverruled()) {
       notOff();
-    } else if (!isStopped() && !report.isLimited() && now.before(requests.deadline())) {
+    } else if (!isStopped() && now.before(requests.deadline()) && !isLimited()) {
       stage = FenceStage.SWITCHING_OFF;
     } else if (now.before(notBefore)) {
       return false;
@@ -387,6 +391,7 @@ final class Fence {
 
   private void confirm(List<FenceDevice> devices) {
     orders.owePower(devices);
+    budget.confirmed();
     confirmedBy = devices;
     requests.settleMode();
     boolean returns = !requests.areOverruled() && requests.mode() == FenceMode.REBOOT;
@@ -490,9 +495,5 @@ final class Fence {
 
   private FenceOutcome outcome(Ending ending, OnPhase on, String text) {
     return report.outcome(life, ending, confirmedBy, on, text, now);
-  }
-
-  private static Duration shorter(Duration one, Duration other) {
-    return one.compareTo(other) < 0 ? one : other;
   }
 }

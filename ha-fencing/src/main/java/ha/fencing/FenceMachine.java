@@ -72,9 +72,7 @@ public final class FenceMachine {
   private void request(FenceEvent.Requested requested, MonoTime now) {
     FenceRequest request = requested.request();
     Node node =
-        nodes.computeIfAbsent(
-            request.node(),
-            name -> new Node(new PowerOffLimit(settings.offsPerWindow(), settings.window())));
+        nodes.computeIfAbsent(request.node(), name -> new Node(new PowerOffLimit(settings)));
     if (node.newest.newerThan(request.incarnation())) {
       refuse(requested, node.newest);
       return;

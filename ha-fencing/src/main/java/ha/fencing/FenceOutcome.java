@@ -46,7 +46,7 @@ public record FenceOutcome(
     STALE,
     /** A request for a later incarnation, or the opposite one, took over. */
     SUPERSEDED,
-    /** The node was switched off too often within the hour. */
+    /** The node was ordered off too often within the hour, or in vain too short a time ago. */
     LIMITED
   }
 

@@ -27,7 +27,7 @@ final class FenceReport {
   private final PowerOffOrders orders;
   private final MonoTime began;
   private final List<FenceAttempt> attempts = new ArrayList<>();
-  private Optional<Duration> limitedFor = Optional.empty();
+  private Optional<String> limit = Optional.empty();
 
   FenceReport(
       FenceRequest request, MergedRequests requests, PowerOffOrders orders, MonoTime began) {
@@ -44,18 +44,15 @@ final class FenceReport {
     }
   }
 
-  /** Nothing may be switched off for so long; empty if it may be. */
-  void limited(Optional<Duration> blocked) {
-    limitedFor = blocked;
-  }
-
-  boolean isLimited() {
-    return limitedFor.isPresent();
+  /** Notes why nothing may be switched off now, if that is so; whether it is. */
+  boolean limited(Optional<String> objection) {
+    limit = objection;
+    return limit.isPresent();
   }
 
   /** How it ends if it ends now, and what was asked for was not read back. */
   Ending endingInVain() {
-    return requests.stop().orElse(isLimited() ? Ending.LIMITED : Ending.FAILED);
+    return requests.stop().orElse(limit.isPresent() ? Ending.LIMITED : Ending.FAILED);
   }
 
   /** That the node is off, and whether this fence may have brought that about. */
@@ -84,10 +81,7 @@ final class FenceReport {
       case BROKEN_OFF, SUPERSEDED -> requests.whyStopped();
       case CANCELLED ->
           orders.areNone() ? "withdrawn before anything was switched" : "withdrawn too late";
-      case LIMITED ->
-          "it was switched off too often lately; the next time may be in "
-              + limitedFor.orElse(Duration.ZERO).toMinutes()
-              + " min";
+      case LIMITED -> limit.orElseThrow();
       case CONFIRMED, FAILED, STALE -> failures();
     };
   }

@@ -1,34 +1,69 @@
 package ha.fencing;
 
+import ha.model.Incarnation;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/** How often a node was switched off lately; the end of every endless fencing. */
+/**
+ * How often a node was ordered off lately; the end of every endless fencing. An order that fails
+ * counts, too, for it may have cut the power. So that a device that fails for a while does not use
+ * up all, the pause after such an order grows with each one that counts: by the same factor each
+ * time, from the first back-off to the whole window.
+ */
 final class PowerOffLimit {
-  private final int limit;
-  private final Duration window;
+  private final FencerSettings settings;
   private final Deque<MonoTime> spent = new ArrayDeque<>();
+  private Optional<Order> unconfirmed = Optional.empty();
 
-  PowerOffLimit(int limit, Duration window) {
-    this.limit = limit;
-    this.window = window;
+  private record Order(MonoTime at, Incarnation life, String result) {}
+
+  PowerOffLimit(FencerSettings settings) {
+    this.settings = settings;
   }
 
-  /** How long nothing may be switched off; empty if it may be now. */
-  Optional<Duration> exhausted(MonoTime now) {
+  /**
+   * Why that life may not be ordered off now; empty if it may.
+   *
+   * @param anew whether the levels are begun anew; the next level follows a failed one at once
+   */
+  Optional<String> objection(Incarnation life, boolean anew, MonoTime now) {
+    Duration window = settings.window();
     while (!spent.isEmpty() && now.since(spent.getFirst()).compareTo(window) >= 0) {
       spent.removeFirst();
     }
-    return spent.size() < limit || spent.isEmpty()
-        ? Optional.empty()
-        : Optional.of(window.minus(now.since(spent.getFirst())));
+    if (spent.size() >= settings.offsPerWindow() && !spent.isEmpty()) {
+      return Optional.of(
+          "it was switched off too often lately" + next(spent.getFirst().plus(window), now));
+    }
+    return unconfirmed
+        .filter(last -> anew && last.life.equals(life) && now.before(last.at.plus(pause())))
+        .map(last -> last.result + next(last.at.plus(pause()), now));
+  }
+
+  private Duration pause() {
+    double first = (double) settings.firstBackOff().toMillis();
+    double share = (double) spent.size() / settings.offsPerWindow();
+    return Duration.ofMillis(
+        (long) (first * StrictMath.pow(settings.window().toMillis() / first, share)));
+  }
+
+  private static String next(MonoTime then, MonoTime now) {
+    return " (the next time may be in "
+        + Math.ceilDiv(then.since(now).toMillis(), 60_000)
+        + " min)";
   }
 
   /** A command to switch off may have been sent. */
-  void spend(MonoTime now) {
+  void spend(Incarnation life, String result, MonoTime now) {
     spent.addLast(now);
+    unconfirmed = Optional.of(new Order(now, life, result));
+  }
+
+  /** The node was read as off. */
+  void confirmed() {
+    unconfirmed = Optional.empty();
   }
 }

@@ -165,19 +165,43 @@ class FenceMachineTest {
   @Test
   void aDeviceThatDoesNothingIsToldLessAndLessOftenAndTenTimesAnHour() {
     fencer.mood("one", Mood.LYING);
-    fencer.request(1, 7, FenceMode.OFF, "one");
-    fencer.pass(LONG);
-    assertThat(fencer.end(1).ending()).isEqualTo(Ending.LIMITED);
+    askEachMinute(1, 60);
     assertThat(fencer.news())
-        .startsWith("0.1 order one", "2.7 order one", "5.8 order one", "9.9 order one")
-        .hasSize(11);
+        .filteredOn(line -> line.contains("order"))
+        .extracting(line -> (int) Double.parseDouble(line.split(" ")[0]))
+        .containsExactly(0, 3, 9, 18, 60, 120, 240, 540, 1200, 2700);
+    assertThat(fencer.end(30).summary())
+        .as("why it failed is told until the next order")
+        .contains("STILL_ON", "the next time may be in 16 min");
+
+    askEachMinute(61, 120);
+    assertThat(fencer.news()).filteredOn(line -> line.contains("order")).hasSizeBetween(6, 10);
+  }
+
+  @Test
+  void aDeviceThatFailsForTwoMinutesFencesSoonAfter() {
+    fencer.mood("one", Mood.LYING);
+    askEachMinute(1, 2);
     fencer.mood("one", Mood.WELL);
-    fencer.request(2, 7, FenceMode.OFF, "one");
-    assertThat(fencer.end(2).ending()).isEqualTo(Ending.LIMITED);
-    fencer.pass(Duration.ofHours(1));
-    fencer.request(3, 7, FenceMode.OFF, "one");
-    fencer.pass(LONG);
-    assertThat(fencer.end(3).ending()).isEqualTo(Ending.CONFIRMED);
+    askEachMinute(3, 5);
+    assertThat(fencer.isOn("one")).isFalse();
+  }
+
+  @Test
+  void ordersInVainDelayNeitherTheNextLevelNorTheFenceOfALaterLife() {
+    fencer.mood("one", Mood.LYING);
+    askEachMinute(1, 10);
+    fencer.request(11, 8, FenceMode.OFF, "one", "two");
+    fencer.pass(Duration.ofSeconds(3));
+    assertThat(fencer.end(11).ending()).isEqualTo(Ending.CONFIRMED);
+  }
+
+  /** As a leader does at the least. */
+  private void askEachMinute(int first, int last) {
+    for (int number = first; number <= last; number++) {
+      fencer.request(number, 7, FenceMode.OFF, "one");
+      fencer.pass(Duration.ofMinutes(1));
+    }
   }
 
   /** Accounts are locked after some logins with a wrong password. */

@@ -187,7 +187,7 @@ class FencerTest {
     FenceOutcome end =
         fence(Story.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(2), List.of(one, two)))
             .end();
-    assertThat(end.ending()).isEqualTo(Ending.FAILED);
+    assertThat(end.confirmed()).isFalse();
     assertThat(end.confirmedBy()).isEmpty();
   }
 

@@ -135,6 +135,16 @@ public final class Durations {
     return seconds % 3600 == 0 ? seconds / 3600 + "h" : seconds / 60 + "min";
   }
 
+  /** The shorter one. */
+  public static Duration min(Duration one, Duration other) {
+    return one.compareTo(other) < 0 ? one : other;
+  }
+
+  /** The longer one. */
+  public static Duration max(Duration one, Duration other) {
+    return one.compareTo(other) > 0 ? one : other;
+  }
+
   /** For people, rounded: {@code 250 ms}, {@code 3.2 s}. */
   public static String rounded(Duration duration) {
     long millis = duration.toMillis();
