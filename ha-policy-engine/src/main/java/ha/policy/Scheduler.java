@@ -54,7 +54,7 @@ import java.time.Instant;
  *   <li>{@link ha.policy.plan}: the plan, with the reasons that all stages left
  * </ol>
  *
- * <p>Actions and orders take turns: some actions exist only because of an order. Of the facts three
+ * <p>Actions and orderings take turns: some actions exist only because of one. Of the facts three
  * things are settled late, by calls into their package: whether a node that is reached through a
  * connection is there (placement, when that has its place); that a node must be fenced (actions and
  * ordering, when something cannot be stopped on it or its connection is lost); and the list of

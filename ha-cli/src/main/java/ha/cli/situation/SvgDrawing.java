@@ -23,7 +23,7 @@ final class SvgDrawing {
 
   private final SimulatedPlan situation;
   private final PlanGraph graph;
-  private final GraphLayout layers;
+  private final GraphLayout layout;
   private final List<NodeName> nodes;
   private final double[] left;
   private final double[] width;
@@ -32,13 +32,13 @@ final class SvgDrawing {
   private SvgDrawing(SimulatedPlan situation, PlanGraph graph) {
     this.situation = situation;
     this.graph = graph;
-    this.layers = new GraphLayout(graph);
+    this.layout = new GraphLayout(graph);
     TreeSet<NodeName> names = new TreeSet<>();
     graph.actions().forEach(action -> ActionWords.node(action).ifPresent(names::add));
     this.nodes = List.copyOf(names);
-    this.width = new double[Math.max(1, layers.columns())];
+    this.width = new double[Math.max(1, layout.columns())];
     for (int i = 0; i < graph.actions().size(); i++) {
-      int column = layers.column(i);
+      int column = layout.column(i);
       width[column] = Math.max(width[column], label(i).length() * LETTER + 20);
     }
     this.left = new double[width.length];
@@ -73,7 +73,7 @@ final class SvgDrawing {
     double legend = nodes.stream().mapToDouble(n -> n.value().length() * LETTER + 34).sum();
     double right = left[left.length - 1] + width[width.length - 1];
     double wide = Math.max(right, Math.max(legend, 320)) + MARGIN;
-    double high = TOP + Math.max(1, layers.rows()) * STEP + MARGIN;
+    double high = TOP + Math.max(1, layout.rows()) * STEP + MARGIN;
     line(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{}\" height=\"{}\""
             + " viewBox=\"0 0 {} {}\" font-family=\"sans-serif\" font-size=\"12\">",
@@ -89,7 +89,7 @@ final class SvgDrawing {
         escaped(situation.name()),
         graph.actions().isEmpty() ? ": nothing would be done" : "");
     legend();
-    layers.paths().forEach(this::path);
+    layout.paths().forEach(this::path);
     for (int i = 0; i < graph.actions().size(); i++) {
       box(i);
     }
@@ -115,7 +115,7 @@ final class SvgDrawing {
   }
 
   private double middle(int place) {
-    return TOP + layers.row(place) * STEP + BOX / 2.0;
+    return TOP + layout.row(place) * STEP + BOX / 2.0;
   }
 
   private double boxWidth(int index) {
@@ -128,7 +128,7 @@ final class SvgDrawing {
 
   private void box(int index) {
     PlannedAction action = graph.actions().get(index);
-    double x = left[layers.column(index)];
+    double x = left[layout.column(index)];
     double y = middle(index) - BOX / 2.0;
     String fill = ActionWords.node(action).map(this::colour).orElse("#ffffff");
     boolean fence = action instanceof PlannedAction.Fence;
@@ -154,14 +154,14 @@ final class SvgDrawing {
   private void path(List<Integer> places) {
     List<double[]> points = new ArrayList<>();
     int first = places.getFirst();
-    points.add(new double[] {left[layers.column(first)] + boxWidth(first), middle(first)});
+    points.add(new double[] {left[layout.column(first)] + boxWidth(first), middle(first)});
     for (int place : places.subList(1, places.size() - 1)) {
-      int column = layers.column(place);
+      int column = layout.column(place);
       points.add(new double[] {left[column], middle(place)});
       points.add(new double[] {left[column] + width[column], middle(place)});
     }
     int last = places.getLast();
-    points.add(new double[] {left[layers.column(last)], middle(last)});
+    points.add(new double[] {left[layout.column(last)], middle(last)});
     StringBuilder curve = new StringBuilder();
     curve.append(filled("M{} {}", points.getFirst()[0], points.getFirst()[1]));
     for (int i = 1; i < points.size(); i++) {

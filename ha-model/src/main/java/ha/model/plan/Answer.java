@@ -7,6 +7,7 @@ import java.util.List;
  * Why something is as it is, for people: the most important first.
  *
  * @param subject the instance, resource or node that it is about
+ * @param mood called so in the API
  * @param headline how it is, one sentence
  * @param causes what made it so, the deciding one first
  * @param places of a resource: each node; of a node: the resources that are there or kept away

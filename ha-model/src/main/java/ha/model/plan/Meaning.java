@@ -61,6 +61,7 @@ public sealed interface Meaning {
    * How another resource bears on whether this one may be on a node.
    *
    * @param by the colocation or group that ties them
+   * @param bond called so in the API
    * @param detail of {@link Relation#ELSEWHERE} the node, of {@link Relation#NOT_IN_ROLE} the role
    */
   record Together(String by, ResourceId other, Relation bond, String detail) implements Meaning {

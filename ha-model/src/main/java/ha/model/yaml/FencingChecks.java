@@ -72,7 +72,7 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
     }
     unused();
     watchdogs();
-    unproven();
+    unreliableAgents();
     controllers();
     virtualNodes();
   }
@@ -168,7 +168,7 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
   }
 
   /** Whoever believed such a device would take over from a node that may be alive. */
-  private void unproven() {
+  private void unreliableAgents() {
     for (FenceDeviceDefinition device : definitions.fenceDevices().values()) {
       Optional<UnreliableFenceAgent> known = UnreliableFenceAgent.of(device.agent());
       if (known.isEmpty() || (known.get().use() == Use.BESIDE_OTHERS && !alone(device))) {

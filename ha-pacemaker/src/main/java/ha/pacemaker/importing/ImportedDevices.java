@@ -178,7 +178,7 @@ final class ImportedDevices {
     String type = resource.agent().type();
     SourcePosition position = resource.position();
     Optional<FenceSuccessor> successor = FenceSuccessor.of(type);
-    Optional<UnreliableFenceAgent> unproven =
+    Optional<UnreliableFenceAgent> unreliable =
         UnreliableFenceAgent.of(type).filter(u -> successor.isEmpty());
     String agent =
         successor.map(FenceSuccessor::agent).orElse(type.replaceAll("[^A-Za-z0-9_.-]", "-"));
@@ -190,11 +190,11 @@ final class ImportedDevices {
       } else {
         notes.toDo(position, text, advice);
       }
-    } else if (unproven.isPresent()) {
+    } else if (unreliable.isPresent()) {
       notes.toDo(
           position,
-          "fence device " + id + " is of '" + type + "', which " + unproven.get().why(),
-          unproven.get().instead());
+          "fence device " + id + " is of '" + type + "', which " + unreliable.get().why(),
+          unreliable.get().instead());
     } else if (!type.startsWith("fence_")) {
       notes.toDo(
           position,

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Something that may have to be done. Whether it is done follows from {@link #required} and {@link
- * #runnable} when the orders have been applied.
+ * #runnable} when the orderings have been applied.
  */
 public final class Action {
   /** What kind of thing is done. */

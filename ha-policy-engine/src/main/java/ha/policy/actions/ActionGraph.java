@@ -211,14 +211,14 @@ public final class ActionGraph {
     if (first == then) {
       return;
     }
-    Ordering order = new Ordering(first, then, flags, definition, position);
-    first.outgoing.add(order);
-    then.incoming.add(order);
+    Ordering ordering = new Ordering(first, then, flags, definition, position);
+    first.outgoing.add(ordering);
+    then.incoming.add(ordering);
   }
 
-  /** Takes an order back. */
-  public void waive(Ordering order) {
-    order.first.outgoing.remove(order);
-    order.then.incoming.remove(order);
+  /** Takes an ordering back. */
+  public void waive(Ordering ordering) {
+    ordering.first.outgoing.remove(ordering);
+    ordering.then.incoming.remove(ordering);
   }
 }

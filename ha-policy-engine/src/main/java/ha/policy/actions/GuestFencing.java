@@ -44,7 +44,7 @@ final class GuestFencing {
           if (end.pseudo && other.node == end.node) {
             graph.order(other, fence, Flag.THEN_TOO);
             List.copyOf(end.outgoing).stream()
-                .filter(order -> order.then == fence)
+                .filter(ordering -> ordering.then == fence)
                 .forEach(graph::waive);
             graph.probes(container).forEach(probe -> graph.order(probe, fence, Flag.GIVES_WAY));
           }

@@ -35,7 +35,7 @@ final class NodeAnswers {
     List<Cause> causes = obstacle.map(states::cause).stream().toList();
     return new Answer(
         node.value(),
-        mood(node, obstacle.isPresent()),
+        assessment(node, obstacle.isPresent()),
         node + " " + headline(node, obstacle),
         causes,
         places(node, obstacle.isPresent()));
@@ -76,7 +76,7 @@ final class NodeAnswers {
     };
   }
 
-  private Assessment mood(NodeName node, boolean obstacle) {
+  private Assessment assessment(NodeName node, boolean obstacle) {
     boolean works = known.fence(node).isPresent() || known.standing(node) == Standing.JOINING;
     return works ? Assessment.WAITING : obstacle ? Assessment.WRONG : Assessment.FINE;
   }

@@ -41,7 +41,7 @@ final class ResourceAnswers {
   private Answer one(Decision d) {
     List<Cause> causes = causes(d);
     List<Place> nodes = places.of(List.of(d)).stream().map(p -> saidOnce(p, causes)).toList();
-    return new Answer(d.resource().value(), mood(d), headline(d, causes), causes, nodes);
+    return new Answer(d.resource().value(), assessment(d), headline(d, causes), causes, nodes);
   }
 
   /** Remedies that stand above are not repeated at the node. */
@@ -114,7 +114,7 @@ final class ResourceAnswers {
     return (known.isPromoted(d) ? "is promoted on " : "runs on ") + here;
   }
 
-  private static Assessment mood(Decision d) {
+  private static Assessment assessment(Decision d) {
     if (d.blocked()) {
       return PlaceAnswers.isJoining(d) ? Assessment.WAITING : Assessment.WRONG;
     }
@@ -157,11 +157,11 @@ final class ResourceAnswers {
             : name + " is to run on " + where;
     List<Cause> causes =
         changing.stream().flatMap(d -> causes(d).stream()).distinct().limit(MOST_CAUSES).toList();
-    Assessment mood =
+    Assessment assessment =
         blocked || nodes.isEmpty()
             ? Assessment.WRONG
             : changing.isEmpty() ? Assessment.FINE : Assessment.WAITING;
-    return new Answer(top.value(), mood, headline, causes, places.of(all));
+    return new Answer(top.value(), assessment, headline, causes, places.of(all));
   }
 
   private static boolean isChanging(Decision d) {

@@ -38,17 +38,17 @@ public final class RemoteNodes {
   }
 
   static RemoteNodes of(DecisionFacts facts) {
-    RemoteNodes reached = new RemoteNodes(facts.rules);
-    facts.definitions.resources().values().forEach(reached::add);
-    reached.forgotten(facts);
-    return reached;
+    RemoteNodes found = new RemoteNodes(facts.rules);
+    facts.definitions.resources().values().forEach(found::add);
+    found.forgotten(facts);
+    return found;
   }
 
   /** The nodes that these definitions reach, whatever the time. */
   public static SortedSet<NodeName> defined(Definitions definitions) {
-    RemoteNodes reached = new RemoteNodes(RuleContext.at(Instant.EPOCH));
-    definitions.resources().values().forEach(reached::add);
-    return reached.names();
+    RemoteNodes found = new RemoteNodes(RuleContext.at(Instant.EPOCH));
+    definitions.resources().values().forEach(found::add);
+    return found.names();
   }
 
   /** Whether resources of this agent are connections. */

@@ -81,11 +81,11 @@ public final class Circles {
     }
     while (!open.isEmpty()) {
       Action action = open.remove();
-      List<Ordering> orders = fromStart ? action.outgoing : action.incoming;
-      for (int i = 0; i < orders.size(); i++) {
-        Ordering order = orders.get(i);
-        Action other = fromStart ? order.then : order.first;
-        if (within(order) && --waits[other.id] == 0) {
+      List<Ordering> orderings = fromStart ? action.outgoing : action.incoming;
+      for (int i = 0; i < orderings.size(); i++) {
+        Ordering ordering = orderings.get(i);
+        Action other = fromStart ? ordering.then : ordering.first;
+        if (within(ordering) && --waits[other.id] == 0) {
           open.add(other);
         }
       }
@@ -93,19 +93,19 @@ public final class Circles {
     }
   }
 
-  private int count(List<Ordering> orders) {
+  private int count(List<Ordering> orderings) {
     int count = 0;
-    for (int i = 0; i < orders.size(); i++) {
-      if (within(orders.get(i))) {
+    for (int i = 0; i < orderings.size(); i++) {
+      if (within(orderings.get(i))) {
         count++;
       }
     }
     return count;
   }
 
-  /** What is in the core is planned, so such an order binds unless it is none. */
-  private boolean within(Ordering order) {
-    return core[order.first.id] && core[order.then.id] && !order.has(Flag.UNORDERED);
+  /** What is in the core is planned, so such an ordering binds unless it is none. */
+  private boolean within(Ordering ordering) {
+    return core[ordering.first.id] && core[ordering.then.id] && !ordering.has(Flag.UNORDERED);
   }
 
   private List<Action> inCore() {
@@ -115,21 +115,21 @@ public final class Circles {
   private Optional<Ordering> weakest() {
     return inCore().stream()
         .flatMap(action -> action.outgoing.stream())
-        .filter(order -> within(order) && order.has(Flag.GIVES_WAY) && inCircle(order))
+        .filter(ordering -> within(ordering) && ordering.has(Flag.GIVES_WAY) && inCircle(ordering))
         .min(
-            Comparator.comparing((Ordering order) -> !order.first.operation.equals("monitor"))
-                .thenComparing(order -> !endsSomething(order.first))
-                .thenComparingInt(order -> order.first.id)
-                .thenComparingInt(order -> order.then.id));
+            Comparator.comparing((Ordering ordering) -> !ordering.first.operation.equals("monitor"))
+                .thenComparing(ordering -> !endsSomething(ordering.first))
+                .thenComparingInt(ordering -> ordering.first.id)
+                .thenComparingInt(ordering -> ordering.then.id));
   }
 
   /** Whether without it there would be one circle less. */
-  private static boolean inCircle(Ordering order) {
+  private static boolean inCircle(Ordering ordering) {
     boolean onlyOne =
-        order.first.outgoing.stream()
-            .filter(other -> other.then == order.then && other.binds())
+        ordering.first.outgoing.stream()
+            .filter(other -> other.then == ordering.then && other.binds())
             .allMatch(other -> other.has(Flag.GIVES_WAY));
-    return onlyOne && Waits.after(order.then).contains(order.first);
+    return onlyOne && Waits.after(ordering.then).contains(ordering.first);
   }
 
   private static boolean endsSomething(Action action) {
@@ -147,7 +147,10 @@ public final class Circles {
       path.add(next);
       next =
           Waits.sorted(
-                  next.incoming.stream().filter(this::within).map(order -> order.first).toList())
+                  next.incoming.stream()
+                      .filter(this::within)
+                      .map(ordering -> ordering.first)
+                      .toList())
               .getFirst();
     }
     return path.subList(path.indexOf(next), path.size()).reversed();

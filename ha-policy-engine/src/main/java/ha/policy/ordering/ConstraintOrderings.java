@@ -45,7 +45,7 @@ public final class ConstraintOrderings {
     partners.settle();
   }
 
-  /** An operation of a resource, as one side of an order. */
+  /** An operation of a resource, as one side of an ordering. */
   private record Side(Resource resource, String action) {
     Side inverse() {
       return new Side(resource, Constraint.inverse(action));
@@ -59,7 +59,7 @@ public final class ConstraintOrderings {
         int least = first.resource.limits.least();
         boolean some =
             first.resource.isMultiple() && (!order.requireAll().orElse(true) || least > 0);
-        if (some) { // only an order between two heeds how many instances there must be, no set
+        if (some) { // only a pair heeds how many instances there must be, no set
           graph.end(first.resource, first.action).requiredRunnable = Math.max(1, least);
         }
         // A number of instances that must be there must be there whatever the kind.

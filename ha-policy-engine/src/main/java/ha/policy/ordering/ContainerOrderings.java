@@ -64,9 +64,9 @@ public final class ContainerOrderings {
   public static void untangle(ActionGraph graph) {
     for (Action fence : List.copyOf(graph.actions())) {
       if (fence.kind == Action.Kind.FENCE && fence.pseudo && fence.planned()) {
-        for (Ordering order : List.copyOf(fence.incoming)) {
-          if (order.binds() && order.first.operation.equals("stop")) {
-            Waits.bypass(graph, order.first, fence);
+        for (Ordering ordering : List.copyOf(fence.incoming)) {
+          if (ordering.binds() && ordering.first.operation.equals("stop")) {
+            Waits.bypass(graph, ordering.first, fence);
           }
         }
       }

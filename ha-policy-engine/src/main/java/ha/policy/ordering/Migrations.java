@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Phases: which moves may be done live, and, once the orders are applied, which are: {@code
+ * Phases: which moves may be done live, and, once the orderings are applied, which are: {@code
  * migrate_to} on the source, {@code migrate_from} on the target, then the stop on the source.
  */
 public final class Migrations {
@@ -111,11 +111,11 @@ public final class Migrations {
     Action stop = only(r, "stop", graph.places.current(r));
     Action from = only(r, "migrate_from", graph.assigned(r));
     Action to = r.partialSent ? from : only(r, "migrate_to", graph.places.current(r));
-    for (Ordering order : List.copyOf(start.incoming)) {
-      Action first = order.first;
+    for (Ordering ordering : List.copyOf(start.incoming)) {
+      Action first = ordering.first;
       Resource other = first.resource;
       boolean own = other == r && !first.operation.equals("monitor");
-      if (own || order.has(Flag.UNORDERED)) {
+      if (own || ordering.has(Flag.UNORDERED)) {
         continue;
       }
       if (other != null && graph.migrating.contains(other) && first.operation.equals("start")) {
@@ -123,21 +123,21 @@ public final class Migrations {
       }
       boolean within = other != null && other.parent == r.parent;
       boolean groupFirst = r.parent != null && r.parent.isGroup() && !within;
-      boolean trade = order.flags.length == 0 && !first.operation.equals("monitor");
+      boolean trade = ordering.flags.length == 0 && !first.operation.equals("monitor");
       if (groupFirst || trade) { // its group may have to go first, and two may change places
         graph.order(first, to, Flag.GIVES_WAY);
       } else {
-        before(first, to, order);
+        before(first, to, ordering);
       }
     }
-    for (Ordering order : List.copyOf(stop.incoming)) {
-      Resource other = order.first.resource;
+    for (Ordering ordering : List.copyOf(stop.incoming)) {
+      Resource other = ordering.first.resource;
       boolean goesToo =
           other != null
               && graph.migrating.contains(other)
-              && !order.first.operation.equals("monitor");
-      if (other != r && !goesToo && !order.has(Flag.UNORDERED)) {
-        before(order.first, to, order);
+              && !ordering.first.operation.equals("monitor");
+      if (other != r && !goesToo && !ordering.has(Flag.UNORDERED)) {
+        before(ordering.first, to, ordering);
       }
     }
     probes(r).forEach(probe -> graph.order(probe, to));
@@ -161,9 +161,9 @@ public final class Migrations {
   private void startsBeforeItStopped(Resource whole) {
     Action start = graph.milestone(whole, "start");
     Action stopped = graph.milestone(whole, "stopped");
-    for (Ordering order : List.copyOf(start.incoming)) {
-      if (order.first == stopped) {
-        graph.waive(order);
+    for (Ordering ordering : List.copyOf(start.incoming)) {
+      if (ordering.first == stopped) {
+        graph.waive(ordering);
         whole.children.stream()
             .filter(part -> !graph.migrating.contains(part))
             .flatMap(part -> graph.actions(part, "stop").stream())

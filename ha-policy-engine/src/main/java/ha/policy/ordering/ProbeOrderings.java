@@ -37,11 +37,13 @@ public final class ProbeOrderings {
   private static void beforeWhatWaitsForStop(ActionGraph graph, Resource r, List<Action> probes) {
     Set<Action> waiting = new HashSet<>();
     for (Action stop : graph.actions(r, "stop")) {
-      for (Ordering order : stop.outgoing) {
-        if (order.then.resource != r && !order.has(Flag.UNORDERED) && waiting.add(order.then)) {
+      for (Ordering ordering : stop.outgoing) {
+        if (ordering.then.resource != r
+            && !ordering.has(Flag.UNORDERED)
+            && waiting.add(ordering.then)) {
           for (Action probe : probes) {
-            if (!startsBefore(order.then.resource, probe)) {
-              before(graph, probe, order.then);
+            if (!startsBefore(ordering.then.resource, probe)) {
+              before(graph, probe, ordering.then);
             }
           }
         }
@@ -107,14 +109,14 @@ public final class ProbeOrderings {
             };
         stops.addAll(graph.actions(other, undo));
       }
-      for (Ordering order : start.outgoing) {
-        Action then = order.then;
+      for (Ordering ordering : start.outgoing) {
+        Action then = ordering.then;
         boolean part =
             other != null
                 && !other.isPrimitive()
                 && then.resource != null
                 && then.resource.parent == other;
-        if ((order.has(Flag.THEN_TOO) || part) && seen.add(then)) {
+        if ((ordering.has(Flag.THEN_TOO) || part) && seen.add(then)) {
           open.add(then);
         }
       }

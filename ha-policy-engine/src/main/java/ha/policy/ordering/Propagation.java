@@ -41,9 +41,9 @@ public final class Propagation {
     }
   }
 
-  private void apply(List<Ordering> orders) {
-    for (int i = 0; i < orders.size(); i++) { // an iterator for each of a hundred thousand costs
-      apply(orders.get(i));
+  private void apply(List<Ordering> orderings) {
+    for (int i = 0; i < orderings.size(); i++) { // an iterator for each of a hundred thousand costs
+      apply(orderings.get(i));
     }
   }
 
@@ -54,23 +54,23 @@ public final class Propagation {
     }
   }
 
-  private void apply(Ordering order) {
-    Action first = order.first;
-    Action then = order.then;
+  private void apply(Ordering ordering) {
+    Action first = ordering.first;
+    Action then = ordering.then;
     if (first.dropped || then.dropped) {
       return;
     }
-    for (Flag flag : order.flags) {
+    for (Flag flag : ordering.flags) {
       switch (flag) {
         case THEN_TOO -> {
           if (first.required && !first.migratable) {
-            require(then, order, first);
+            require(then, ordering, first);
           }
         }
         case FIRST_TOO -> {
           if (then.required) {
             if (!movesLive(then)) {
-              require(first, order, then);
+              require(first, ordering, then);
             }
             if (!goesAway(then, first)) {
               unmigratable(first, then);
@@ -85,26 +85,26 @@ public final class Propagation {
         case PROMOTED_FIRST_TOO -> {
           Resource r = then.resource;
           if (then.required && r != null && r.role == Role.PROMOTED) {
-            require(first, order, then);
+            require(first, ordering, then);
           }
         }
         case NEEDS_FIRST -> {
           if (!first.runnable) {
-            forbid(then, order, first);
+            forbid(then, ordering, first);
           }
         }
         case NEEDS_FIRST_DONE -> {
           if (first.required && !first.runnable) {
-            forbid(then, order, first);
+            forbid(then, ordering, first);
           }
         }
         case NEEDS_FIRST_ONCE -> {
           if (!first.runnable && !achieved(then)) {
-            forbid(then, order, first);
+            forbid(then, ordering, first);
           }
         }
-        case NEEDS_SOME -> needsSome(order, then);
-        case RESTART -> restart(order, first, then);
+        case NEEDS_SOME -> needsSome(ordering, then);
+        case RESTART -> restart(ordering, first, then);
         case UNORDERED, GIVES_WAY -> {}
       }
     }
@@ -178,7 +178,7 @@ public final class Propagation {
         };
   }
 
-  private void needsSome(Ordering order, Action then) {
+  private void needsSome(Ordering ordering, Action then) {
     int possible = 0;
     for (Ordering other : then.incoming) {
       if (other.has(Flag.NEEDS_SOME) && other.first.runnable) {
@@ -186,17 +186,17 @@ public final class Propagation {
       }
     }
     if (possible < Math.max(1, then.requiredRunnable)) {
-      forbid(then, order, order.first);
+      forbid(then, ordering, ordering.first);
     }
   }
 
-  private void restart(Ordering order, Action stop, Action start) {
+  private void restart(Ordering ordering, Action stop, Action start) {
     Resource r = start.resource;
     if (r == null) {
       return;
     }
     if (start.required) {
-      require(stop, order, start);
+      require(stop, ordering, start);
       unmigratable(stop, start);
       unmigratable(start, stop);
     } else if (!start.runnable && r.managed) {
@@ -211,19 +211,19 @@ public final class Propagation {
       }
     }
     if (stop.required) {
-      require(start, order, stop);
+      require(start, ordering, stop);
       if (!stop.runnable) {
-        forbid(start, order, stop);
+        forbid(start, ordering, stop);
       }
     }
   }
 
-  private void require(Action action, Ordering order, Action because) {
+  private void require(Action action, Ordering ordering, Action because) {
     if (!action.required) {
       Reason reason =
-          order.definition.isEmpty() && because.reason != null
+          ordering.definition.isEmpty() && because.reason != null
               ? because.reason
-              : reason(order, idOf(because), because.describe() + " is needed");
+              : reason(ordering, idOf(because), because.describe() + " is needed");
       action.require(reason);
       enqueue(action);
       if (action.resource != null && action.operation.equals("start")) {
@@ -232,19 +232,20 @@ public final class Propagation {
     }
   }
 
-  private void forbid(Action action, Ordering order, Action because) {
+  private void forbid(Action action, Ordering ordering, Action because) {
     if (action.runnable) {
       action.forbid(
-          order.definition.isEmpty() && because.obstacle != null
+          ordering.definition.isEmpty() && because.obstacle != null
               ? because.obstacle
-              : impossible(order, because));
+              : impossible(ordering, because));
       enqueue(action);
     }
   }
 
-  private static Reason impossible(Ordering order, Action because) {
+  private static Reason impossible(Ordering ordering, Action because) {
     String why = because.obstacle == null ? "" : ": " + because.obstacle.text();
-    return reason(order, awaited(order, because), because.describe() + " is not possible" + why);
+    return reason(
+        ordering, awaited(ordering, because), because.describe() + " is not possible" + why);
   }
 
   /** What has to follow a real stop or start cannot go on living while it moves. */
@@ -256,11 +257,11 @@ public final class Propagation {
   }
 
   /** Of several in a row that one definition orders, the one for which all others wait. */
-  private static @Nullable ResourceId awaited(Ordering order, Action because) {
+  private static @Nullable ResourceId awaited(Ordering ordering, Action because) {
     Reason obstacle = because.obstacle;
     return obstacle != null
             && obstacle.meaning() instanceof Awaits first
-            && obstacle.definition().equals(Optional.of(order.definition))
+            && obstacle.definition().equals(Optional.of(ordering.definition))
         ? first.other()
         : idOf(because);
   }
@@ -269,13 +270,16 @@ public final class Propagation {
     return action.resource == null ? null : action.resource.id;
   }
 
-  private static Reason reason(Ordering order, @Nullable ResourceId other, String text) {
-    if (order.definition.isEmpty()) {
+  private static Reason reason(Ordering ordering, @Nullable ResourceId other, String text) {
+    if (ordering.definition.isEmpty()) {
       return Reason.of("order", text);
     }
     String named =
-        (order.has(Flag.UNORDERED) ? "colocation " : "order ") + order.definition + ": " + text;
+        (ordering.has(Flag.UNORDERED) ? "colocation " : "order ")
+            + ordering.definition
+            + ": "
+            + text;
     return Reason.of("order", other == null ? new Sentence(named) : new Awaits(other, named))
-        .by(order.definition, order.position);
+        .by(ordering.definition, ordering.position);
   }
 }

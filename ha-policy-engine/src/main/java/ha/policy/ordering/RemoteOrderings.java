@@ -38,16 +38,16 @@ public final class RemoteOrderings {
   }
 
   public static void apply(ActionGraph graph) {
-    RemoteOrderings orders = new RemoteOrderings(graph);
-    orders.lost();
-    graph.facts.all.stream().filter(Resource::isConnection).forEach(orders::clearedFirst);
+    RemoteOrderings orderings = new RemoteOrderings(graph);
+    orderings.lost();
+    graph.facts.all.stream().filter(Resource::isConnection).forEach(orderings::clearedFirst);
     for (Action action : List.copyOf(graph.actions())) {
       Node node = action.node;
       Resource r = action.resource;
       boolean done =
           action.kind == Action.Kind.OPERATION || action.kind == Action.Kind.CLEAR_FAILURES;
       if (r != null && node != null && node.connection.isPresent() && done && !action.pseudo) {
-        orders.across(action, r, node, node.connection.get());
+        orderings.across(action, r, node, node.connection.get());
       }
     }
   }

@@ -24,16 +24,18 @@ final class Waits {
   static Set<Action> without(Action action) {
     return reached(
         action,
-        order -> order.binds() || (order.has(Ordering.Flag.NEEDS_FIRST) && order.then.planned()));
+        ordering ->
+            ordering.binds()
+                || (ordering.has(Ordering.Flag.NEEDS_FIRST) && ordering.then.planned()));
   }
 
   private static Set<Action> reached(Action action, Predicate<Ordering> follows) {
     Set<Action> seen = new HashSet<>(Set.of(action));
     Deque<Action> open = new ArrayDeque<>(seen);
     while (!open.isEmpty()) {
-      for (Ordering order : open.remove().outgoing) {
-        if (follows.test(order) && seen.add(order.then)) {
-          open.add(order.then);
+      for (Ordering ordering : open.remove().outgoing) {
+        if (follows.test(ordering) && seen.add(ordering.then)) {
+          open.add(ordering.then);
         }
       }
     }
@@ -49,18 +51,18 @@ final class Waits {
     Set<Action> before = new HashSet<>();
     Set<Action> seen = new HashSet<>(Set.of(action, end));
     Deque<Action> open = new ArrayDeque<>();
-    for (Ordering order : List.copyOf(action.incoming)) {
-      if (order.binds() && late.contains(order.first)) {
-        graph.waive(order);
-        if (seen.add(order.first)) {
-          open.add(order.first);
+    for (Ordering ordering : List.copyOf(action.incoming)) {
+      if (ordering.binds() && late.contains(ordering.first)) {
+        graph.waive(ordering);
+        if (seen.add(ordering.first)) {
+          open.add(ordering.first);
         }
       }
     }
     while (!open.isEmpty()) {
-      for (Ordering order : open.remove().incoming) {
-        if (order.binds() && seen.add(order.first)) {
-          (late.contains(order.first) ? open : before).add(order.first);
+      for (Ordering ordering : open.remove().incoming) {
+        if (ordering.binds() && seen.add(ordering.first)) {
+          (late.contains(ordering.first) ? open : before).add(ordering.first);
         }
       }
     }

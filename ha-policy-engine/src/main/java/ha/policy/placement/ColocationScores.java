@@ -258,9 +258,9 @@ final class ColocationScores {
     }
     boolean strict = c.mandatory() || c.score() <= -Scores.INFINITY;
     if (strict || anyAvailable(places, work)) {
-      Relation bond = place == null ? Relation.NOWHERE : Relation.ELSEWHERE;
+      Relation relation = place == null ? Relation.NOWHERE : Relation.ELSEWHERE;
       String where = place == null ? "" : place.name.value();
-      Reason ban = reason(c, primary, bond, where, -Scores.INFINITY); // what most nodes get
+      Reason ban = reason(c, primary, relation, where, -Scores.INFINITY); // what most nodes get
       places
           .scores(dependent)
           .adopt(
@@ -270,7 +270,7 @@ final class ColocationScores {
                       ? reason(c, primary, Relation.THERE, difference.value())
                       : difference.value() == -Scores.INFINITY
                           ? ban
-                          : reason(c, primary, bond, where, difference.value()));
+                          : reason(c, primary, relation, where, difference.value()));
     }
   }
 
@@ -325,14 +325,14 @@ final class ColocationScores {
             && Objects.equals(a.attributes.get(attribute), b.attributes.get(attribute)));
   }
 
-  static Reason reason(Colocation c, Resource other, Relation bond, int score) {
-    return reason(c, other, bond, "", score);
+  static Reason reason(Colocation c, Resource other, Relation relation, int score) {
+    return reason(c, other, relation, "", score);
   }
 
   private static Reason reason(
-      Colocation c, Resource other, Relation bond, String detail, int score) {
+      Colocation c, Resource other, Relation relation, String detail, int score) {
     String rule = c.kind().equals("group") ? "group" : "colocation";
-    return Reason.of(rule, new Together(rule + " " + c.id(), other.id, bond, detail))
+    return Reason.of(rule, new Together(rule + " " + c.id(), other.id, relation, detail))
         .by(c.id(), c.position())
         .scoring(Score.of(score));
   }

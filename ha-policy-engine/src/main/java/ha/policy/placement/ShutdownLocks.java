@@ -27,7 +27,7 @@ public final class ShutdownLocks {
               && (r.parent == null || r.parent.isGroup());
       if (lockable) {
         node(places, r).ifPresent(node -> bind(places, r, node));
-      } else if ((r.unique || r.instance <= 0)) {
+      } else if (r.unique || r.instance <= 0) {
         forgetOld(places, r);
       }
     }

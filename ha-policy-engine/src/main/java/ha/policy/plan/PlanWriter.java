@@ -53,33 +53,33 @@ public final class PlanWriter {
         writer.placement(),
         decisions,
         actions,
-        orders(planned, number),
+        orderings(planned, number),
         List.copyOf(graph.facts.problems));
   }
 
   /** Each once, by what is before, then by what is after. */
-  private static List<Plan.Ordering> orders(List<Action> planned, int[] number) {
-    List<Plan.Ordering> orders = new ArrayList<>(2 * planned.size());
+  private static List<Plan.Ordering> orderings(List<Action> planned, int[] number) {
+    List<Plan.Ordering> orderings = new ArrayList<>(2 * planned.size());
     int[] after = new int[16];
     for (Action first : planned) {
       int size = 0;
       for (int i = 0; i < first.outgoing.size(); i++) {
-        Ordering order = first.outgoing.get(i);
-        if (number[order.then.id] >= 0 && !order.has(Ordering.Flag.UNORDERED)) {
+        Ordering ordering = first.outgoing.get(i);
+        if (number[ordering.then.id] >= 0 && !ordering.has(Ordering.Flag.UNORDERED)) {
           if (size == after.length) {
             after = Arrays.copyOf(after, 2 * size);
           }
-          after[size++] = number[order.then.id];
+          after[size++] = number[ordering.then.id];
         }
       }
       Arrays.sort(after, 0, size);
       for (int i = 0; i < size; i++) {
         if (i == 0 || after[i] != after[i - 1]) {
-          orders.add(new Plan.Ordering(number[first.id], after[i]));
+          orderings.add(new Plan.Ordering(number[first.id], after[i]));
         }
       }
     }
-    return orders;
+    return orderings;
   }
 
   private List<Placement> placement() {

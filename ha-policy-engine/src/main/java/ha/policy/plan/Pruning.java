@@ -27,8 +27,8 @@ final class Pruning {
           && !pruning.endsWithGuest(action)
           && !(pruning.waits(action) && pruning.awaited(action))) {
         pruning.in[action.id] = false;
-        action.incoming.forEach(order -> open.add(order.first));
-        action.outgoing.forEach(order -> open.add(order.then));
+        action.incoming.forEach(ordering -> open.add(ordering.first));
+        action.outgoing.forEach(ordering -> open.add(ordering.then));
       }
     }
     List<Action> planned = new ArrayList<>(graph.actions().size());
@@ -48,8 +48,8 @@ final class Pruning {
   }
 
   private boolean waits(Action action) {
-    for (Ordering order : action.incoming) {
-      if (in[order.first.id] && !order.has(Ordering.Flag.UNORDERED)) {
+    for (Ordering ordering : action.incoming) {
+      if (in[ordering.first.id] && !ordering.has(Ordering.Flag.UNORDERED)) {
         return true;
       }
     }
@@ -57,8 +57,8 @@ final class Pruning {
   }
 
   private boolean awaited(Action action) {
-    for (Ordering order : action.outgoing) {
-      if (in[order.then.id] && !order.has(Ordering.Flag.UNORDERED)) {
+    for (Ordering ordering : action.outgoing) {
+      if (in[ordering.then.id] && !ordering.has(Ordering.Flag.UNORDERED)) {
         return true;
       }
     }
