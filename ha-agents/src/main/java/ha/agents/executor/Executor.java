@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the operations that are ordered on this node, in the order that an {@link ExecutorMachine}
+ * Runs the operations that are requested on this node, in the order that an {@link ExecutorMachine}
  * says. Thread-safe.
  */
 public final class Executor implements AutoCloseable {
@@ -48,9 +48,9 @@ public final class Executor implements AutoCloseable {
     this.machine = new ExecutorMachine(settings.limit());
   }
 
-  /** Runs an operation when its turn comes. Each order is to be given once. */
+  /** Runs an operation when its turn comes. Each request is to be made once. */
   public void run(OperationRequest request) {
-    order(new ExecutorEvent.Ordered(request));
+    post(new ExecutorEvent.Requested(request));
   }
 
   /**
@@ -76,24 +76,24 @@ public final class Executor implements AutoCloseable {
     return new Failed(Kind.NOT_INSTALLED, "this node has no agent '" + action.agent() + "'");
   }
 
-  /** From now on, orders of an older term are refused. */
+  /** From now on, requests of an older term are refused. */
   public void termBegan(Term term) {
-    order(new ExecutorEvent.TermBegan(term));
+    post(new ExecutorEvent.TermBegan(term));
   }
 
   /** Ends a recurring operation; a run under way ends unreported. Whether there was one. */
   public synchronized boolean cancelRecurring(OperationKey operation) {
     boolean recurs = machine.recurs(operation);
-    order(new ExecutorEvent.RecurringCancelled(operation));
+    post(new ExecutorEvent.RecurringCancelled(operation));
     return recurs;
   }
 
   /**
-   * Drops every order whose agent has not begun, and reports it as refused. Recurring operations
+   * Drops every request whose agent has not begun, and reports it as refused. Recurring operations
    * that have run before go on: they only look.
    */
   public void cancelQueued(String reason) {
-    order(new ExecutorEvent.QueueCancelled(reason));
+    post(new ExecutorEvent.QueueCancelled(reason));
   }
 
   /** Tells whoever watches something that a node is off for certain. */
@@ -102,12 +102,12 @@ public final class Executor implements AutoCloseable {
   }
 
   /**
-   * Takes no more orders, drops those that wait, ends all recurring operations. What runs is left
+   * Takes no more requests, drops those that wait, ends all recurring operations. What runs is left
    * to end; resources go on.
    */
   @Override
   public void close() {
-    order(new ExecutorEvent.Closed());
+    post(new ExecutorEvent.Closed());
     watches.close();
     alarm.close();
   }
@@ -160,8 +160,8 @@ public final class Executor implements AutoCloseable {
     }
   }
 
-  /** Nothing is told on the thread of whoever orders, which may hold locks of its own. */
-  private void order(ExecutorEvent event) {
+  /** Nothing is told on the thread of whoever asks, which may hold locks of its own. */
+  private void post(ExecutorEvent event) {
     List<ExecutorEffect> effects = step(event);
     if (!effects.isEmpty()) {
       Thread.startVirtualThread(() -> tell(effects));
@@ -211,8 +211,8 @@ public final class Executor implements AutoCloseable {
     PressureReading before = pressure.updateAndGet(last -> last.at(began));
     AgentCall call;
     try {
-      AgentCall ordered = call(agent, operation, job.request().action(), term(job), output);
-      call = SecretFiles.read(ordered, agent, settings.secrets());
+      AgentCall requested = call(agent, operation, job.request().action(), term(job), output);
+      call = SecretFiles.read(requested, agent, settings.secrets());
     } catch (SecretFile.Unusable e) {
       String why = String.valueOf(e.getMessage());
       end(job, AgentResult.invalid(why), "", "", wall, began);
@@ -237,7 +237,7 @@ public final class Executor implements AutoCloseable {
     return hanging;
   }
 
-  /** A repeat goes on in the term that there is, whoever ordered it. */
+  /** A repeat goes on in the term that there is, whoever requested it. */
   private synchronized Term term(Job job) {
     Term term = job.request().term();
     return job.repeat() && machine.newestTerm().newerThan(term) ? machine.newestTerm() : term;

@@ -14,7 +14,7 @@ public sealed interface ExecutorEffect {
   /** The answer to {@link ExecutorEvent.AboutToBegin}, if the agent may be called. */
   record Begin(Job job) implements ExecutorEffect {}
 
-  /** Tell whoever gives the orders. */
+  /** Tell whoever makes the requests. */
   record Tell(OperationResult result) implements ExecutorEffect {}
 
   /** What the agent would notice of the resource has no meaning any more. */

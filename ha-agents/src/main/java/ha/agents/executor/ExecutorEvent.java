@@ -11,15 +11,15 @@ import java.util.Optional;
 /** What happens to an {@link ExecutorMachine}. */
 public sealed interface ExecutorEvent {
   /** An operation is to run when its turn comes. */
-  record Ordered(OperationRequest request) implements ExecutorEvent {}
+  record Requested(OperationRequest request) implements ExecutorEvent {}
 
-  /** From now on, orders of an older term are refused. */
+  /** From now on, requests of an older term are refused. */
   record TermBegan(Term term) implements ExecutorEvent {}
 
   /** A recurring operation is to end; a run under way ends unreported. */
   record RecurringCancelled(OperationKey operation) implements ExecutorEvent {}
 
-  /** Every order whose agent has not begun is to be dropped. */
+  /** Every request whose agent has not begun is to be dropped. */
   record QueueCancelled(String reason) implements ExecutorEvent {}
 
   /** Nothing more is to begin. */
@@ -36,7 +36,7 @@ public sealed interface ExecutorEvent {
   record Ended(Job job, Finished result) implements ExecutorEvent {}
 
   /**
-   * Whoever ordered has heard of the end, and the next operation of the resource may begin.
+   * Whoever asked has heard of the end, and the next operation of the resource may begin.
    *
    * @param hanging name of the operation in which the agent hangs all the same
    */

@@ -27,9 +27,9 @@ import java.util.TreeMap;
  * Which operation runs on this node, and when. Deterministic; knows no clock, thread or agent but
  * from its events, and whoever drives it does what its effects say. Not thread-safe.
  *
- * <p>One resource's operations run one after the other, in the order of their orders; different
+ * <p>One resource's operations run one after the other, as they were requested; different
  * resources' run at once, up to a limit, and changes go before looks. A recurring operation repeats
- * by itself and yields to every order. The way of one job:
+ * by itself and yields to every request. The way of one job:
  *
  * <pre>
  * state     until                              then
@@ -42,16 +42,16 @@ import java.util.TreeMap;
  *           for leave to try again             answered by the agent's last word if not
  * running   the agent answers                  answered; a recurring one waits for its interval, then
  *                                              for its turn
- * answered  whoever ordered has been told      over; the resource's next job may have its turn
+ * answered  whoever asked has been told        over; the resource's next job may have its turn
  * </pre>
  */
 public final class ExecutorMachine {
   private final ResourceTurns turns;
   private final DueTimes dueTimes = new DueTimes();
-  private final Map<ResourceId, ResourceLane> lanes = new TreeMap<>();
+  private final Map<ResourceId, ResourceQueue> queues = new TreeMap<>();
 
-  /** Lanes that the present step concerns. No other is looked at, however many there are. */
-  private final Map<ResourceId, ResourceLane> touched = new TreeMap<>();
+  /** Queues that the present step concerns. No other is looked at, however many there are. */
+  private final Map<ResourceId, ResourceQueue> touched = new TreeMap<>();
 
   private final List<ExecutorEffect> effects = new ArrayList<>();
   private Term newestTerm = Term.NONE;
@@ -73,8 +73,8 @@ public final class ExecutorMachine {
 
   /** Whether an operation recurs. */
   public boolean recurs(OperationKey key) {
-    ResourceLane lane = lanes.get(key.resource());
-    return lane != null && lane.recurring(key).isPresent();
+    ResourceQueue queue = queues.get(key.resource());
+    return queue != null && queue.recurring(key).isPresent();
   }
 
   /** The newest term that was heard of. */
@@ -88,24 +88,24 @@ public final class ExecutorMachine {
     wall = utc;
     effects.clear();
     switch (event) {
-      case ExecutorEvent.Ordered(OperationRequest request) -> order(request);
+      case ExecutorEvent.Requested(OperationRequest request) -> accept(request);
       case ExecutorEvent.TermBegan(Term term) ->
           newestTerm = term.newerThan(newestTerm) ? term : newestTerm;
       case ExecutorEvent.RecurringCancelled(OperationKey key) ->
-          lane(key.resource()).recurring(key).ifPresent(r -> cancel(lane(key.resource()), r));
+          queue(key.resource()).recurring(key).ifPresent(r -> cancel(queue(key.resource()), r));
       case ExecutorEvent.QueueCancelled(String reason) -> cancelQueued(reason);
       case ExecutorEvent.Closed ignored -> close();
-      case ExecutorEvent.AboutToBegin e -> begin(lane(e.job()), e.job(), e.permitted());
-      case ExecutorEvent.Ended e -> ended(lane(e.job()), e.job(), e.result());
-      case ExecutorEvent.Released e -> release(lane(e.job()), e.job(), e.hanging());
+      case ExecutorEvent.AboutToBegin e -> begin(queue(e.job()), e.job(), e.permitted());
+      case ExecutorEvent.Ended e -> ended(queue(e.job()), e.job(), e.result());
+      case ExecutorEvent.Released e -> release(queue(e.job()), e.job(), e.hanging());
       case ExecutorEvent.HangingEnded(ResourceId resource) ->
-          lane(resource).hanging = Optional.empty();
-      case ExecutorEvent.Noticed e -> noticed(lane(e.resource()), e);
+          queue(resource).hanging = Optional.empty();
+      case ExecutorEvent.Noticed e -> noticed(queue(e.resource()), e);
       case ExecutorEvent.Changed(ResourceId resource) ->
-          lane(resource).closestMonitor().ifPresent(m -> lookSoon(lane(resource), m));
+          queue(resource).closestMonitor().ifPresent(m -> lookSoon(queue(resource), m));
       case ExecutorEvent.Woken ignored -> {}
     }
-    dueTimes.due(now).forEach(this::lane);
+    dueTimes.due(now).forEach(this::queue);
     touched.values().forEach(this::giveUpWaiting);
     touched.values().forEach(this::repeat);
     touched.values().forEach(turns::changed);
@@ -117,98 +117,98 @@ public final class ExecutorMachine {
   }
 
   /** To be changed in this step. */
-  private ResourceLane lane(ResourceId resource) {
-    ResourceLane lane = lanes.computeIfAbsent(resource, ResourceLane::new);
-    touched.put(resource, lane);
-    return lane;
+  private ResourceQueue queue(ResourceId resource) {
+    ResourceQueue queue = queues.computeIfAbsent(resource, ResourceQueue::new);
+    touched.put(resource, queue);
+    return queue;
   }
 
-  private ResourceLane lane(Job job) {
-    return lane(job.request().resource());
+  private ResourceQueue queue(Job job) {
+    return queue(job.request().resource());
   }
 
   private void tell(OperationResult result) {
     effects.add(new Tell(result));
   }
 
-  // ---- orders ----------------------------------------------------------------------------------
+  // ---- requests --------------------------------------------------------------------------------
 
-  private void order(OperationRequest request) {
+  private void accept(OperationRequest request) {
     if (closed) {
       tell(new Refused(request, "the executor is closed"));
       return;
     }
-    ResourceLane lane = lane(request.resource());
+    ResourceQueue queue = queue(request.resource());
     OperationKey key = request.action().key();
     Optional<Recurring> recurring =
         key.recurs() ? Optional.of(new Recurring(request)) : Optional.empty();
     if (recurring.isPresent()) {
-      lane.recurring(key).ifPresent(lane::cancel);
-      lane.recurring.add(recurring.get());
+      queue.recurring(key).ifPresent(queue::cancel);
+      queue.recurring.add(recurring.get());
     }
-    lane.queue.add(new Job(request, jobs++, now, recurring, false));
+    queue.waiting.add(new Job(request, jobs++, now, recurring, false));
   }
 
-  private void cancel(ResourceLane lane, Recurring recurring) {
-    lane.cancel(recurring);
-    lane.queue.stream()
+  private void cancel(ResourceQueue queue, Recurring recurring) {
+    queue.cancel(recurring);
+    queue.waiting.stream()
         .filter(j -> j.isOf(recurring))
         .toList()
-        .forEach(j -> drop(lane, j, "the recurring operation was cancelled"));
+        .forEach(j -> drop(queue, j, "the recurring operation was cancelled"));
   }
 
   /** Recurring operations that have run before go on: they only look. */
   private void cancelQueued(String reason) {
-    touched.putAll(lanes);
-    for (ResourceLane lane : lanes.values()) {
-      for (Job job : List.copyOf(lane.queue)) {
+    touched.putAll(queues);
+    for (ResourceQueue queue : queues.values()) {
+      for (Job job : List.copyOf(queue.waiting)) {
         if (!job.repeat()) {
-          job.recurring().ifPresent(lane::cancel);
-          drop(lane, job, reason);
+          job.recurring().ifPresent(queue::cancel);
+          drop(queue, job, reason);
         }
       }
     }
   }
 
-  private void drop(ResourceLane lane, Job job, String reason) {
-    lane.queue.remove(job);
+  private void drop(ResourceQueue queue, Job job, String reason) {
+    queue.waiting.remove(job);
     tell(new Refused(job.request(), reason));
   }
 
   /** What runs is left to end; resources go on. */
   private void close() {
     closed = true;
-    for (ResourceLane lane : lanes.values()) {
-      List.copyOf(lane.recurring).forEach(lane::cancel);
+    for (ResourceQueue queue : queues.values()) {
+      List.copyOf(queue.recurring).forEach(queue::cancel);
     }
     cancelQueued("the executor was closed");
   }
 
   // ---- turns -----------------------------------------------------------------------------------
 
-  /** An agent hangs before these orders: they must not run beside it, nor wait for ever. */
-  private void giveUpWaiting(ResourceLane lane) {
-    for (Job job : List.copyOf(lane.queue)) {
-      if (lane.hanging.isEmpty() || job.repeat() || now.before(lane.hanging.get().end(job))) {
+  /** An agent hangs before these requests: they must not run beside it, nor wait for ever. */
+  private void giveUpWaiting(ResourceQueue queue) {
+    for (Job job : List.copyOf(queue.waiting)) {
+      if (queue.hanging.isEmpty() || job.repeat() || now.before(queue.hanging.get().end(job))) {
         continue;
       }
-      lane.queue.remove(job);
+      queue.waiting.remove(job);
       String why =
           "not begun within "
               + Durations.rounded(job.request().action().timeout())
               + ", because the agent still hangs in an earlier '"
-              + lane.hanging.get().operation()
+              + queue.hanging.get().operation()
               + "'";
       job.recurring().ifPresent(r -> r.schedule(now));
       tell(new Finished(job.request(), new TimedOut(why), "", wall, Duration.ZERO, ""));
     }
   }
 
-  private void repeat(ResourceLane lane) {
-    for (Recurring recurring : lane.recurring) {
+  private void repeat(ResourceQueue queue) {
+    for (Recurring recurring : queue.recurring) {
       if (recurring.next().filter(next -> !now.before(next)).isPresent()) {
         recurring.comesNow();
-        lane.queue.add(new Job(recurring.request, jobs++, now, Optional.of(recurring), true));
+        queue.waiting.add(new Job(recurring.request, jobs++, now, Optional.of(recurring), true));
       }
     }
   }
@@ -218,29 +218,29 @@ public final class ExecutorMachine {
     Optional<Job> next = turns.next();
     while (next.isPresent()) {
       Job job = next.get();
-      lane(job).queue.remove(job);
-      lane(job).running = next;
+      queue(job).waiting.remove(job);
+      queue(job).running = next;
       effects.add(new ExecutorEffect.Run(job));
-      turns.changed(lane(job));
+      turns.changed(queue(job));
       next = turns.next();
     }
   }
 
   /** The last gate before the agent. A repeat only looks and needs no leave. */
-  private void begin(ResourceLane lane, Job job, boolean permitted) {
+  private void begin(ResourceQueue queue, Job job, boolean permitted) {
     Optional<Refused> refused = job.repeat() ? Optional.empty() : refusal(job.request(), permitted);
-    if (refused.isPresent() && lane.begun) {
+    if (refused.isPresent() && queue.begun) {
       return; // It may have happened: what the agent said last is told as its end.
     }
     if (refused.isPresent()) {
-      job.recurring().ifPresent(lane::cancel);
+      job.recurring().ifPresent(queue::cancel);
       tell(refused.get());
       return;
     }
     if (job.ends()) {
-      endMonitors(lane);
+      endMonitors(queue);
     }
-    lane.begun = true;
+    queue.begun = true;
     effects.add(new ExecutorEffect.Begin(job));
   }
 
@@ -254,23 +254,23 @@ public final class ExecutorMachine {
         : Optional.of(new Refused(request, "this node may not act at the moment"));
   }
 
-  /** Those that have not run yet were ordered for the time after the operation. */
-  private void endMonitors(ResourceLane lane) {
-    lane.recurring.stream().filter(Recurring::hasRun).toList().forEach(lane::cancel);
-    effects.add(new ExecutorEffect.EndWatch(lane.resource));
+  /** Those that have not run yet were requested for the time after the operation. */
+  private void endMonitors(ResourceQueue queue) {
+    queue.recurring.stream().filter(Recurring::hasRun).toList().forEach(queue::cancel);
+    effects.add(new ExecutorEffect.EndWatch(queue.resource));
   }
 
-  private void release(ResourceLane lane, Job job, Optional<String> hanging) {
-    lane.running = Optional.empty();
-    lane.begun = false;
-    lane.hanging = hanging.map(operation -> new ResourceLane.Hanging(operation, now));
+  private void release(ResourceQueue queue, Job job, Optional<String> hanging) {
+    queue.running = Optional.empty();
+    queue.begun = false;
+    queue.hanging = hanging.map(operation -> new ResourceQueue.Hanging(operation, now));
     job.recurring().filter(r -> !r.cancelled() && !closed).ifPresent(r -> r.schedule(now));
   }
 
-  private void putAway(ResourceLane lane) {
-    dueTimes.set(lane.resource, lane.nextMomentAfter(now));
-    if (lane.unused()) {
-      lanes.remove(lane.resource);
+  private void putAway(ResourceQueue queue) {
+    dueTimes.set(queue.resource, queue.nextMomentAfter(now));
+    if (queue.unused()) {
+      queues.remove(queue.resource);
     }
   }
 
@@ -284,11 +284,11 @@ public final class ExecutorMachine {
 
   // ---- results ---------------------------------------------------------------------------------
 
-  private void ended(ResourceLane lane, Job job, Finished finished) {
+  private void ended(ResourceQueue queue, Job job, Finished finished) {
     AgentResult result = finished.result();
     boolean sent = job.request().action().operation().equals(Operation.MIGRATE_TO.wireName());
     if (sent && result instanceof Ok) {
-      endMonitors(lane);
+      endMonitors(queue);
     }
     if (job.recurring().isEmpty()) {
       tell(finished);
@@ -307,25 +307,25 @@ public final class ExecutorMachine {
   }
 
   /** An agent says that a resource has ended by itself. */
-  private void noticed(ResourceLane lane, ExecutorEvent.Noticed end) {
+  private void noticed(ResourceQueue queue, ExecutorEvent.Noticed end) {
     AgentResult result = end.result();
-    boolean ending = lane.running.filter(Job::ends).isPresent();
+    boolean ending = queue.running.filter(Job::ends).isPresent();
     if (closed || ending || result instanceof Ok || result instanceof Promoted) {
       return;
     }
-    Optional<Recurring> monitor = lane.closestMonitor();
+    Optional<Recurring> monitor = queue.closestMonitor();
     monitor.ifPresent(told -> told.took(result, false));
     tell(
         monitor
             .<OperationResult>map(
                 told -> new Finished(told.request, result, "", wall, Duration.ZERO, ""))
-            .orElseGet(() -> new Unsolicited(lane.resource, end.agent(), result, wall)));
+            .orElseGet(() -> new Unsolicited(queue.resource, end.agent(), result, wall)));
   }
 
   /** A run that waits for its turn is soon enough; one that has begun may have looked too early. */
-  private void lookSoon(ResourceLane lane, Recurring monitor) {
-    boolean waits = lane.queue.stream().anyMatch(j -> j.isOf(monitor));
-    boolean runs = lane.running.filter(job -> job.isOf(monitor)).isPresent();
+  private void lookSoon(ResourceQueue queue, Recurring monitor) {
+    boolean waits = queue.waiting.stream().anyMatch(j -> j.isOf(monitor));
+    boolean runs = queue.running.filter(job -> job.isOf(monitor)).isPresent();
     if (!closed && !waits && monitor.hurry() && !runs) {
       monitor.schedule(now);
     }

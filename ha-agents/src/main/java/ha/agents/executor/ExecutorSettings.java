@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * @param permitted asked at the last moment before an agent begins: whether this node may act now
  * @param parameters what the agent is given for an operation; asked for on the operation's thread,
  *     since it may be noted on a disk
- * @param told hears what becomes of each order: of a recurring one the first result, each change
+ * @param told hears what becomes of each request: of a recurring one the first result, each change
  *     and each failure. On threads of the executor; for one resource in their order, before its
  *     next operation begins
  */

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 public record Job(
     OperationRequest request,
     long number,
-    MonoTime ordered,
+    MonoTime requested,
     Optional<Recurring> recurring,
     boolean repeat) {
   boolean isOf(Recurring one) {

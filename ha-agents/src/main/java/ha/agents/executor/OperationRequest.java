@@ -5,10 +5,10 @@ import ha.model.Term;
 import ha.model.plan.PlannedAction;
 
 /**
- * An order to run one operation on this node; once, or on and on where it has an interval.
+ * A request to run one operation on this node; once, or on and on where it has an interval.
  *
  * @param operationId unique in all terms
- * @param term of the leader that orders
+ * @param term of the leader that commands
  * @param withoutLeader commanded by nobody: a node without quorum stops what it runs; needs no
  *     lease
  */
@@ -27,7 +27,7 @@ public record OperationRequest(
         + action.resource()
         + " ("
         + action.agent()
-        + "), order "
+        + "), command "
         + operationId
         + " of term "
         + term;

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What became of an order, or of a resource by itself; each says what history keeps of it. */
+/** What became of a request, or of a resource by itself; each says what history keeps of it. */
 public sealed interface OperationResult {
   /**
    * The agent was called, or its time was over before that.
@@ -22,7 +22,7 @@ public sealed interface OperationResult {
    * @param output what its program wrote, at most 64 KiB, without secrets; for people
    * @param began when the agent was called (UTC)
    * @param took from then to its answer
-   * @param remark what it took beyond the operation that was ordered; empty: nothing
+   * @param remark what it took beyond the operation that was requested; empty: nothing
    */
   record Finished(
       OperationRequest request,

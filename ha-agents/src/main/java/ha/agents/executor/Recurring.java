@@ -100,7 +100,9 @@ final class Recurring {
     return one.getClass() == other.getClass() && OcfCodes.exitCode(one) == OcfCodes.exitCode(other);
   }
 
-  /** "Not running" is none where it was so from the beginning: it was ordered for a stopped one. */
+  /**
+   * "Not running" is none where it was so from the beginning: it was requested for a stopped one.
+   */
   private boolean failure(AgentResult result) {
     return switch (result) {
       case Ok _, Promoted _ -> false;

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Whose turn it is; found without looking at the lanes that have not changed. */
+/** Whose turn it is; found without looking at the queues that have not changed. */
 final class ResourceTurns {
   private final int limit;
   private final Map<ResourceId, Job> running = new TreeMap<>();
 
-  /** Of each free lane what it would run next. */
+  /** Of each free queue what it would run next. */
   private final Map<ResourceId, Job> offered = new HashMap<>();
 
   /** The same jobs: changes before looks, then in order of arrival. */
@@ -27,15 +27,16 @@ final class ResourceTurns {
     this.limit = limit;
   }
 
-  /** Takes note of how a lane is now. */
-  void changed(ResourceLane lane) {
-    running.remove(lane.resource);
-    lane.running.ifPresent(job -> running.put(lane.resource, job));
-    Optional.ofNullable(offered.remove(lane.resource)).ifPresent(inOrder::remove);
-    lane.next()
-        .filter(_ -> lane.free())
+  /** Takes note of how a queue is now. */
+  void changed(ResourceQueue queue) {
+    running.remove(queue.resource);
+    queue.running.ifPresent(job -> running.put(queue.resource, job));
+    Optional.ofNullable(offered.remove(queue.resource)).ifPresent(inOrder::remove);
+    queue
+        .next()
+        .filter(_ -> queue.free())
         .ifPresent(job -> {
-          offered.put(lane.resource, job);
+          offered.put(queue.resource, job);
           inOrder.add(job);
         });
   }

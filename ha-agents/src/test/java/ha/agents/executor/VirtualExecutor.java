@@ -66,7 +66,7 @@ final class VirtualExecutor {
     PlainOrders scripted =
         new PlainOrders(ScriptedAgent.NAME, Map.of(), timeoutsAllowed, false, false);
     step(
-        new ExecutorEvent.Ordered(
+        new ExecutorEvent.Requested(
             scripted.of(
                 "order " + ++orders, 1, words[0], words[1], interval, Duration.ofSeconds(20))));
   }

@@ -85,7 +85,7 @@ final class Execution {
   }
 
   /**
-   * From now on this plan counts. What it wants and is in flight already is not ordered again,
+   * From now on this plan counts. What it wants and is in flight already is not commanded again,
    * unless it is wanted only after something else: then what is in flight is not it. What it does
    * not want is taken back if it has not arrived yet.
    */
@@ -127,12 +127,12 @@ final class Execution {
   }
 
   /** An operation ended; whether the plan in force goes on as if nothing had happened. */
-  boolean ended(NodeName node, OperationRecord result, Optional<InFlight> order) {
-    OptionalInt action = running(node, result, order);
+  boolean ended(NodeName node, OperationRecord result, Optional<InFlight> commanded) {
+    OptionalInt action = running(node, result, commanded);
     if (action.isEmpty()) {
       return false;
     }
-    if (order.isPresent() && OperationOutcome.isAsPlanned(result)) {
+    if (commanded.isPresent() && OperationOutcome.isAsPlanned(result)) {
       transition.done(action.getAsInt());
       return true;
     }
@@ -140,8 +140,9 @@ final class Execution {
     return false;
   }
 
-  private OptionalInt running(NodeName node, OperationRecord result, Optional<InFlight> order) {
-    return transition.running(node, result.key(), o -> order.stream().allMatch(was -> was.is(o)));
+  private OptionalInt running(NodeName node, OperationRecord result, Optional<InFlight> commanded) {
+    return transition.running(
+        node, result.key(), o -> commanded.stream().allMatch(was -> was.is(o)));
   }
 
   /** What waits for something that is not about to happen. */

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * An operation that was ordered and whose result is not known yet. What is annotated here daemons
+ * An operation that was commanded and whose result is not known yet. What is annotated here daemons
  * of former versions read beside the action.
  */
 public record InFlight(

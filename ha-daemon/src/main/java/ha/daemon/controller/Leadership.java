@@ -211,7 +211,7 @@ final class Leadership {
   private void operationEnded(
       NodeName from, MemberState member, Change.OperationEnded ended, View view, Step step) {
     OperationRecord result = ended.result();
-    Optional<InFlight> order = ended.operationId().flatMap(member::inFlight);
+    Optional<InFlight> commanded = ended.operationId().flatMap(member::inFlight);
     ended.operationId().ifPresent(member::ended);
     if (result.status() != Status.CANCELLED) {
       member.history().add(result);
@@ -226,7 +226,7 @@ final class Leadership {
             + from
             + ": "
             + ResultWords.describe(result));
-    if (execution.ended(from, result, order)) {
+    if (execution.ended(from, result, commanded)) {
       return;
     }
     dirty = true;

@@ -26,12 +26,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The side of a controller that every member has: runs what the leader of its own term orders,
+ * The side of a controller that every member has: runs what the leader of its own term commands,
  * keeps the history of this incarnation, and reports each change until the leader has it.
  */
 final class LocalNode {
   private static final Duration RESEND = Duration.ofMillis(500);
-  private static final int REMEMBERED_ORDERS = 2000;
+  private static final int REMEMBERED_COMMANDS = 2000;
 
   /**
    * Changes that are said again with each new one, so that one that was lost costs no time. Few: a
@@ -75,7 +75,7 @@ final class LocalNode {
     return incarnation.equals(life);
   }
 
-  /** A term began; what was ordered in earlier ones and has not begun is dropped. */
+  /** A term began; what was commanded in earlier ones and has not begun is dropped. */
   void follow(Term newTerm, NodeName newLeader, Step step) {
     term = newTerm;
     leader = Optional.of(newLeader);
@@ -189,7 +189,7 @@ final class LocalNode {
 
   private boolean isNews(ControllerMessage.MemberCommand command) {
     boolean news = known.add(command.commandId());
-    if (known.size() > REMEMBERED_ORDERS) {
+    if (known.size() > REMEMBERED_COMMANDS) {
       known.removeFirst();
     }
     return news;
@@ -201,7 +201,7 @@ final class LocalNode {
     changed(new Change.OperationEnded(++version, Optional.of(command.commandId()), never), step);
   }
 
-  /** Runs what no leader ordered, because there is none: looks, or stops. */
+  /** Runs what no leader commanded, because there is none: looks, or stops. */
   void runWithoutLeader(PlannedAction.Operation action, Step step) {
     retreats++;
     begin("retreat." + incarnation + "." + retreats, action, true, step);

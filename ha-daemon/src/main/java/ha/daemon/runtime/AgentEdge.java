@@ -44,7 +44,7 @@ final class AgentEdge implements AutoCloseable {
   private final Executor executor;
 
   /** The executor looks through all that waits, and nobody who beats may wait for that. */
-  private final WorkThread orders;
+  private final WorkThread requests;
 
   private final AgentCatalog catalog;
   private final StartForecast goodStarts;
@@ -53,7 +53,7 @@ final class AgentEdge implements AutoCloseable {
   private final Consumer<CoreEvent> loop;
 
   /**
-   * Ends what operations an earlier daemon left running, then waits for orders.
+   * Ends what operations an earlier daemon left running, then waits for requests.
    *
    * @param fatal told of what must not happen
    * @throws IOException if it cannot be told what runs
@@ -61,7 +61,7 @@ final class AgentEdge implements AutoCloseable {
   AgentEdge(NodeConfig config, Loop core, Consumer<Throwable> fatal) throws IOException {
     this.node = config.node();
     this.loop = core::post;
-    this.orders = new WorkThread(RealTimePriority.threads("orders"), fatal);
+    this.requests = new WorkThread(RealTimePriority.threads("requests"), fatal);
     AgentSettings settings =
         AgentSettings.of(
                 config.runDirectory().resolve("agents"), config.stateDirectory().resolve("log"))
@@ -88,7 +88,7 @@ final class AgentEdge implements AutoCloseable {
                 new Attributes(loop),
                 config.directory(),
                 ExecutorSettings.USUAL_LIMIT,
-                order -> order.withoutLeader() || core.permits(order.term()),
+                request -> request.withoutLeader() || core.permits(request.term()),
                 startParameters::parametersOf,
                 this::told));
   }
@@ -109,12 +109,12 @@ final class AgentEdge implements AutoCloseable {
   }
 
   /** Has the executor told something, after all that it was told before. */
-  void order(Consumer<Executor> order) {
-    orders.execute(() -> order.accept(executor));
+  void tell(Consumer<Executor> what) {
+    requests.execute(() -> what.accept(executor));
   }
 
   void run(OperationRequest request) {
-    orders.execute(() -> {
+    requests.execute(() -> {
       if (!request.action().key().recurs()) {
         Thread.startVirtualThread(() -> reloadable.ask(request.action().agent()));
       }
@@ -153,13 +153,13 @@ final class AgentEdge implements AutoCloseable {
   }
 
   void cancelQueued() {
-    orders.execute(
+    requests.execute(
         () -> executor.cancelQueued("this node's authority changed before its turn came"));
   }
 
   @Override
   public void close() {
-    orders.finish(Duration.ZERO);
+    requests.finish(Duration.ZERO);
     executor.close();
   }
 

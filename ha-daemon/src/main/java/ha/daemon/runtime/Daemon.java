@@ -343,13 +343,13 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.Elsewhere e -> lanes.work(e);
       case CoreEffect.OfAgreement(AgreementEffect.Persist e) -> disk.persist(e);
       case CoreEffect.TermBegan e -> {
-        agents.order(executor -> executor.termBegan(e.term()));
+        agents.tell(executor -> executor.termBegan(e.term()));
         fences.rounds().leads(e.leads());
         systemd.status("in the cluster, term " + e.term());
       }
       case CoreEffect.RunAgent e -> agents.run(e.request());
       case CoreEffect.CancelRecurring e ->
-          agents.order(executor -> executor.cancelRecurring(e.operation()));
+          agents.tell(executor -> executor.cancelRecurring(e.operation()));
       case CoreEffect.CancelQueued ignored -> agents.cancelQueued();
       case CoreEffect.Fence e -> fences.fence(e);
       case CoreEffect.CancelFence e -> fences.cancel(e);
@@ -365,7 +365,7 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.EndEverything e -> endEverything(e.reason());
       case CoreEffect.WatchdogsKnown e -> fences.know(e);
       case CoreEffect.Exit e -> leave(e.recorded(), e.detail());
-      case CoreEffect.NodeOff e -> agents.order(executor -> executor.nodeIsOff(e.node()));
+      case CoreEffect.NodeOff e -> agents.tell(executor -> executor.nodeIsOff(e.node()));
       case CoreEffect.StopsFailed e -> stopsFailed(e);
       case CoreEffect.GiveUp ignored -> leave(false, "to be fenced: not all could be stopped");
       case CoreEffect.Noted e -> blackBox.note(e.kind(), e.text());

@@ -61,7 +61,7 @@ final class SimulatedExecutor {
     OperationRequest request = order.request();
     PlannedAction.Operation action = request.action();
     world.observer().ordered(daemon, action, request.withoutLeader());
-    step(new ExecutorEvent.Ordered(request));
+    step(new ExecutorEvent.Requested(request));
     if (action.operation().equals("start") || action.operation().equals("promote")) {
       daemon.machine().toldToStart(daemon);
     }

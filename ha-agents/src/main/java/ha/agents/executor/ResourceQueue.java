@@ -8,10 +8,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Everything that concerns one resource. */
-final class ResourceLane {
+/** What waits, runs and recurs of one resource. */
+final class ResourceQueue {
   final ResourceId resource;
-  final List<Job> queue = new ArrayList<>();
+  final List<Job> waiting = new ArrayList<>();
   final List<Recurring> recurring = new ArrayList<>();
 
   /** The one whose agent runs now. */
@@ -25,13 +25,13 @@ final class ResourceLane {
 
   /** What hangs, and since when it is known to. */
   record Hanging(String operation, MonoTime since) {
-    /** An order must not wait for it for ever. */
+    /** A request must not wait for it for ever. */
     MonoTime end(Job job) {
-      return since.max(job.ordered()).plus(job.request().action().timeout());
+      return since.max(job.requested()).plus(job.request().action().timeout());
     }
   }
 
-  ResourceLane(ResourceId resource) {
+  ResourceQueue(ResourceId resource) {
     this.resource = resource;
   }
 
@@ -39,9 +39,12 @@ final class ResourceLane {
     return running.isEmpty() && hanging.isEmpty();
   }
 
-  /** What is to run next: orders as they came, repeats only when there is nothing else. */
+  /** What is to run next: requests as they came, repeats only when there is nothing else. */
   Optional<Job> next() {
-    return queue.stream().filter(j -> !j.repeat()).findFirst().or(() -> queue.stream().findFirst());
+    return waiting.stream()
+        .filter(j -> !j.repeat())
+        .findFirst()
+        .or(() -> waiting.stream().findFirst());
   }
 
   Optional<Recurring> recurring(OperationKey key) {
@@ -52,7 +55,7 @@ final class ResourceLane {
   void cancel(Recurring one) {
     one.cancel();
     recurring.remove(one);
-    queue.removeIf(j -> j.repeat() && j.isOf(one));
+    waiting.removeIf(j -> j.repeat() && j.isOf(one));
   }
 
   /** The monitor that looks most often. */
@@ -62,15 +65,15 @@ final class ResourceLane {
         .min(Comparator.comparing(r -> r.key().interval()));
   }
 
-  /** When something recurs, or an order has waited long enough behind an agent that hangs. */
+  /** When something recurs, or a request has waited long enough behind an agent that hangs. */
   Optional<MonoTime> nextMomentAfter(MonoTime now) {
     List<MonoTime> moments = new ArrayList<>();
     recurring.forEach(r -> r.next().ifPresent(moments::add));
-    hanging.ifPresent(h -> queue.forEach(job -> moments.add(h.end(job))));
+    hanging.ifPresent(h -> waiting.forEach(job -> moments.add(h.end(job))));
     return moments.stream().filter(now::before).min(MonoTime::compareTo);
   }
 
   boolean unused() {
-    return free() && queue.isEmpty() && recurring.isEmpty();
+    return free() && waiting.isEmpty() && recurring.isEmpty();
   }
 }
