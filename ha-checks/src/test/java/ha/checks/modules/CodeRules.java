@@ -21,6 +21,8 @@ final class CodeRules {
     "ha.policy..",
     "ha.membership.agreement..",
     "ha.daemon.controller..",
+    "ha.daemon.core..",
+    "ha.daemon.api..",
     "ha.model.definition..",
     "ha.model.detection..",
     "ha.model.history..",
@@ -57,6 +59,7 @@ final class CodeRules {
           "StringReader",
           "Writer",
           "StringWriter",
+          "PrintWriter",
           "InputStream",
           "ByteArrayInputStream",
           "OutputStream",
@@ -163,7 +166,7 @@ final class CodeRules {
 
   private static final DescribedPredicate<JavaAccess<?>> IMPURE =
       describe(
-          "asks this process, the clock or chance",
+          "asks this process, the clock or chance, or opens a file",
           access -> {
             AccessTarget target = access.getTarget();
             String owner = target.getOwner().getName();
@@ -175,7 +178,9 @@ final class CodeRules {
             boolean shuffle =
                 target instanceof AccessTarget.MethodCallTarget method
                     && method.getFullName().equals("java.util.Collections.shuffle(java.util.List)");
-            return clock || unsaid || shuffle || isNamed(OF_THIS_PROCESS, target);
+            boolean file =
+                target.getFullName().startsWith("java.io.PrintWriter.<init>(java.lang.String");
+            return clock || unsaid || shuffle || file || isNamed(OF_THIS_PROCESS, target);
           });
 
   private static boolean isOutside(JavaClass type) {

@@ -6,6 +6,7 @@ import ha.model.ledger.LedgerEntry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,7 +21,9 @@ final class MetricCounters {
   private static final Map<Class<?>, String> KINDS =
       Arrays.stream(LedgerEntry.class.getPermittedSubclasses())
           .filter(kind -> !kind.equals(LedgerEntry.AttributeChanged.class))
-          .collect(Collectors.toUnmodifiableMap(kind -> kind, MetricCounters::name));
+          .collect(
+              Collectors.toMap(
+                  kind -> kind, MetricCounters::name, (a, _) -> a, LinkedHashMap::new));
 
   private final Instant began;
   private final TreeMap<String, Long> history = new TreeMap<>();

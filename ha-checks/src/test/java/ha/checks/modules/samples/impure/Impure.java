@@ -1,8 +1,11 @@
 package ha.checks.modules.samples.impure;
 
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.StringReader;
+import java.io.StringWriter;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -47,6 +50,10 @@ final class Impure {
 
   static boolean file() {
     return Files.exists(Path.of("x"));
+  }
+
+  static PrintWriter fileByName() throws IOException {
+    return new PrintWriter("x", StandardCharsets.UTF_8);
   }
 
   static void print() {
@@ -95,6 +102,10 @@ final class Impure {
 
   static Instant allowedInstant(Instant at) {
     return at.plusSeconds(1);
+  }
+
+  static PrintWriter allowedWriter() {
+    return new PrintWriter(new StringWriter());
   }
 
   static int allowedReader() throws IOException {
