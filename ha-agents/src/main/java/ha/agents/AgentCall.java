@@ -5,6 +5,7 @@ import ha.agents.command.CommandOutcome;
 import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
 import ha.agents.command.Pause;
+import ha.model.Durations;
 import ha.model.FixedMap;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -65,7 +66,7 @@ public record AgentCall(
   /** One of so many equal parts of the whole time, but no more than {@code most}. */
   public Duration share(int parts, Duration most) {
     Duration share = timeout.dividedBy(parts);
-    return share.compareTo(most) < 0 ? share : most;
+    return Durations.min(share, most);
   }
 
   /** Waits a moment before something is looked at again; false once no time is left for that. */

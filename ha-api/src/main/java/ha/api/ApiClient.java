@@ -2,6 +2,7 @@ package ha.api;
 
 import ha.api.ApiError.Kind;
 import ha.model.json.QuickJson;
+import ha.model.yaml.NodeConfig;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -139,7 +140,7 @@ public final class ApiClient {
           "",
           "run it as root; for other users: 'access' in the definitions, docs/OPERATING.md");
     }
-    if (socket.equals(ApiSocket.DEFAULT) && Files.notExists(Path.of("/etc/had/had.yaml"))) {
+    if (socket.equals(ApiSocket.DEFAULT) && Files.notExists(Path.of(NodeConfig.USUAL_FILE))) {
       return ApiError.of(
           Kind.UNREACHABLE,
           "this server is in no cluster yet",

@@ -98,10 +98,7 @@ public final class Session {
    */
   public Definitions definitions() {
     String yaml = revision(Optional.empty()).yaml();
-    return new YamlReader()
-        .lenient()
-        .read("the definitions in force", yaml)
-        .definitions()
+    return YamlReader.definitionsIn("the definitions in force", yaml)
         .orElseThrow(() ->
             new CommandFailure(
                 ApiError.Kind.INVALID,

@@ -63,7 +63,7 @@ public final class Had {
           LinksException,
           CannotStart,
           InterruptedException {
-    Path config = Path.of("/etc/had/had.yaml");
+    Path config = Path.of(NodeConfig.USUAL_FILE);
     boolean witness = false;
     for (int i = 0; i < args.size(); i++) {
       switch (args.get(i)) {

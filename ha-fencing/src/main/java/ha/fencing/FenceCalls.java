@@ -5,6 +5,7 @@ import ha.fencing.device.Cause;
 import ha.fencing.device.FenceDevice;
 import ha.fencing.device.Target;
 import ha.model.DeviceId;
+import ha.model.Durations;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +40,7 @@ final class FenceCalls {
     for (FenceDevice device : called) {
       long number = numbers.getAsLong();
       waiting.put(number, device);
-      Duration within = longest.compareTo(device.timeout()) < 0 ? longest : device.timeout();
+      Duration within = Durations.min(longest, device.timeout());
       effects.accept(new FenceEffect.Call(number, level, step, device, target, within));
     }
   }

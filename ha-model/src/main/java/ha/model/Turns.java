@@ -32,7 +32,7 @@ public record Turns(Duration first, Duration length) {
 
   /** Those of a rank, some time after the two have lost each other. */
   public static Turns of(int rank, Duration fenceDelay, Duration sinceLost) {
-    Duration length = fenceDelay.compareTo(LONGEST) > 0 ? LONGEST : fenceDelay;
+    Duration length = Durations.min(fenceDelay, LONGEST);
     return new Turns(length.multipliedBy(rank).minus(sinceLost), length);
   }
 

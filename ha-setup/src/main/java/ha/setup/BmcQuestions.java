@@ -28,7 +28,7 @@ final class BmcQuestions {
     Optional<BmcAccess> former =
         machine
             .read(FirstServer.DEFINITIONS)
-            .flatMap(text -> new YamlReader().lenient().read("", text).definitions())
+            .flatMap(text -> YamlReader.definitionsIn("", text))
             .map(definitions -> NodeYaml.device(definitions, here.name()))
             .filter(bmc -> !bmc.address().isEmpty());
     if (former.isEmpty()) {

@@ -103,10 +103,7 @@ public final class JoiningServer {
       case LookForManagers(String text) ->
           connection.say(
               new Done(
-                  new YamlReader()
-                      .lenient()
-                      .read("the definitions", text)
-                      .definitions()
+                  YamlReader.definitionsIn("the definitions", text)
                       .map(machine::managers)
                       .orElse(List.of())));
       case JoinMessage.AskKey(KnownKeys known) ->

@@ -1,5 +1,6 @@
 package ha.simulation;
 
+import ha.model.Durations;
 import ha.simulation.world.Counters;
 import java.time.Duration;
 import java.util.Locale;
@@ -22,8 +23,7 @@ final class Totals {
     if (!run.recovery().isZero()) {
       recovered++;
       recoveries = recoveries.plus(run.recovery());
-      longestRecovery =
-          run.recovery().compareTo(longestRecovery) > 0 ? run.recovery() : longestRecovery;
+      longestRecovery = Durations.max(run.recovery(), longestRecovery);
     }
   }
 

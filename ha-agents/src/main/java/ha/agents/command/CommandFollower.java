@@ -1,5 +1,6 @@
 package ha.agents.command;
 
+import ha.model.Durations;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -67,8 +68,7 @@ final class CommandFollower implements Following {
       } catch (InterruptedException e) {
         return;
       }
-      Duration longer = pause.multipliedBy(2);
-      pause = longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE;
+      pause = Durations.min(pause.multipliedBy(2), LONGEST_PAUSE);
     }
   }
 

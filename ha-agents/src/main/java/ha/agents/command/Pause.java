@@ -1,5 +1,6 @@
 package ha.agents.command;
 
+import ha.model.Durations;
 import java.time.Duration;
 
 /** Waits between two looks at something that cannot be waited for. */
@@ -16,11 +17,10 @@ public final class Pause {
 
   /** Waits, longer each time, and never past what is {@code left}. */
   public void rest(Duration left) throws InterruptedException {
-    Duration now = next.compareTo(left) < 0 ? next : left;
+    Duration now = Durations.min(next, left);
     if (now.isPositive()) {
       Thread.sleep(now);
     }
-    Duration longer = next.multipliedBy(3).dividedBy(2);
-    next = longer.compareTo(LONGEST) < 0 ? longer : LONGEST;
+    next = Durations.min(next.multipliedBy(3).dividedBy(2), LONGEST);
   }
 }

@@ -102,7 +102,7 @@ final class Nfs {
   /** Connects once; empty if that succeeds. Finding the address may hang, so it is left behind. */
   private static Optional<String> knock(InetSocketAddress server, Duration left)
       throws InterruptedException {
-    Duration patience = left.compareTo(ONE_TRY) < 0 ? left : ONE_TRY;
+    Duration patience = Durations.min(left, ONE_TRY);
     AtomicReference<Optional<String>> said = new AtomicReference<>(Optional.of("no answer"));
     Thread asking =
         Thread.ofPlatform()

@@ -166,8 +166,7 @@ public final class ProcessAgent implements ResourceAgent {
   /** Waits a little, and says how long to wait next time: looking at all processes is not free. */
   private static Duration rest(Duration poll) throws InterruptedException {
     Thread.sleep(poll);
-    Duration longer = poll.multipliedBy(2);
-    return longer.compareTo(LONGEST_POLL) < 0 ? longer : LONGEST_POLL;
+    return Durations.min(poll.multipliedBy(2), LONGEST_POLL);
   }
 
   private String killAll(RunRecord record) throws InterruptedException {

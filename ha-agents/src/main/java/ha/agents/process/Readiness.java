@@ -1,5 +1,6 @@
 package ha.agents.process;
 
+import ha.model.Durations;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -55,7 +56,7 @@ sealed interface Readiness {
 
   /** The wait in milliseconds for {@code limit}, at least one. */
   private static int millis(Duration limit) {
-    Duration least = limit.compareTo(LONGEST_LOOK) < 0 ? limit : LONGEST_LOOK;
+    Duration least = Durations.min(limit, LONGEST_LOOK);
     return (int) Math.max(1, least.toMillis());
   }
 

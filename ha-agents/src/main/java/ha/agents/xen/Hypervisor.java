@@ -7,6 +7,7 @@ import ha.agents.AgentResult.Unknown;
 import ha.agents.Seen;
 import ha.agents.ToolRun;
 import ha.agents.ToolRun.Answer;
+import ha.model.Durations;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ final class Hypervisor {
 
   private static Duration connectTimeout(AgentCall call) {
     Duration share = call.share(CONNECT_SHARE, MOST_CONNECT);
-    return share.compareTo(LEAST_CONNECT) < 0 ? LEAST_CONNECT : share;
+    return Durations.max(share, LEAST_CONNECT);
   }
 
   /**

@@ -88,18 +88,16 @@ final class ApplyRunner {
 
   /** Those that get another agent, other parameters or options; no plan tells if they stay down. */
   private List<ResourceId> redefinedBy(DefinitionsFile file) {
-    return new YamlReader()
-        .lenient().read(file.label(), file.text()).definitions().stream()
-            .flatMap(next -> {
-              Set<List<Object>> before =
-                  runner.session().definitions().primitives().stream()
-                      .map(ApplyRunner::whatItRunsWith)
-                      .collect(Collectors.toSet());
-              return next.primitives().stream()
-                  .filter(one -> !before.contains(whatItRunsWith(one)));
-            })
-            .map(Primitive::id)
-            .toList();
+    return YamlReader.definitionsIn(file.label(), file.text()).stream()
+        .flatMap(next -> {
+          Set<List<Object>> before =
+              runner.session().definitions().primitives().stream()
+                  .map(ApplyRunner::whatItRunsWith)
+                  .collect(Collectors.toSet());
+          return next.primitives().stream().filter(one -> !before.contains(whatItRunsWith(one)));
+        })
+        .map(Primitive::id)
+        .toList();
   }
 
   private static List<Object> whatItRunsWith(Primitive one) {

@@ -53,8 +53,8 @@ final class BackupCommand implements Callable<Integer> {
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "The node's configuration (default: /etc/had/had.yaml).")
-  private Path config = Path.of("/etc/had/had.yaml");
+      description = "The node's configuration (default: " + NodeConfig.USUAL_FILE + ").")
+  private Path config = Path.of(NodeConfig.USUAL_FILE);
 
   BackupCommand(Context context) {
     this.context = context;

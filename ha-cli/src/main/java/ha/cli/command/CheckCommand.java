@@ -47,9 +47,7 @@ final class CheckCommand implements Callable<Integer> {
     OfflineCheck check = OfflineCheck.of(file);
     List<Finding> findings = new ArrayList<>(check.findings());
     Optional<Definitions> definitions =
-        check
-            .definitions()
-            .or(() -> new YamlReader().lenient().read(file.label(), file.text()).definitions());
+        check.definitions().or(() -> YamlReader.definitionsIn(file.label(), file.text()));
     if (definitions.isPresent() && !hasErrors(findings)) {
       ofCluster(file).stream().filter(f -> !findings.contains(f)).forEach(findings::add);
     }

@@ -15,6 +15,7 @@ import ha.cli.text.Line;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
+import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.plan.PlannedAction.FenceMode;
@@ -143,7 +144,7 @@ record FenceCommands(Context context) {
      * was not, nothing would ever settle, and the cluster is given as it is after a while.
      */
     private ClusterStatus onceLed(Session session) throws InterruptedException {
-      Duration patience = options.timeout().compareTo(TO_LEAD) < 0 ? options.timeout() : TO_LEAD;
+      Duration patience = Durations.min(options.timeout(), TO_LEAD);
       long began = System.nanoTime();
       ClusterStatus status = session.status();
       while (status.leader().isEmpty() && System.nanoTime() - began < patience.toNanos()) {

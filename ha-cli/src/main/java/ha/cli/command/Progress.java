@@ -13,6 +13,7 @@ import ha.cli.Session;
 import ha.cli.text.Line;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
+import ha.model.Durations;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -39,7 +40,7 @@ record Progress(Context context, Session session) {
       if (left.isNegative() || Thread.currentThread().isInterrupted()) {
         return false;
       }
-      Duration patience = left.compareTo(longest) < 0 ? left : longest;
+      Duration patience = Durations.min(left, longest);
       longest = PATIENCE;
       Queries.OfProgress query = new Queries.OfProgress(Optional.of(since), Optional.of(patience));
       switch (session.attempt(Endpoints.PROGRESS, query, patience)) {

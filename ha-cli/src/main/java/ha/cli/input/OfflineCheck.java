@@ -4,6 +4,7 @@ import ha.model.definition.Definitions;
 import ha.model.yaml.AgentCatalog;
 import ha.model.yaml.Finding;
 import ha.model.yaml.MachineName;
+import ha.model.yaml.NodeConfig;
 import ha.model.yaml.NodeConfigReader;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
@@ -23,7 +24,7 @@ import java.util.ServiceLoader;
  * @param definitions where they can be used
  */
 public record OfflineCheck(List<Finding> findings, Optional<Definitions> definitions) {
-  private static final Path OWN = Path.of("/etc/had/had.yaml");
+  private static final Path OWN = Path.of(NodeConfig.USUAL_FILE);
 
   /** Checks {@code file}. */
   public static OfflineCheck of(DefinitionsFile file) {

@@ -86,7 +86,7 @@ public final class SuggestedTimes {
     for (Operation operation : open) {
       metadata
           .timeout(operation)
-          .map(time -> time.compareTo(least) > 0 ? time : least)
+          .map(time -> Durations.max(time, least))
           .ifPresent(time -> times.add(operation.wireName() + " " + Durations.text(time)));
     }
     return String.join(", ", times);

@@ -152,10 +152,7 @@ public final class InitCommand implements Callable<Integer> {
   private Door open(SetupQuestions questions, MachineFacts here, ClusterYaml cluster)
       throws SetupFailure {
     Definitions definitions =
-        new YamlReader()
-            .lenient()
-            .read("cluster.yaml", cluster.read())
-            .definitions()
+        YamlReader.definitionsIn("cluster.yaml", cluster.read())
             .orElseThrow(() ->
                 new SetupFailure(
                     "the definitions hold errors", "hactl check /etc/had/cluster.yaml"));

@@ -1,6 +1,7 @@
 package ha.cli.setup;
 
 import ha.model.system.TextFile;
+import ha.model.yaml.NodeConfig;
 import ha.setup.Dialogue;
 import ha.setup.FutureNode;
 import ha.setup.SetupFailure;
@@ -26,8 +27,8 @@ final class SetupOptions {
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "The daemon's own file (default: /etc/had/had.yaml).")
-  private Path config = Path.of("/etc/had/had.yaml");
+      description = "The daemon's own file (default: " + NodeConfig.USUAL_FILE + ").")
+  private Path config = Path.of(NodeConfig.USUAL_FILE);
 
   FutureNode machine() throws SetupFailure {
     return ThisMachine.of(config);

@@ -7,6 +7,7 @@ import ha.api.AlertRelay;
 import ha.api.Mailbox;
 import ha.api.NodeAlerts;
 import ha.daemon.api.AlertFailures;
+import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.definition.AlertDefinition;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -225,7 +225,7 @@ final class AlertSender {
   }
 
   private Duration patience() {
-    return Collections.min(List.of(definition.timeout(), AlertPeers.LONGEST));
+    return Durations.min(definition.timeout(), AlertPeers.LONGEST);
   }
 
   private Optional<Undelivered> send(AlertMessage message, Duration timeout)

@@ -1,11 +1,10 @@
 package ha.daemon.alert;
 
+import ha.model.Durations;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 
 /** When a recipient is tried next: ever later while it fails, and seldom in a storm. */
@@ -56,6 +55,6 @@ final class DeliverySchedule {
 
   void failed(MonoTime now) {
     notBefore = Optional.of(now.plus(retry));
-    retry = Collections.min(List.of(retry.multipliedBy(2), LONGEST_PAUSE));
+    retry = Durations.min(retry.multipliedBy(2), LONGEST_PAUSE);
   }
 }

@@ -6,6 +6,7 @@ import ha.api.PlanSummary.Step;
 import ha.daemon.controller.Controller.LeaderView;
 import ha.daemon.controller.Decider;
 import ha.daemon.controller.PlanInputs;
+import ha.model.Durations;
 import ha.model.definition.Definitions;
 import ha.model.key.Spelling;
 import ha.model.ledger.ClusterRecord;
@@ -95,8 +96,7 @@ final class PlanSummaries {
         .forEach(op ->
             op.timing()
                 .executionTime()
-                .ifPresent(time ->
-                    took.merge(op.operation(), time, (a, b) -> a.compareTo(b) > 0 ? a : b)));
+                .ifPresent(time -> took.merge(op.operation(), time, Durations::max)));
     return took.values().stream().reduce(Duration.ZERO, Duration::plus);
   }
 

@@ -1,5 +1,6 @@
 package ha.daemon.controller;
 
+import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
@@ -131,7 +132,7 @@ final class FailureRules {
             .flatMap(former -> former.retryAt().map(then -> Duration.between(former.last(), then)))
             .map(former -> former.multipliedBy(2))
             .orElse(FIRST_RETRY);
-    return Optional.of(at.plus(delay.compareTo(LONGEST_RETRY) < 0 ? delay : LONGEST_RETRY));
+    return Optional.of(at.plus(Durations.min(delay, LONGEST_RETRY)));
   }
 
   private static boolean startFailureIsFatal(Definitions definitions) {

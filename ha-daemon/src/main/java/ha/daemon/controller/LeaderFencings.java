@@ -2,6 +2,7 @@ package ha.daemon.controller;
 
 import ha.api.ProgressPage.Kind;
 import ha.daemon.controller.ControllerEvent.FenceProgress;
+import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -223,7 +224,7 @@ final class LeaderFencings {
 
   private static Duration pause(int attempts) {
     Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(attempts, 7));
-    return pause.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause;
+    return Durations.min(pause, LONGEST_PAUSE);
   }
 
   void tick(Step step) {

@@ -92,7 +92,7 @@ public final class DeviceParameters {
    */
   public Duration margin(Duration lease) {
     Duration least = lease.plus(TimesInForce.CLOCKS);
-    Duration usual = least.compareTo(MARGIN) > 0 ? least : MARGIN;
+    Duration usual = Durations.max(least, MARGIN);
     Duration margin = text("margin").map(Durations::parse).orElse(usual);
     if (margin.compareTo(least) < 0) {
       problem(

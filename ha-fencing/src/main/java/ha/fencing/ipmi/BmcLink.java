@@ -3,6 +3,7 @@ package ha.fencing.ipmi;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.ipmi.wire.Frame;
+import ha.model.Durations;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -98,8 +99,7 @@ final class BmcLink implements AutoCloseable {
       return exchange(message, accept, deadline, limit);
     } catch (IpmiFailure e) {
       if (!pings.works()) {
-        Duration doubled = patience.multipliedBy(2);
-        patience = doubled.compareTo(LONGEST_PATIENCE) > 0 ? LONGEST_PATIENCE : doubled;
+        patience = Durations.min(patience.multipliedBy(2), LONGEST_PATIENCE);
       }
       throw e;
     }

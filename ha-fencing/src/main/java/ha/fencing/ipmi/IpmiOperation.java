@@ -10,6 +10,7 @@ import ha.fencing.ipmi.wire.Codes;
 import ha.fencing.ipmi.wire.Frame;
 import ha.fencing.ipmi.wire.Message;
 import ha.fencing.ipmi.wire.Privilege;
+import ha.model.Durations;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -238,7 +239,7 @@ final class IpmiOperation implements AutoCloseable {
 
   private static Duration slower(Duration poll) {
     Duration next = poll.plus(poll.dividedBy(2));
-    return next.compareTo(LAST_POLL) > 0 ? LAST_POLL : next;
+    return Durations.min(next, LAST_POLL);
   }
 
   /**

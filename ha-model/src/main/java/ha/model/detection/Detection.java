@@ -8,7 +8,6 @@ import ha.model.definition.DetectionBounds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -114,7 +113,7 @@ public final class Detection {
         RoundTimes.up(silence.length().multipliedBy(3).dividedBy(2).plus(settings.heartbeat()));
     return switch (silence.kind()) {
       case LOSSY -> WARY;
-      case HUNG -> Collections.max(List.of(WARY, borne));
+      case HUNG -> Durations.max(WARY, borne);
       case UNHEARD, PAUSED, LOST -> borne;
     };
   }
@@ -150,7 +149,7 @@ public final class Detection {
 
   private void remember(Silence news, List<Silence> silences) {
     Optional<Silence> known = silences.stream().filter(one -> isAlike(one, news)).findFirst();
-    Duration fresh = Collections.min(List.of(FRESH, memory(news).dividedBy(4)));
+    Duration fresh = Durations.min(FRESH, memory(news).dividedBy(4));
     boolean saysMore =
         known.isEmpty()
             || isOlder(known.get(), fresh, news.at())
@@ -213,9 +212,6 @@ public final class Detection {
 
   private Duration atLeast(Duration time, Stream<Silence> silences) {
     return bounds.clamp(
-        silences
-            .filter(this::isAvoidable)
-            .map(this::need)
-            .reduce(time, (a, b) -> a.compareTo(b) > 0 ? a : b));
+        silences.filter(this::isAvoidable).map(this::need).reduce(time, Durations::max));
   }
 }

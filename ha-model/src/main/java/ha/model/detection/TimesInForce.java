@@ -5,9 +5,7 @@ import ha.model.definition.ClusterSettings;
 import ha.model.definition.Definitions;
 import ha.model.definition.DetectionBounds;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -45,9 +43,9 @@ public final class TimesInForce {
             .filter(device -> WAITING.contains(device.agent()))
             .flatMap(
                 device -> Durations.read(device.parameters().getOrDefault("margin", "")).stream())
-            .map(margin -> Collections.max(List.of(margin.minus(CLOCKS), written.lease())))
+            .map(margin -> Durations.max(margin.minus(CLOCKS), written.lease()))
             .min(Comparator.naturalOrder())
             .orElse(wanted);
-    return Collections.min(List.of(wanted, room));
+    return Durations.min(wanted, room);
   }
 }

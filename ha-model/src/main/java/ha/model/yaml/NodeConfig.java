@@ -32,6 +32,9 @@ public record NodeConfig(
     Optional<Watchdog> watchdog,
     Optional<InetSocketAddress> metrics,
     Console console) {
+  /** Where it is unless somebody says otherwise. */
+  public static final String USUAL_FILE = "/etc/had/had.yaml";
+
   /** What relative names of files in definitions start from. */
   public Path directory() {
     return clusterFile.toAbsolutePath().resolveSibling(".").normalize();

@@ -48,6 +48,11 @@ public final class YamlReader {
     return new YamlReader(cron, catalog, true);
   }
 
+  /** What a text defines, read {@link #lenient leniently}; empty if it cannot be read. */
+  public static Optional<Definitions> definitionsIn(String fileLabel, String text) {
+    return new YamlReader().lenient().read(fileLabel, text).definitions();
+  }
+
   /**
    * Reads a file's text.
    *

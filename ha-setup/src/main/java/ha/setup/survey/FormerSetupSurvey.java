@@ -41,7 +41,7 @@ record FormerSetupSurvey(
     Optional<Definitions> definitions =
         kept.filter(text -> !text.equals(NONE))
             .or(() -> source.text(source.at(config.map(NodeConfig::clusterFile).orElse(CLUSTER))))
-            .flatMap(yaml -> new YamlReader().lenient().read("definitions", yaml).definitions());
+            .flatMap(yaml -> YamlReader.definitionsIn("definitions", yaml));
     Optional<String> node = config.map(c -> c.node().value());
     List<String> nodes =
         definitions.stream()
