@@ -85,7 +85,6 @@
             <phase>prepare-package</phase>
             <goals><goal>run</goal></goals>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
               <target>
                 <exec executable="${project.basedir}/version" outputproperty="packages.version" logError="true" failonerror="true">
                   <arg value="${project.version}"/>
@@ -124,8 +123,10 @@
             <phase>verify</phase>
             <goals><goal>run</goal></goals>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
               <target>
+                <loadfile property="packages.version" srcFile="${project.build.directory}/ha/lib/version">
+                  <filterchain><striplinebreaks/></filterchain>
+                </loadfile>
                 <exec executable="${project.basedir}/packages/lay-out" failonerror="true">
                   <arg value="${project.build.directory}"/>
                   <arg value="${packages.version}"/>
@@ -133,9 +134,20 @@
                   <arg value="${packages.maintainer}"/>
                   <arg value="${runtime.jmods}"/>
                 </exec>
-                <property file="${packages}/properties"/>
               </target>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>properties-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>packages</id>
+            <phase>verify</phase>
+            <goals><goal>read-project-properties</goal></goals>
+            <configuration><files><file>${packages}/build.properties</file></files></configuration>
           </execution>
         </executions>
       </plugin>

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToIntFunction;
 
 /**
  * What is typed every day, run once against answers that a daemon once gave. {@code bin/hactl}
@@ -39,11 +40,12 @@ public final class DailyCommands {
    * @param arguments options with which each is run a second time
    */
   public static void main(String[] arguments) throws IOException {
-    run(List.of(arguments));
+    run(List.of(arguments), Hactl::runAsProcess);
   }
 
   /** Their exit codes. */
-  static List<Integer> run(List<String> options) throws IOException {
+  static List<Integer> run(List<String> options, ToIntFunction<List<String>> hactl)
+      throws IOException {
     Path directory = Files.createTempDirectory("hactl-");
     Path socket = directory.resolve("api.sock");
     try (ServerSocketChannel daemon = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -53,10 +55,10 @@ public final class DailyCommands {
       for (String line : LINES) {
         List<String> words = new ArrayList<>(List.of("--socket", socket.toString()));
         words.addAll(List.of(line.split(" ")));
-        codes.add(Hactl.runAsProcess(words));
+        codes.add(hactl.applyAsInt(words));
         if (!options.isEmpty()) {
           words.addAll(options);
-          codes.add(Hactl.runAsProcess(words));
+          codes.add(hactl.applyAsInt(words));
         }
       }
       return codes;

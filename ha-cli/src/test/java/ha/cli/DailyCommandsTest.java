@@ -3,13 +3,23 @@ package ha.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DailyCommandsTest {
   /** One that ends early leaves out of the start-up cache what it would have needed. */
   @Test
   void eachComesToItsEnd() throws IOException {
-    assertThat(DailyCommands.run(List.of())).containsOnly(ExitCode.OK);
+    PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
+    assertThat(
+            DailyCommands.run(
+                List.of(),
+                words ->
+                    Hactl.run(words, InputStream.nullInputStream(), nowhere, System.err, Map.of())))
+        .containsOnly(ExitCode.OK);
   }
 }

@@ -46,7 +46,8 @@ class DaemonDeathTest {
                 System.getProperty("java.class.path"),
                 DoomedDaemon.class.getName(),
                 directory.toString())
-            .inheritIO();
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .redirectError(ProcessBuilder.Redirect.INHERIT);
     builder.environment().put("OCF_ROOT", directory.resolve("ocf").toString());
     Process daemon = builder.start();
     try {
