@@ -18,7 +18,21 @@ final class IncomingSession {
    * @param seal as its datagrams say
    * @param pair null if they are sealed with the cluster's key alone
    */
-  record Id(Salt salt, byte seal, @Nullable PairSecret pair) {}
+  record Id(Salt salt, byte seal, @Nullable PairSecret pair) {
+    // As in Salt.
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Id that
+          && salt.equals(that.salt)
+          && seal == that.seal
+          && pair == that.pair;
+    }
+
+    @Override
+    public int hashCode() {
+      return salt.hashCode();
+    }
+  }
 
   private static final long ANSWER_PAUSE_NANOS = Duration.ofMillis(20).toNanos();
 

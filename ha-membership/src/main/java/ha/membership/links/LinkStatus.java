@@ -12,7 +12,6 @@ import java.util.OptionalInt;
  * @param link index of the link, from 0, in the order of the configuration
  * @param up whether something authentic came over it within the link timeout
  * @param silence time since something authentic came over it; empty if nothing ever did
- * @param roundTrip smoothed round-trip time; empty until measured
  * @param sent datagrams handed to the system for it
  * @param way in which direction datagrams get through; a restart or a cut takes some seconds to
  *     show
@@ -26,7 +25,6 @@ public record LinkStatus(
     InetSocketAddress remote,
     boolean up,
     Optional<Duration> silence,
-    Optional<Duration> roundTrip,
     long sent,
     Way way,
     OptionalInt longestPacket,

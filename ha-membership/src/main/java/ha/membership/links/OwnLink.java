@@ -48,7 +48,8 @@ final class OwnLink {
       opened.bind(address);
       opened.register(selector, SelectionKey.OP_READ, attachment);
       channel = opened;
-      LOG.info("link {}: listening on {}", index, address);
+      LOG.info(
+          "link {}: listening on {}, port {}", index, address.getHostString(), address.getPort());
       return true;
     } catch (IOException e) {
       PeerLink.close(opened);

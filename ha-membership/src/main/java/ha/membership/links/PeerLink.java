@@ -38,9 +38,7 @@ final class PeerLink {
   private volatile long heardNanos;
   private volatile boolean everHeard;
   private volatile boolean heardInSession;
-  private volatile long roundTripNanos = -1;
   private long pingId;
-  private long pingNanos;
 
   PeerLink(
       NodeName peer, int link, InetSocketAddress local, InetSocketAddress remote, PathState state) {
@@ -142,9 +140,8 @@ final class PeerLink {
     return false;
   }
 
-  void pinged(long id, long nowNanos) {
+  void pinged(long id) {
     pingId = id;
-    pingNanos = nowNanos;
   }
 
   void ponged(long id, long nowNanos) {
@@ -153,9 +150,6 @@ final class PeerLink {
     }
     pingId = 0;
     state.reached(nowNanos);
-    long sample = nowNanos - pingNanos;
-    long old = roundTripNanos;
-    roundTripNanos = old < 0 ? sample : old + (sample - old) / 4;
   }
 
   /** What came of the peer over this link. */
@@ -186,7 +180,6 @@ final class PeerLink {
         everHeard
             ? Optional.of(Duration.ofNanos(Math.max(0, nowNanos - heardNanos)))
             : Optional.empty(),
-        roundTripNanos < 0 ? Optional.empty() : Optional.of(Duration.ofNanos(roundTripNanos)),
         sent.sum(),
         state.way(nowNanos),
         state.isNarrow() ? OptionalInt.of(state.carries() + headers()) : OptionalInt.empty(),

@@ -1,6 +1,7 @@
 package ha.membership.links;
 
 import java.security.SecureRandom;
+import org.jspecify.annotations.Nullable;
 
 /** 128 random bits: names a session, or challenges one. */
 record Salt(long high, long low) {
@@ -18,6 +19,17 @@ record Salt(long high, long low) {
 
   static Salt at(byte[] bytes, int offset) {
     return new Salt(BigEndian.longAt(bytes, offset), BigEndian.longAt(bytes, offset + Long.BYTES));
+  }
+
+  // As a record's own, which takes its time: each datagram asks several times.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Salt that && high == that.high && low == that.low;
+  }
+
+  @Override
+  public int hashCode() {
+    return Long.hashCode(low);
   }
 
   void put(byte[] bytes, int offset) {

@@ -300,7 +300,7 @@ final class Wire implements AutoCloseable {
       if (until <= 0) {
         peer.gone.probed();
         if (peer.session() != null) {
-          ping(peer, now);
+          peer.paths.forEach(path -> ping(peer, path));
         }
         until = peer.gone.untilProbe(now);
       }
@@ -347,11 +347,10 @@ final class Wire implements AutoCloseable {
       }
     }
     if (peer.session() != null) {
-      tellWhatCame(peer, now, measure);
-      if (measure) {
-        ping(peer, now);
+      for (PeerLink path : peer.paths) {
+        tellWhatCame(peer, path, now, measure);
+        path.lookedAfter();
       }
-      peer.paths.forEach(PeerLink::lookedAfter);
     }
   }
 
@@ -360,22 +359,26 @@ final class Wire implements AutoCloseable {
    * not hear us, though we hear it, is told where its own datagrams came from: a firewall lets
    * answers through.
    */
-  private void tellWhatCame(Peer peer, long now, boolean measure) {
-    for (PeerLink path : peer.paths) {
-      PathState state = path.state;
-      // Where beats show that the link is up and nothing is in doubt, each fifth turn is enough.
-      if (path.hasSentMeanwhile() && !measure && state.isBeyondDoubt(now)) {
-        continue;
-      }
-      Receipt receipt = peer.receipt();
+  private void tellWhatCame(Peer peer, PeerLink path, long now, boolean measure) {
+    PathState state = path.state;
+    // Where beats show that the link is up and nothing is in doubt, the probe says enough.
+    boolean doubt = !path.hasSentMeanwhile() || !state.isBeyondDoubt(now);
+    if (!doubt && !measure) {
+      return;
+    }
+    Receipt receipt = peer.receipt();
+    if (doubt) {
       sender.send(Datagram.RECEIPT, receipt.encode(0), peer, path);
-      if (measure || state.isSearching()) {
-        int length = state.probe(now) - Datagram.SHORTEST;
-        sender.send(Datagram.RECEIPT, receipt.encode(length), peer, path);
-      }
-      if (state.way(now) == LinkStatus.Way.ONLY_THEIRS) {
-        answer(peer, path, Datagram.RECEIPT, receipt.encode(0));
-      }
+    }
+    if (measure || state.isSearching()) {
+      int length = state.probe(now) - Datagram.SHORTEST;
+      sender.send(Datagram.RECEIPT, receipt.encode(length), peer, path);
+    }
+    if (state.way(now) == LinkStatus.Way.ONLY_THEIRS) {
+      answer(peer, path, Datagram.RECEIPT, receipt.encode(0));
+    }
+    if (doubt && measure) {
+      ping(peer, path);
     }
   }
 
@@ -407,12 +410,11 @@ final class Wire implements AutoCloseable {
     }
   }
 
-  private void ping(Peer peer, long now) {
-    for (PeerLink path : peer.paths) {
-      long id = random.nextLong();
-      path.pinged(id, now);
-      sender.send(Datagram.PING, ByteBuffer.allocate(Long.BYTES).putLong(id).array(), peer, path);
-    }
+  /** Every daemon answers this, also one that sends no receipts. */
+  private void ping(Peer peer, PeerLink path) {
+    long id = random.nextLong();
+    path.pinged(id);
+    sender.send(Datagram.PING, ByteBuffer.allocate(Long.BYTES).putLong(id).array(), peer, path);
   }
 
   @Override

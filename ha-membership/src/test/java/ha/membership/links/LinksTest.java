@@ -114,9 +114,6 @@ class LinksTest {
         toA.cut(false);
         toB.cut(false);
         await().atMost(SOON).until(() -> a.links.status().stream().allMatch(LinkStatus::up));
-        await()
-            .atMost(SOON)
-            .until(() -> a.links.status().stream().allMatch(s -> s.roundTrip().isPresent()));
       }
     }
   }
