@@ -3,6 +3,8 @@ package ha.membership.links;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.PhysicalAddress;
@@ -29,7 +31,7 @@ final class HaTransport extends TP {
   /** Whose datagram is being read; of the wire's thread. */
   private @Nullable Address speaker;
 
-  HaTransport(Wire wire, InetSocketAddress own, int bundleBytes) {
+  HaTransport(Wire wire, InetSocketAddress own, int bundleBytes, ThreadFactory threads) {
     this.wire = wire;
     TransferQueueBundler queue = new TransferQueueBundler();
     queue.setMaxSize(bundleBytes);
@@ -37,10 +39,9 @@ final class HaTransport extends TP {
     bundler = queue;
     // This clock is for connections that expire, and none does.
     setTimeServiceInterval(Duration.ofHours(1).toMillis());
-    // In JDK 25 each timed wait of a virtual thread wakes three others. Daemon threads, since a
-    // daemon that was stopped waits for nobody.
+    // In JDK 25 each timed wait of a virtual thread wakes three others.
     useVirtualThreads(false);
-    setThreadFactory(new DefaultThreadFactory("jgroups", true, true));
+    setThreadFactory(new OurThreads(threads));
     setLogDiscardMessages(false);
     setBindAddr(own.getAddress());
     setBindPort(own.getPort());
@@ -52,6 +53,31 @@ final class HaTransport extends TP {
     super.init();
     msg_processing_policy = new OfSpeakerOnly();
     msg_processing_policy.init(this);
+  }
+
+  /** One thread delivers: they come first, so that a pool of them could keep the beats waiting. */
+  @Override
+  public void start() throws Exception {
+    thread_pool.setThreadPool(Executors.newSingleThreadExecutor(thread_factory));
+    super.start();
+  }
+
+  /** Daemon threads, since a daemon that was stopped waits for nobody. */
+  private static final class OurThreads extends DefaultThreadFactory {
+    private final ThreadFactory threads;
+
+    OurThreads(ThreadFactory threads) {
+      super("jgroups", true);
+      this.threads = threads;
+    }
+
+    @Override
+    protected Thread newThread(Runnable work, String name, String address, String cluster) {
+      Thread thread = threads.newThread(work);
+      thread.setName(name);
+      thread.setDaemon(true);
+      return thread;
+    }
   }
 
   @Override

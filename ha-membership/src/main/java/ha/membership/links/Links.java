@@ -46,7 +46,7 @@ public final class Links implements AutoCloseable {
     this.self = PeerIdentity.draw(config.self(), config.incarnation());
     this.wire = Wire.open(config, self, threads, new FromWire());
     try {
-      this.stack = new Stack(config, wire, self, this::received);
+      this.stack = new Stack(config, wire, self, threads, this::received);
     } catch (LinksException e) {
       wire.close();
       throw e;
@@ -56,7 +56,7 @@ public final class Links implements AutoCloseable {
   /**
    * Binds the links and begins to look for the peers; returns when messages can be sent.
    *
-   * @param threads makes the one thread that speaks and listens; others wait for what it says
+   * @param threads makes the few threads that speak and listen; other nodes wait for them
    * @throws LinksException if no link can be bound, or another process holds one
    */
   public static Links open(LinksConfig config, ThreadFactory threads, LinksListener listener)

@@ -1,6 +1,7 @@
 package ha.membership.links;
 
 import java.util.List;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
@@ -38,10 +39,15 @@ final class Stack implements AutoCloseable {
   private final JChannel channel;
 
   /** {@code receiver} is called on JGroups' threads; a message's array is used again after that. */
-  Stack(LinksConfig config, Wire wire, PeerIdentity self, Consumer<Message> receiver)
+  Stack(
+      LinksConfig config,
+      Wire wire,
+      PeerIdentity self,
+      ThreadFactory threads,
+      Consumer<Message> receiver)
       throws LinksException {
     int bundle = config.tuning().bundleBytes();
-    transport = new HaTransport(wire, config.ownLinks().getFirst(), bundle);
+    transport = new HaTransport(wire, config.ownLinks().getFirst(), bundle, threads);
     try {
       channel = new JChannel(protocols(bundle));
       channel.addAddressGenerator(self::address);
