@@ -132,7 +132,7 @@ final class AgreementState {
 
   /** Half a heartbeat, the resolution of everything here. */
   Duration tick() {
-    return settings.heartbeat().dividedBy(2);
+    return Duration.ofNanos(settings.heartbeat().toNanos() / 2);
   }
 
   /** After which a leader asks again. Each answer waits for those of the other members. */
@@ -177,13 +177,22 @@ final class AgreementState {
   }
 
   boolean configured(NodeName node) {
-    return electorates().stream().anyMatch(e -> e.nodes().containsKey(node));
+    for (Electorate electorate : electorates()) {
+      if (electorate.nodes().containsKey(node)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether {@code present} has quorum by every electorate in force. */
   boolean hasQuorum(Set<NodeName> present) {
-    return electorates().stream()
-        .allMatch(e -> e.hasQuorum(present, node -> node.equals(self) && two.mayBeAlone(e)));
+    for (Electorate electorate : electorates()) {
+      if (!electorate.hasQuorum(present, node -> node.equals(self) && two.mayBeAlone(electorate))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Whether this node can take part at all, now. */

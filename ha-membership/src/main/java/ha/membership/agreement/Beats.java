@@ -73,7 +73,7 @@ final class Beats {
         seq,
         new Sent(
             state.now, state.role.bound() ? state.role.term() : Term.NONE, state.settings.lease()));
-    Duration old = state.settings.detection().multipliedBy(2);
+    Duration old = state.settings.detection().plus(state.settings.detection());
     while (state.now.since(sent.firstEntry().getValue().at).compareTo(old) > 0) {
       sent.pollFirstEntry();
     }

@@ -41,10 +41,10 @@ final class DetectionChange {
           "Detection is %s from now on, the lease %s."
               .formatted(Durations.text(settings.detection()), Durations.text(settings.lease())));
     }
-    Duration interval = state.hubs.interval();
+    Duration interval = state.hubs.longestInterval();
     state.settings = settings;
     state.hubs.upkeep();
-    if (!state.hubs.areAll() && state.hubs.interval().compareTo(interval) < 0) {
+    if (!state.hubs.areAll() && state.hubs.longestInterval().compareTo(interval) < 0) {
       // Beats were seldom, and are for so long yet where this is not known: no silence counts.
       state.resumedAt = state.now.plus(interval.multipliedBy(2));
       state.beatSoon = true;

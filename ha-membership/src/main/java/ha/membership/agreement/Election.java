@@ -11,6 +11,7 @@ import ha.model.ledger.Position;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -261,13 +262,15 @@ final class Election {
    * newcomer only waits: so newcomers give way, unless there is no quorum without them.
    */
   private SortedMap<NodeName, Incarnation> clique(SortedSet<NodeName> candidates) {
+    if (state.peers.hearEachOther(candidates)) {
+      return withSelf(candidates);
+    }
     MembershipRecord membership = state.journal.tailMembership();
     SortedMap<NodeName, Incarnation> sparing =
         clique(
             candidates,
             node -> !membership.isOneOf(node, state.peers.of(node).incarnation, Standing.MEMBER));
-    boolean all = sparing.keySet().containsAll(candidates);
-    return all || state.hasQuorum(sparing.keySet()) ? sparing : clique(candidates, _ -> false);
+    return state.hasQuorum(sparing.keySet()) ? sparing : clique(candidates, _ -> false);
   }
 
   /**
@@ -278,7 +281,7 @@ final class Election {
       SortedSet<NodeName> candidates, Predicate<NodeName> givesWay) {
     List<NodeName> rest = new ArrayList<>(candidates);
     rest.sort(byRank());
-    boolean whole = state.peers.missNone(candidates);
+    boolean whole = false;
     while (!whole) {
       int worst = -1;
       long most = 0;
@@ -299,9 +302,15 @@ final class Election {
         rest.remove(worst);
       }
     }
+    return withSelf(rest);
+  }
+
+  private SortedMap<NodeName, Incarnation> withSelf(Collection<NodeName> others) {
     SortedMap<NodeName, Incarnation> members = new TreeMap<>();
     members.put(state.self, state.incarnation);
-    rest.forEach(node -> members.put(node, state.peers.of(node).incarnation));
+    for (NodeName node : others) {
+      members.put(node, state.peers.of(node).incarnation);
+    }
     return members;
   }
 

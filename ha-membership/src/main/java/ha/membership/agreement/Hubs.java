@@ -5,8 +5,6 @@ import ha.model.NodeName;
 import ha.model.definition.ClusterSettings;
 import ha.model.definition.DetectionBounds;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -53,18 +51,23 @@ final class Hubs {
   void upkeep() {
     all =
         state.electorate().nodes().size() <= ClusterSettings.FEW_NODES
-            || state.two.other().isPresent()
-            || anyIsOld();
+            || state.two.other().isPresent();
     if (all) {
       return;
     }
-    stretched = stretched();
+    List<PeerMessage.Beat> beats = state.peers.beatsOfHeard();
+    all = anyIsOld(beats);
+    if (all) {
+      return;
+    }
+    stretched = stretched(beats);
     SortedSet<NodeName> heard = state.peers.hearsWithSelf();
     List<NodeName> inLine = heard.stream().filter(this::couldLead).toList();
     deputies = inLine.subList(0, Math.min(DEPUTIES, inLine.size()));
     // More hubs would only add to the load for which a proposal does not get on.
-    boolean proposed = heard.stream().anyMatch(this::proposes);
-    if (!state.role.free() || proposed || state.election.lacksQuorum(heard).isPresent()) {
+    if (!state.role.free()
+        || heard.stream().anyMatch(this::proposes)
+        || state.election.lacksQuorum(heard).isPresent()) {
       contentAt = state.now;
     }
     int place = inLine.indexOf(state.self);
@@ -75,13 +78,9 @@ final class Hubs {
     return state.peers.says(node, beat -> beat.role() == PeerMessage.Role.PROPOSING);
   }
 
-  private boolean anyIsOld() {
+  private boolean anyIsOld(List<PeerMessage.Beat> beats) {
     return state.formats.own().knows() < Build.HUBS
-        || state
-            .peers
-            .beatsOfHeard()
-            .map(Formats::of)
-            .anyMatch(build -> build.knows() < Build.HUBS);
+        || beats.stream().anyMatch(beat -> Formats.of(beat).knows() < Build.HUBS);
   }
 
   private boolean couldLead(NodeName node) {
@@ -103,16 +102,23 @@ final class Hubs {
     return all ? state.settings.heartbeat() : stretched;
   }
 
+  /** Among many nodes: that of one that has these definitions and has heard of no shorter lease. */
+  Duration longestInterval() {
+    return stretched(List.of());
+  }
+
   /** A node that was away may go by a shorter lease than the definitions have now. */
-  private Duration stretched() {
+  private Duration stretched(List<PeerMessage.Beat> beats) {
     ClusterSettings settings = state.settings;
-    List<Duration> leases = new ArrayList<>();
-    leases.add(settings.lease());
-    leases.add(DetectionBounds.leaseOf(settings.range().least()));
-    leases.add(LONGEST_INTERVAL.multipliedBy(BEATS_PER_LEASE));
-    state.peers.beatsOfHeard().forEach(beat -> leases.add(beat.lease()));
-    Duration room = Collections.min(leases).dividedBy(BEATS_PER_LEASE);
-    return Collections.max(List.of(settings.heartbeat(), room));
+    long shortest =
+        Math.min(
+            settings.lease().toNanos(),
+            DetectionBounds.leaseOf(settings.range().least()).toNanos());
+    for (PeerMessage.Beat beat : beats) {
+      shortest = Math.min(shortest, beat.lease().toNanos());
+    }
+    long room = Math.min(shortest / BEATS_PER_LEASE, LONGEST_INTERVAL.toNanos());
+    return Duration.ofNanos(Math.max(settings.heartbeat().toNanos(), room));
   }
 
   boolean includeSelf() {

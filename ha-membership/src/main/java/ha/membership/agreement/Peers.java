@@ -6,20 +6,22 @@ import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Term;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Who is heard, and who hears this node. */
 final class Peers {
   private final AgreementState state;
-  private final TreeMap<NodeName, Peer> peers = new TreeMap<>();
+  private final Map<NodeName, Peer> peers = new LinkedHashMap<>();
 
   /** The last moment at which too few were watched and heard to hold a lease by. */
   private MonoTime cutOffAt;
@@ -91,10 +93,14 @@ final class Peers {
   }
 
   /** The newest beat of each that is heard. */
-  Stream<PeerMessage.Beat> beatsOfHeard() {
-    return peers.values().stream()
-        .filter(peer -> isHeard(peer.name))
-        .flatMap(peer -> Stream.ofNullable(peer.beat));
+  List<PeerMessage.Beat> beatsOfHeard() {
+    List<PeerMessage.Beat> beats = new ArrayList<>();
+    for (Peer peer : peers.values()) {
+      if (peer.beat != null && isHeard(peer.name)) {
+        beats.add(peer.beat);
+      }
+    }
+    return beats;
   }
 
   /** A new life of a node shows itself. */
@@ -350,16 +356,32 @@ final class Peers {
     return heard;
   }
 
-  /** Whether it takes no look at each pair to know that these all hear each other. */
-  boolean missNone(SortedSet<NodeName> nodes) {
-    return nodes.stream()
-        .map(node -> Optional.ofNullable(of(node).beat).flatMap(PeerMessage.Beat::personal))
-        .allMatch(said -> said.isPresent() && Collections.disjoint(nodes, said.get().misses()));
+  /** Whether all of these other nodes say that they hear each other. */
+  boolean hearEachOther(SortedSet<NodeName> nodes) {
+    for (NodeName speaker : nodes) {
+      if (!saysItHears(speaker, nodes)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Whether two other nodes say that they hear each other in their present lives. */
   boolean hearEachOther(NodeName a, NodeName b) {
     return saysItHears(a, b) && saysItHears(b, a);
+  }
+
+  private boolean saysItHears(NodeName speaker, SortedSet<NodeName> nodes) {
+    PeerMessage.Beat beat = of(speaker).beat;
+    if (beat != null && beat.personal().isPresent()) {
+      return Collections.disjoint(nodes, beat.personal().get().misses());
+    }
+    for (NodeName node : nodes) {
+      if (!node.equals(speaker) && !saysItHears(speaker, node)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private boolean saysItHears(NodeName speaker, NodeName of) {

@@ -75,7 +75,7 @@ final class Silences {
 
   /** A step comes so long after the one before. */
   void stepsAfter(Duration gap) {
-    if (gap.compareTo(state.hubs.interval().multipliedBy(2)) < 0) {
+    if (gap.toNanos() < 2 * state.hubs.interval().toNanos()) {
       return;
     }
     pause = gap;
@@ -93,7 +93,7 @@ final class Silences {
       return;
     }
     // Late is not lost, and a beat out of turn may go missing without leaving a gap.
-    Duration gap = state.hubs.interval().multipliedBy(7).dividedBy(4);
+    Duration gap = Duration.ofNanos(state.hubs.interval().toNanos() * 7 / 4);
     long count = beat.personal().map(PeerMessage.Personal::count).orElse(beat.seq());
     MonoTime anchor = peer.anchor;
     if (isBetweenTerms() || !state.hubs.watch(peer.name)) {

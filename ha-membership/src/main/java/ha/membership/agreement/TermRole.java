@@ -171,7 +171,7 @@ final class TermRole {
     leaderBeat = candidateBeat;
     leaseUntil = state.now;
     matched = 0;
-    state.beatSoon = true;
+    tellStage();
     state.noteTerm(next);
     var meta = state.meta.withPromise(next, candidate);
     if (other) {
@@ -183,10 +183,19 @@ final class TermRole {
         () -> {
           if (stage == Stage.PROMISING && term.equals(next) && candidate.equals(leader)) {
             stage = Stage.BOUND;
-            state.beatSoon = true;
+            tellStage();
             kept.run();
           }
         });
+  }
+
+  /** Only its leader waits for a member; among many nodes the other hubs hear of it in turn. */
+  private void tellStage() {
+    if (leads()) {
+      state.beatSoon = true;
+    } else {
+      state.beats.owe(leader.node());
+    }
   }
 
   /** Until when somebody who is not {@code taking} part may act on this node's word. */
@@ -285,7 +294,7 @@ final class TermRole {
     if (stage == Stage.BOUND && began.term().equals(term)) {
       stage = Stage.OPEN;
       since = state.now;
-      state.beatSoon = true;
+      tellStage();
       state.two.opened(members);
       state.say("Term " + term + " is open: " + leader.node() + " leads " + members.keySet() + ".");
     }

@@ -11,10 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** How little a node has to do while nothing happens, and that it is awake when something may. */
 final class CalmTest {
@@ -43,8 +44,12 @@ final class CalmTest {
     assertThat(world.host("carol").isCalm()).isFalse();
   }
 
+  static IntStream momentsOfTwoBeats() {
+    return IntStream.range(0, 20).map(step -> 50 * step);
+  }
+
   @ParameterizedTest
-  @ValueSource(ints = {0, 100, 200, 300, 400, 500, 600, 700})
+  @MethodSource("momentsOfTwoBeats")
   void nobodyIsLostWhenSeldomBeatsMeetAShortDetection(int millis) {
     World world = formed(Map.of("detection", "5s", "lease", "4s"), "a b c d e f g");
     Map<String, String> times = Map.of("detection", "600ms", "lease", "480ms");
