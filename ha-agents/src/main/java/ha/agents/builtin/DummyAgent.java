@@ -20,9 +20,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** A file that says that it runs. Can be told to be slow and to fail. */
 class DummyAgent implements ResourceAgent {
+  private static final Pattern BETWEEN_WORDS = Pattern.compile("[,\\s]+");
+
   private final AgentSettings settings;
 
   DummyAgent(AgentSettings settings) {
@@ -133,7 +136,7 @@ class DummyAgent implements ResourceAgent {
 
   private static boolean named(AgentCall call, String parameter) {
     String operation = call.operation().wireName();
-    for (String word : call.parameter(parameter).orElse("").split("[,\\s]+", -1)) {
+    for (String word : BETWEEN_WORDS.split(call.parameter(parameter).orElse(""), -1)) {
       if (word.equals(operation) || word.equals(operation + "@" + call.node())) {
         return true;
       }

@@ -157,6 +157,9 @@ final class Execution {
     while (progressed) {
       progressed = false;
       held.clear();
+      if (transition.isComplete()) {
+        return;
+      }
       StartPreconditions preconditions =
           new StartPreconditions(view.indexed().orElseThrow(), transition, members);
       InFlightLimit limit = new InFlightLimit(transition.prepared(), members);

@@ -101,13 +101,16 @@ final class LeaderFencings {
    */
   void restorePower(View view, Set<NodeName> members, Step step) {
     ClusterRecord record = view.record();
-    if (!entries.isEmpty() || isHandsOff("maintenance", view, step.now())) {
+    if (!entries.isEmpty()) {
       return;
     }
     for (NodeName node : record.attributes().keySet()) {
       boolean owed =
           OwedPower.isOwed(record, node) && !members.contains(node) && !restored.contains(node);
-      if (owed && !isHandsOff("maintenance/" + node, view, step.now()) && !open.containsKey(node)) {
+      if (owed
+          && !open.containsKey(node)
+          && !isHandsOff("maintenance", view, step.now())
+          && !isHandsOff("maintenance/" + node, view, step.now())) {
         Incarnation life = record.node(node).incarnation();
         want(node, life, FenceMode.ON, "whoever fenced it has left it off", step);
       }

@@ -64,7 +64,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
   /** Nodes that read packed answers, by the newest call of each. */
   private final Set<NodeName> unpacking = ConcurrentHashMap.newKeySet();
 
-  /** Nodes that read a {@link CompactBeat}, by the newest beat of each. */
+  /** Nodes that read a {@link CompactBeat}, and whatever is packed, by the newest beat of each. */
   private final Set<NodeName> readingCompact = ConcurrentHashMap.newKeySet();
 
   private SortedMap<NodeName, List<NodeStatus.LinkStatus>> told = new TreeMap<>();
@@ -108,7 +108,8 @@ final class MessageEdge implements LinksListener, AutoCloseable {
       // It is asked for again and again until it is there, which takes as long as much runs here.
       if (!tellsAll || links.backlog(effect.to()) < MUCH_UNDER_WAY) {
         PeerMessage message = keys.keys().outgoing(effect.to(), effect.message());
-        links.send(effect.to(), Json.bytes(new DaemonMessage.Peer(effect.life(), message)));
+        byte[] json = Json.bytes(new DaemonMessage.Peer(effect.life(), message));
+        links.send(effect.to(), readingCompact.contains(effect.to()) ? Gzip.pack(json) : json);
       }
     });
   }

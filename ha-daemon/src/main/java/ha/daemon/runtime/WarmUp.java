@@ -17,6 +17,7 @@ import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.PeerMessage;
 import ha.membership.ledger.DiskWrite;
 import ha.membership.ledger.LedgerStore;
+import ha.membership.ledger.LogEntry;
 import ha.membership.ledger.MemoryDisk;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -25,6 +26,7 @@ import ha.model.Term;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.json.JsonText;
+import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OcfExitCode;
@@ -238,7 +240,9 @@ final class WarmUp {
       case CoreEffect.Answer e -> answers += e.reply().succeeded() ? 1 : 0;
       case CoreEffect.OfAgreement(AgreementEffect.Persist e) -> {
         persist(actor, e);
-        asIfToAThird(actor, e.write());
+        if (e.write() instanceof DiskWrite.Append append) {
+          asIfToAThird(actor, append.entries());
+        }
         later(name, new CoreEvent.ForAgreement(new AgreementEvent.Persisted(e.ticket())));
       }
       case CoreEffect.RunAgent e -> {
@@ -247,6 +251,9 @@ final class WarmUp {
       }
       case CoreEffect.Fence e -> {
         fenced = true;
+        LedgerEntry order =
+            new LedgerEntry.FenceOrdered(wall, e.node(), e.incarnation(), e.reason());
+        asIfToAThird(actor, List.of(new LogEntry(1, Term.NONE, order)));
         WarmUpFence.of(e, mono)
             .forEach(heard -> later(name, new CoreEvent.FenceProgressed(e.request(), heard)));
       }
@@ -264,12 +271,10 @@ final class WarmUp {
   }
 
   /** Where there are more nodes, they read what the one that stays writes, and it their reports. */
-  private static void asIfToAThird(Actor actor, DiskWrite write) {
-    if (write instanceof DiskWrite.Append append) {
-      PeerMessage entries = new PeerMessage.Append(Term.NONE, Position.START, append.entries(), 0);
-      MessageEdge.read(Json.bytes(new DaemonMessage.Peer(actor.core().life(), entries)));
-      NodeReport.of(JsonText.of(actor.core().controller().report()));
-    }
+  private static void asIfToAThird(Actor actor, List<LogEntry> entries) {
+    PeerMessage append = new PeerMessage.Append(Term.NONE, Position.START, entries, 0);
+    MessageEdge.read(Json.bytes(new DaemonMessage.Peer(actor.core().life(), append)));
+    NodeReport.of(JsonText.of(actor.core().controller().report()));
   }
 
   private static void persist(Actor actor, AgreementEffect.Persist effect) {
