@@ -274,7 +274,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
             "another daemon uses the node name {} (it sends from {}); every node needs a name of"
                 + " its own: change 'node' in its configuration file",
             h.name(),
-            h.address());
+            LinksConfig.text(h.address()));
         if (h.name().equals(self)) {
           duplicate.run();
         }

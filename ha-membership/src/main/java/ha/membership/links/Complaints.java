@@ -49,7 +49,8 @@ final class Complaints {
     /** Made only if it is said: in a flood hardly any is. */
     Supplier<String> sentence(InetSocketAddress source, Object... details) {
       return () ->
-          sentence.formatted(Stream.concat(Stream.of(source), Stream.of(details)).toArray());
+          sentence.formatted(
+              Stream.concat(Stream.of(LinksConfig.text(source)), Stream.of(details)).toArray());
     }
   }
 

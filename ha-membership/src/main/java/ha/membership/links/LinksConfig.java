@@ -72,4 +72,9 @@ public record LinksConfig(
     }
     return List.copyOf(links);
   }
+
+  /** An end of a link for people; Java's own text begins with a slash. */
+  public static String text(InetSocketAddress address) {
+    return address.getHostString() + " port " + address.getPort();
+  }
 }

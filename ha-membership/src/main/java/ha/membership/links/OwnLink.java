@@ -48,8 +48,7 @@ final class OwnLink {
       opened.bind(address);
       opened.register(selector, SelectionKey.OP_READ, attachment);
       channel = opened;
-      LOG.info(
-          "link {}: listening on {}, port {}", index, address.getHostString(), address.getPort());
+      LOG.info("link {}: listening on {}", index, LinksConfig.text(address));
       return true;
     } catch (IOException e) {
       PeerLink.close(opened);
@@ -58,7 +57,7 @@ final class OwnLink {
             "link "
                 + index
                 + ": cannot listen on "
-                + address
+                + LinksConfig.text(address)
                 + ": "
                 + e.getMessage()
                 + "; is the daemon running already, or another program on this UDP port?",

@@ -86,12 +86,12 @@ final class Wire implements AutoCloseable {
   }
 
   private void bind() throws LinksException {
-    List<InetSocketAddress> missing = new ArrayList<>();
+    List<String> missing = new ArrayList<>();
     for (InetSocketAddress address : config.ownLinks()) {
       OwnLink link = new OwnLink(ownLinks.size(), address);
       ownLinks.add(link);
       if (!link.ensureOpen(selector, reader(link))) {
-        missing.add(address);
+        missing.add(LinksConfig.text(address));
       }
     }
     if (missing.size() == ownLinks.size()) {
@@ -99,14 +99,14 @@ final class Wire implements AutoCloseable {
           "this machine has none of the addresses of node "
               + config.self()
               + ": "
-              + missing
+              + String.join(", ", missing)
               + whose()
                   .map(node ->
                       "; it has those of %1$s: if had.yaml was copied, write node: %1$s into it"
                           .formatted(node))
                   .orElse("; set up the network, or correct the node's links"));
     }
-    for (InetSocketAddress address : missing) {
+    for (String address : missing) {
       LOG.warn("this machine has no address {} now; going on without that link", address);
     }
   }
@@ -247,9 +247,10 @@ final class Wire implements AutoCloseable {
   private Runnable reader(OwnLink link) {
     return () -> {
       try {
-        for (int i = 0;
-            i < DATAGRAMS_PER_TURN && link.receive(incoming) instanceof InetSocketAddress from;
-            i++) {
+        for (int i = 0; i < DATAGRAMS_PER_TURN; i++) {
+          if (!(link.receive(incoming) instanceof InetSocketAddress from)) {
+            return;
+          }
           judge(link, from, false);
         }
       } catch (IOException e) {
