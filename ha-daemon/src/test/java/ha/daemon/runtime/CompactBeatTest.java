@@ -26,7 +26,7 @@ class CompactBeatTest {
   private static final NodeName BOB = new NodeName("bob");
   private static final Incarnation LIFE = new Incarnation(1_767_225_600_000L);
 
-  private static final PeerMessage.Beat FULL =
+  static final PeerMessage.Beat FULL =
       new PeerMessage.Beat(
           300,
           new Term(7),

@@ -7,6 +7,8 @@ import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
+import ha.membership.agreement.AgreementEffect;
+import ha.membership.agreement.PeerMessage;
 import ha.membership.links.KeyRing;
 import ha.membership.links.Links;
 import ha.membership.links.LinksConfig;
@@ -17,6 +19,7 @@ import ha.membership.links.PeerHint;
 import ha.membership.links.PrivateNodeKey;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.Term;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
@@ -163,6 +166,40 @@ final class MessageEdgeTest {
           .startsWith("{\"type\":\"Reply\",\"number\":8,")
           .hasSizeGreaterThan(LONG.body().length());
     }
+  }
+
+  @Test
+  void whatTheAgreementSaysIsPackedOnlyForWhoseBeatsShowThatHeReadsIt() throws Exception {
+    Queue<byte[]> heard = new ConcurrentLinkedQueue<>();
+    Incarnation life = new Incarnation(1);
+    PeerMessage message = new PeerMessage.Refuse(Term.NONE, Term.NONE, LONG.body());
+    AgreementEffect.Send send = new AgreementEffect.Send(ASKED, life, message);
+    try (MessageEdge leader = leader();
+        Links other =
+            Links.open(
+                config(ASKED, LEADER),
+                Thread.ofPlatform().daemon().factory(),
+                new Listener(heard))) {
+      await().atMost(SOON).until(() -> leader.links().provenKeys().containsKey(ASKED));
+      assertThat(arrival(leader, send, heard)).hasSizeGreaterThan(LONG.body().length());
+
+      byte[] packed =
+          await()
+              .atMost(SOON)
+              .until(
+                  () -> {
+                    other.beat(_ -> true, () -> CompactBeat.write(life, CompactBeatTest.FULL));
+                    return arrival(leader, send, heard);
+                  },
+                  payload -> payload.length < LONG.body().length() / 10);
+      assertThat(MessageEdge.read(packed)).isEqualTo(new DaemonMessage.Peer(life, message));
+    }
+  }
+
+  private static byte[] arrival(MessageEdge from, AgreementEffect.Send send, Queue<byte[]> heard) {
+    from.send(send);
+    await().atMost(SOON).until(() -> !heard.isEmpty());
+    return heard.remove();
   }
 
   private record Listener(Queue<byte[]> messages) implements LinksListener {

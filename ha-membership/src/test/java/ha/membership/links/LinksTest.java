@@ -60,6 +60,24 @@ class LinksTest {
     }
   }
 
+  /** The daemon's threads come before all others, so there must not be one for each sender. */
+  @Test
+  void oneOfTheCallersThreadsDeliversWhatAllSay() throws Exception {
+    cluster(3, 1);
+    try (TestNode a = start("a");
+        TestNode b = start("b");
+        TestNode c = start("c")) {
+      await().atMost(SOON).until(() -> b.hears("a") && c.hears("a"));
+      for (int i = 0; i < 200; i++) {
+        assertThat(b.send("a", "m") && c.send("a", "m")).isTrue();
+      }
+      await().atMost(SOON).until(() -> a.messages.size() == 400);
+      assertThat(a.messages.stream().map(heard -> heard.thread).distinct())
+          .singleElement()
+          .matches(thread -> TestNode.GROUP.equals(thread.getThreadGroup()));
+    }
+  }
+
   @Test
   void longMessagesArriveIntact() throws Exception {
     cluster(2, 2);

@@ -28,6 +28,7 @@ final class TestNode implements AutoCloseable, LinksListener {
     final NodeName from;
     final Incarnation incarnation;
     final byte[] payload;
+    final Thread thread = Thread.currentThread();
 
     Heard(NodeName from, Incarnation incarnation, byte[] payload) {
       this.from = from;
@@ -40,7 +41,9 @@ final class TestNode implements AutoCloseable, LinksListener {
     }
   }
 
-  static final ThreadFactory THREADS = Thread.ofPlatform().daemon().name("links").factory();
+  static final ThreadGroup GROUP = new ThreadGroup("links");
+  static final ThreadFactory THREADS =
+      Thread.ofPlatform().daemon().group(GROUP).name("links").factory();
 
   private static final AtomicLong INCARNATIONS = new AtomicLong(1000);
 
