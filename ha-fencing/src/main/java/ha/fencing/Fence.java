@@ -372,6 +372,7 @@ final class Fence {
       notOff();
     } else if (!isStopped() && now.before(requests.deadline()) && !isLimited()) {
       stage = FenceStage.SWITCHING_OFF;
+      notBefore = requests.inTurn(now);
     } else if (now.before(notBefore)) {
       return false;
     } else {

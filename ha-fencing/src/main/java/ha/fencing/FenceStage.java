@@ -16,7 +16,7 @@ package ha.fencing;
  * VERIFYING      power is read once more           all off at one time            SWITCHING_ON, OVER
  *                                                  not all                        SWITCHING_OFF
  * LATE           power is read: an order may yet   off                            SWITCHING_ON, OVER
- *                be carried out                    wanted again                   SWITCHING_OFF
+ *                be carried out                    wanted, and not too often      SWITCHING_OFF, in its turn
  *                                                  no order is open               OVER; withdrawn: SWITCHING_ON
  * SWITCHING_ON   the node is ordered on            on, the deadline, overruled    OVER
  * </pre>

@@ -10,15 +10,15 @@ import java.util.Optional;
 /**
  * How often a node was ordered off lately; the end of every endless fencing. An order that fails
  * counts, too, for it may have cut the power. So that a device that fails for a while does not use
- * up all, the pause after such an order grows with each one that counts: by the same factor each
- * time, from the first back-off to the whole window.
+ * up all, the pause after such an order grows with each one in a row: by the same factor each time,
+ * from the first back-off to the whole window.
  */
 final class PowerOffLimit {
   private final FencerSettings settings;
   private final Deque<MonoTime> spent = new ArrayDeque<>();
   private Optional<Order> unconfirmed = Optional.empty();
 
-  private record Order(MonoTime at, Incarnation life, String result) {}
+  private record Order(MonoTime at, Incarnation life, String result, int inARow) {}
 
   PowerOffLimit(FencerSettings settings) {
     this.settings = settings;
@@ -39,13 +39,13 @@ final class PowerOffLimit {
           "it was switched off too often lately" + next(spent.getFirst().plus(window), now));
     }
     return unconfirmed
-        .filter(last -> anew && last.life.equals(life) && now.before(last.at.plus(pause())))
-        .map(last -> last.result + next(last.at.plus(pause()), now));
+        .filter(last -> anew && last.life.equals(life) && now.before(last.at.plus(pause(last))))
+        .map(last -> last.result + next(last.at.plus(pause(last)), now));
   }
 
-  private Duration pause() {
+  private Duration pause(Order last) {
     double first = (double) settings.firstBackOff().toMillis();
-    double share = (double) spent.size() / settings.offsPerWindow();
+    double share = (double) Math.min(last.inARow, spent.size()) / settings.offsPerWindow();
     return Duration.ofMillis(
         (long) (first * StrictMath.pow(settings.window().toMillis() / first, share)));
   }
@@ -59,7 +59,8 @@ final class PowerOffLimit {
   /** A command to switch off may have been sent. */
   void spend(Incarnation life, String result, MonoTime now) {
     spent.addLast(now);
-    unconfirmed = Optional.of(new Order(now, life, result));
+    int before = unconfirmed.map(Order::inARow).orElse(0);
+    unconfirmed = Optional.of(new Order(now, life, result, before + 1));
   }
 
   /** The node was read as off. */

@@ -196,6 +196,29 @@ class FenceMachineTest {
     assertThat(fencer.end(11).ending()).isEqualTo(Ending.CONFIRMED);
   }
 
+  @Test
+  void fencesThatWorkedDoNotLengthenThePauseAfterOneThatFails() {
+    for (int life = 1; life <= 7; life++) {
+      fencer.request(life, life, FenceMode.REBOOT, "one");
+      fencer.pass(Duration.ofMinutes(1));
+    }
+    fencer.mood("one", Mood.FAILING);
+    fencer.request(8, 8, FenceMode.OFF, "one");
+    fencer.pass(Duration.ofMillis(300));
+    fencer.mood("one", Mood.WELL);
+    fencer.pass(Duration.ofSeconds(3));
+    assertThat(fencer.isOn("one")).isFalse();
+  }
+
+  /** The other of two nodes orders in the turn between. */
+  @Test
+  void anOrderThatHadToPauseWaitsForItsTurn() {
+    fencer.mood("one", Mood.FAILING);
+    fencer.request(1, 7, FenceMode.OFF, NONE, new Turns(NONE, Duration.ofSeconds(2)), "one");
+    fencer.pass(Duration.ofSeconds(7));
+    assertThat(fencer.news()).containsExactly("0.1 order one", "6.1 order one");
+  }
+
   /** As a leader does at the least. */
   private void askEachMinute(int first, int last) {
     for (int number = first; number <= last; number++) {

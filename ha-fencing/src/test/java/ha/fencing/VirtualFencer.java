@@ -34,6 +34,8 @@ final class VirtualFencer {
     SILENT,
     /** Says that the password is wrong. */
     REFUSING,
+    /** Gets the order, and says at once that it failed. */
+    FAILING,
     /** Accepts the order, and does nothing. */
     LYING,
     /** Accepts the order, and carries it out 4 s later. */
@@ -229,6 +231,7 @@ final class VirtualFencer {
         }
         later(Duration.ofSeconds(2), () -> answer(number, FenceResult.failed(Cause.STILL_ON, "")));
       }
+      case FAILING -> later(WORK, () -> answer(number, FenceResult.failed(Cause.FAILED, "")));
       case SILENT, REFUSING -> answer(number, FenceResult.failed(Cause.UNREACHABLE, "silent"));
     }
   }

@@ -45,7 +45,9 @@ import org.jspecify.annotations.Nullable;
 final class TwoNodes {
   private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
 
-  /** As with a leader: nobody who mends a device waits longer than that for the services. */
+  /**
+   * As with a leader: who mends a device that was out of reach waits no longer for the services.
+   */
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
 
   private static final int SLEEPERS_HANDICAP = 3;
