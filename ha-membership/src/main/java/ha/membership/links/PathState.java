@@ -168,6 +168,7 @@ final class PathState {
   synchronized boolean isBeyondDoubt(long nowNanos) {
     return told
         && size.isWhole()
+        && !size.isSearching()
         && lostPercent == 0
         && nowNanos - reachedNanos < slower * RECENT_NANOS
         && way(nowNanos) == Way.BOTH;

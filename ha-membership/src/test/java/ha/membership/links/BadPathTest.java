@@ -89,6 +89,23 @@ class BadPathTest {
     }
   }
 
+  /** Where all was well, the only receipts are the long ones that do not pass any more. */
+  @Test
+  void longMessagesPassALinkThatNarrowsInService() throws Exception {
+    links(1);
+    try (TestNode a = open("a", "b", toB);
+        TestNode b = open("b", "a", toA)) {
+      await()
+          .pollDelay(Duration.ofSeconds(3))
+          .atMost(SOON)
+          .until(() -> a.hears("b") && b.hears("a"));
+      toA.getFirst().passUpTo(1252);
+      toB.getFirst().passUpTo(1252);
+      assertThat(a.links.send(B, new byte[5_000]) && b.send("a", "x".repeat(5_000))).isTrue();
+      await().atMost(SOON).until(() -> !a.messages.isEmpty() && !b.messages.isEmpty());
+    }
+  }
+
   @Test
   void whatDoesNotGetThroughIsRepeatedLessAndLess() throws Exception {
     links(1);
