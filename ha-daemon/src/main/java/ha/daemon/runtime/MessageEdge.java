@@ -23,6 +23,7 @@ import ha.membership.links.LinksListener;
 import ha.membership.links.PeerHint;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.Term;
 import ha.model.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,6 +51,8 @@ final class MessageEdge implements LinksListener, AutoCloseable {
   /** Bytes to one node; a message is under way until the last of it is. */
   private static final long MUCH_UNDER_WAY = 256L << 10;
 
+  private static final Duration PROMISE_AGAIN = Duration.ofMillis(500);
+
   private final NodeName self;
   private final Consumer<CoreEvent> loop;
   private final Runnable duplicate;
@@ -66,6 +69,11 @@ final class MessageEdge implements LinksListener, AutoCloseable {
 
   /** Nodes that read a {@link CompactBeat}, and whatever is packed, by the newest beat of each. */
   private final Set<NodeName> readingCompact = ConcurrentHashMap.newKeySet();
+
+  /** The newest promise that was sent, and when; of the sender's thread. */
+  private Term promised = Term.NONE;
+
+  private long promisedNanos;
 
   private SortedMap<NodeName, List<NodeStatus.LinkStatus>> told = new TreeMap<>();
   private SortedMap<String, String> troubles = new TreeMap<>();
@@ -103,15 +111,30 @@ final class MessageEdge implements LinksListener, AutoCloseable {
   }
 
   void send(AgreementEffect.Send effect) {
-    boolean tellsAll = effect.message() instanceof PeerMessage.Promise;
     sender.execute(() -> {
-      // It is asked for again and again until it is there, which takes as long as much runs here.
-      if (!tellsAll || links.backlog(effect.to()) < MUCH_UNDER_WAY) {
-        PeerMessage message = keys.keys().outgoing(effect.to(), effect.message());
-        byte[] json = Json.bytes(new DaemonMessage.Peer(effect.life(), message));
-        links.send(effect.to(), readingCompact.contains(effect.to()) ? Gzip.pack(json) : json);
+      if (effect.message() instanceof PeerMessage.Promise promise && !isDue(promise, effect.to())) {
+        return;
       }
+      PeerMessage message = keys.keys().outgoing(effect.to(), effect.message());
+      byte[] json = Json.bytes(new DaemonMessage.Peer(effect.life(), message));
+      links.send(effect.to(), readingCompact.contains(effect.to()) ? Gzip.pack(json) : json);
     });
+  }
+
+  /**
+   * A promise is asked for again and again until it is read, which takes as long as much runs here;
+   * each copy would make that longer.
+   */
+  private boolean isDue(PeerMessage.Promise promise, NodeName to) {
+    long now = System.nanoTime();
+    boolean lately =
+        promise.term().equals(promised) && now - promisedNanos < PROMISE_AGAIN.toNanos();
+    if (lately || links.backlog(to) >= MUCH_UNDER_WAY) {
+      return false;
+    }
+    promised = promise.term();
+    promisedNanos = now;
+    return true;
   }
 
   void send(CoreEffect.SendController effect) {

@@ -20,6 +20,8 @@ import ha.membership.links.PrivateNodeKey;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Term;
+import ha.model.json.JsonText;
+import ha.model.ledger.Position;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
@@ -180,7 +182,7 @@ final class MessageEdgeTest {
                 config(ASKED, LEADER),
                 Thread.ofPlatform().daemon().factory(),
                 new Listener(heard))) {
-      await().atMost(SOON).until(() -> leader.links().provenKeys().containsKey(ASKED));
+      await().atMost(SOON).until(() -> leader.links().status().getFirst().up());
       assertThat(arrival(leader, send, heard)).hasSizeGreaterThan(LONG.body().length());
 
       byte[] packed =
@@ -194,6 +196,42 @@ final class MessageEdgeTest {
                   payload -> payload.length < LONG.body().length() / 10);
       assertThat(MessageEdge.read(packed)).isEqualTo(new DaemonMessage.Peer(life, message));
     }
+  }
+
+  @Test
+  void aPromiseIsNotSentAsOftenAsItIsAskedForButThatOfANewTermIs() throws Exception {
+    Queue<byte[]> heard = new ConcurrentLinkedQueue<>();
+    try (MessageEdge edge = leader();
+        Links _ =
+            Links.open(
+                config(ASKED, LEADER),
+                Thread.ofPlatform().daemon().factory(),
+                new Listener(heard))) {
+      await().atMost(SOON).until(() -> edge.links().status().getFirst().up());
+      for (int i = 0; i < 1000; i++) {
+        edge.send(promise(1));
+      }
+      edge.send(promise(2));
+      DaemonMessage last = new DaemonMessage.Peer(new Incarnation(1), promise(2).message());
+      await()
+          .atMost(SOON)
+          .until(() -> heard.stream().map(MessageEdge::read).anyMatch(last::equals));
+      assertThat(heard).hasSizeBetween(2, 100);
+    }
+  }
+
+  private static AgreementEffect.Send promise(long term) {
+    return new AgreementEffect.Send(
+        ASKED,
+        new Incarnation(1),
+        new PeerMessage.Promise(
+            new Term(term),
+            1,
+            Position.START,
+            Position.START,
+            Duration.ZERO,
+            -1,
+            JsonText.written("{}")));
   }
 
   private static byte[] arrival(MessageEdge from, AgreementEffect.Send send, Queue<byte[]> heard) {
