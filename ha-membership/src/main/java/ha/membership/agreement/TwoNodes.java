@@ -50,6 +50,7 @@ final class TwoNodes {
    */
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
 
+  private static final Duration WORTH_TELLING = Duration.ofSeconds(10);
   private static final int SLEEPERS_HANDICAP = 3;
 
   private final AgreementState state;
@@ -206,6 +207,10 @@ final class TwoNodes {
       state.out.add(new AgreementEffect.BreakOffFence(node, why));
       how += "; an attempt to fence it was broken off";
     }
+    // Nobody could write the loss down, so history dates it now.
+    if (lostAt != null && state.past(lostAt, WORTH_TELLING)) {
+      how += "; it had been lost for " + Durations.rounded(state.now.since(lostAt));
+    }
     if (byPerson) {
       state.power.vouched(node);
     }
@@ -241,8 +246,7 @@ final class TwoNodes {
             + "; next try in "
             + Durations.text(retry)
             + ".");
-    Duration doubled = retry.multipliedBy(2);
-    retry = doubled.compareTo(LONGEST_RETRY) > 0 ? LONGEST_RETRY : doubled;
+    retry = Durations.min(retry.multipliedBy(2), LONGEST_RETRY);
   }
 
   /** What forbids it may end at any moment, and nobody says so where nobody leads. */
@@ -421,6 +425,7 @@ final class TwoNodes {
       return "waiting until "
           + peer
           + " is confirmed off or comes back"
+          + (asked == null ? "" : "; this node is trying to fence it")
           + lastFailure
           + way
           + "fence confirm "

@@ -37,6 +37,25 @@ final class AnyMomentTest {
     }
   }
 
+  @Test
+  void howLongTheLastManWaitedIsOnRecordUnlessItWasAMoment() {
+    for (int seconds : new int[] {0, 12, 60}) {
+      World two = new World(seconds, Set.of(), "alice", "bob");
+      Host survivor = two.host("alice");
+      two.startAll();
+      assertThat(two.runUntil(() -> two.together(two.all()), Duration.ofSeconds(5))).isPresent();
+      survivor.fencingWorks = false;
+      two.host("bob").crash();
+      two.run(Duration.ofSeconds(seconds));
+      survivor.fencingWorks = true;
+      assertThat(two.runUntil(() -> survivor.view().lastMan().isPresent(), Duration.ofMinutes(2)))
+          .isPresent();
+      assertThat(survivor.view().lastMan().orElseThrow().how().contains("; it had been lost for "))
+          .as("fencing failed for %d s", seconds)
+          .isEqualTo(seconds > 0);
+    }
+  }
+
   /** Nobody else is left to do it, and no ledger could have been written. */
   @Test
   void whoeverFencedAndDiedInTheMidstSwitchesTheOtherOnWhenItIsBackAlone() {
