@@ -66,12 +66,13 @@ final class Hangs {
   private static boolean wasForSilence(FenceFact fence, Instant first, ClusterRecord record) {
     String lost = fence.node() + " lost: ";
     String ordered = "fencing " + fence.node();
+    String off = fence.node() + " is off: ";
     return record.history().reversed().stream()
         .filter(event -> !event.at().isAfter(first))
         .filter(event -> event.node().equals(Optional.of(fence.node())))
         .filter(event -> event.resource().isEmpty())
         .map(event -> event.text())
-        .filter(text -> !text.startsWith(ordered) && !text.contains(fence.detail()))
+        .filter(text -> !text.startsWith(ordered) && !text.startsWith(off))
         .findFirst()
         .filter(text -> text.startsWith(lost) && text.contains(LedgerEntry.NodeLost.UNHEARD))
         .isPresent();
