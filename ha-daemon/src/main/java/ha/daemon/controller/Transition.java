@@ -25,6 +25,7 @@ final class Transition {
   private final Progress[] progress;
   private final int[] openPredecessors;
   private final BitSet ready = new BitSet();
+  private final BitSet readyWhenAsked = new BitSet();
   private int running;
   private int done;
 
@@ -54,9 +55,14 @@ final class Transition {
     return progress[index];
   }
 
-  /** Actions that wait for nothing any more, in the plan's order. */
+  /**
+   * Actions that wait for nothing any more, in the plan's order, as it is now. Good until the next
+   * call: each event asks, and a new set would be as long as the plan.
+   */
   BitSet ready() {
-    return (BitSet) ready.clone();
+    readyWhenAsked.clear();
+    readyWhenAsked.or(ready);
+    return readyWhenAsked;
   }
 
   /**
