@@ -32,6 +32,7 @@ final class RecentLog extends AppenderBase<ILoggingEvent> {
   private static final String PATTERN =
       "%d{yyyy-MM-dd'T'HH:mm:ss.SSSX,UTC} %-5level %logger{0}: %msg%n%ex{8}";
 
+  private final Logger source;
   private final Path file;
   private final Path older;
   private final ArrayDeque<String> lines = new ArrayDeque<>();
@@ -42,7 +43,8 @@ final class RecentLog extends AppenderBase<ILoggingEvent> {
 
   private final Thread writer = Thread.ofPlatform().daemon().name("log").unstarted(this::write);
 
-  private RecentLog(LoggerContext context, Path directory) {
+  private RecentLog(LoggerContext context, Path directory, String logger) {
+    source = context.getLogger(logger);
     file = directory.resolve("recent-log");
     older = directory.resolve("recent-log.1");
     setContext(context);
@@ -54,19 +56,24 @@ final class RecentLog extends AppenderBase<ILoggingEvent> {
 
   /** Begins to listen to the whole process's log, and to keep it in {@code directory}. */
   static RecentLog begin(Path directory) {
+    return begin(directory, Logger.ROOT_LOGGER_NAME);
+  }
+
+  /** The same for one logger and those below it. */
+  static RecentLog begin(Path directory, String logger) {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-    RecentLog recent = new RecentLog(context, directory);
+    RecentLog recent = new RecentLog(context, directory, logger);
     recent.read(recent.older);
     recent.read(recent.file);
     recent.writer.start();
     recent.start();
-    context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(recent);
+    recent.source.addAppender(recent);
     return recent;
   }
 
   /** Listens no more. */
   void end() {
-    ((LoggerContext) getContext()).getLogger(Logger.ROOT_LOGGER_NAME).detachAppender(this);
+    source.detachAppender(this);
     stop();
     try {
       if (unwritten.offer(Optional.empty())) {

@@ -16,7 +16,7 @@ final class RecentLogTest {
   @TempDir private Path directory;
 
   private List<String> logged(String text) {
-    RecentLog log = RecentLog.begin(directory);
+    RecentLog log = RecentLog.begin(directory, LOG.getName()); // Other tests log meanwhile.
     try {
       LOG.error(text);
       return log.lines();
