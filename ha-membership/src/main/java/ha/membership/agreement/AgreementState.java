@@ -132,6 +132,7 @@ final class AgreementState {
 
   /** Half a heartbeat, the resolution of everything here. */
   Duration tick() {
+    // Duration multiplies and divides with BigDecimal; what each beat does avoids that.
     return Duration.ofNanos(settings.heartbeat().toNanos() / 2);
   }
 
