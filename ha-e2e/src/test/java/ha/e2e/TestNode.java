@@ -46,6 +46,7 @@ final class TestNode implements PowerSwitch, AutoCloseable {
   private Optional<Process> daemon = Optional.empty();
   private volatile boolean on;
   private volatile boolean staysOff;
+  private volatile boolean seemsOff;
   private boolean closed;
   private int boots;
   private List<String> by = List.of();
@@ -126,7 +127,12 @@ final class TestNode implements PowerSwitch, AutoCloseable {
 
   @Override
   public boolean isOn() {
-    return on;
+    return on && !seemsOff;
+  }
+
+  /** Whether its BMC reads off whatever runs, as that of a spare machine would. */
+  void seemsOff(boolean now) {
+    seemsOff = now;
   }
 
   /** Whether the node does not boot although it gets power. */

@@ -81,6 +81,22 @@ class TwoNodesTest {
   }
 
   @Test
+  void aBmcThatCallsALivingNodeOffFailsTheTest(TestCluster cluster) {
+    cluster.awaitWhole();
+    String asked = cluster.leader();
+    TestNode target = cluster.other(asked);
+
+    target.seemsOff(true);
+    Tool.Result wrong = cluster.hactl(asked, "fence", "test", target.name());
+    target.seemsOff(false);
+    Tool.Result mended = cluster.hactl(asked, "fence", "test", target.name());
+
+    assertThat(wrong.exitCode()).as(wrong.said()).isNotZero();
+    assertThat(wrong.said()).contains("is off, but " + target.name() + " is heard");
+    assertThat(mended.exitCode()).as(mended.said()).isZero();
+  }
+
+  @Test
   void fencingIsTriedOutForGood(TestCluster cluster) {
     cluster.awaitWhole();
     String target = cluster.webNode();

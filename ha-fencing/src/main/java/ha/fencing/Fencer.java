@@ -31,7 +31,7 @@ import org.slf4j.event.Level;
 
 /**
  * Executes fence requests: a {@link FenceMachine} with a clock, and devices that block threads of
- * their own. Thread-safe; nothing but {@link #check} blocks.
+ * their own. Thread-safe; nothing but {@link #check} and {@link #isOff} blocks.
  */
 public final class Fencer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Fencer.class);
@@ -215,6 +215,21 @@ public final class Fencer implements AutoCloseable {
       }
     }
     return new NodeCheck(node, checks.stream().map(Supplier::get).toList());
+  }
+
+  /** Whether all of these devices read a node as off. Blocks until the deadline at most. */
+  public static boolean isOff(Target target, List<FenceDevice> devices, Deadline deadline) {
+    List<DeviceCall> begun =
+        devices.stream()
+            .map(device ->
+                new DeviceCall(
+                    1,
+                    Step.WATCH,
+                    device,
+                    deadline.remaining(),
+                    limit -> device.status(target, limit)))
+            .toList();
+    return begun.stream().allMatch(call -> call.attempt().join().result().off());
   }
 
   /** Takes no more requests and withdraws those that have switched nothing yet. */

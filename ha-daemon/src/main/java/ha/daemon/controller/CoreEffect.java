@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 
 /** What a node wants done to the world, in this order, as the part says it that wants it. */
 public sealed interface CoreEffect {
-  /** Of the agreement, which knows nothing of a daemon: to other nodes, the disk and the log. */
+  /** Of the agreement, which knows nothing of a daemon: to nodes, the disk, devices and the log. */
   record OfAgreement(AgreementEffect.Outward effect) implements CoreEffect {}
 
   // ---- of the controller ---------------------------------------------------------------------

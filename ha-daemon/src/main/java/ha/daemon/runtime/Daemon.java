@@ -124,6 +124,7 @@ public final class Daemon implements AutoCloseable {
     WarmUp.beforeLinksOpen(watchdog.isPresent());
     // Last of all: from here on the others hear this node, and count on it.
     messages = new MessageEdge(links, nodeKeys, loop::post, this::duplicate, this::failed);
+    fences.hearBy(messages.links()::speaks);
   }
 
   private static Optional<NodeWatchdog> watchdog(NodeConfig config, BlackBox blackBox)
@@ -351,6 +352,7 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.CancelRecurring e ->
           agents.tell(executor -> executor.cancelRecurring(e.operation()));
       case CoreEffect.CancelQueued ignored -> agents.cancelQueued();
+      case CoreEffect.OfAgreement(AgreementEffect.ReadPower e) -> fences.read(e);
       case CoreEffect.Fence e -> fences.fence(e);
       case CoreEffect.CancelFence e -> fences.cancel(e);
       case CoreEffect.BreakOffFence e -> fences.breakOff(e);

@@ -6,11 +6,14 @@ import ha.fencing.FenceAttempt;
 import ha.fencing.NodeCheck;
 import ha.fencing.device.Cause;
 import ha.fencing.device.FenceResult;
+import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.definition.ClusterSettings;
 import ha.model.definition.Definitions;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +48,7 @@ final class FenceCheckRounds {
   private int turn;
   private boolean leads;
   private boolean failed;
+  private volatile Instant toldAt = Instant.EPOCH;
 
   /** Whether a round has begun since something changed. */
   private boolean current;
@@ -114,7 +118,18 @@ final class FenceCheckRounds {
     if (mine) {
       Thread.ofVirtual()
           .name("fence-test-" + node)
-          .start(() -> check.apply(node).ifPresent(this::tell));
+          .start(() -> check.apply(node).ifPresent(this::tellAsNew));
+    }
+  }
+
+  /** Who asked knows the answer by its time, which has whole seconds. */
+  private void tellAsNew(NodeCheck checked) {
+    Instant next = toldAt.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+    try {
+      Thread.sleep(Durations.min(Duration.between(wall.instant(), next), Duration.ofSeconds(1)));
+      tell(checked);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
@@ -178,6 +193,8 @@ final class FenceCheckRounds {
 
   private void tell(NodeCheck checked) {
     heldBack.remove(checked.node());
+    Instant at = wall.instant();
+    toldAt = at;
     for (NodeCheck.DeviceCheck each : checked.devices()) {
       FenceCheckResult proof =
           new FenceCheckResult(
@@ -185,7 +202,7 @@ final class FenceCheckRounds {
               each.device(),
               checked.node(),
               each.result().success(),
-              wall.instant(),
+              at,
               each.result().toString());
       if (!proof.good()) {
         LOG.warn("{} would not fence {} now: {}", each.device(), checked.node(), proof.detail());

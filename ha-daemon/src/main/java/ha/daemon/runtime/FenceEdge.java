@@ -28,6 +28,8 @@ import ha.fencing.device.Target;
 import ha.fencing.disk.DiskDeviceFactory;
 import ha.fencing.ipmi.IpmiWarmUp;
 import ha.fencing.watchdog.WatchdogDeviceFactory;
+import ha.membership.agreement.AgreementEffect;
+import ha.membership.agreement.AgreementEvent;
 import ha.model.DeviceId;
 import ha.model.Durations;
 import ha.model.Incarnation;
@@ -48,6 +50,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,11 +64,13 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
   private final Alarm alarm = new Alarm("fence-check");
   private final FenceCheckRounds rounds;
   private final Fencer fencer;
+  private final PowerReadings readings = new PowerReadings(this::speaks);
   private final Path directory;
   private final NodeName self;
   private final Incarnation first;
   private final Consumer<CoreEvent> loop;
   private final Map<Long, FenceHandle> handles = new ConcurrentHashMap<>();
+  private volatile Predicate<NodeName> speaks = _ -> false;
   private volatile Incarnation unfencing = Incarnation.UNKNOWN;
   private volatile SortedMap<NodeName, CoreEffect.Watched> watched = new TreeMap<>();
   private volatile Devices devices =
@@ -281,9 +286,32 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
     List<List<FenceDevice>> levels = present.levels(node);
     List<NodeCheck.DeviceCheck> all = new ArrayList<>(present.unusable(node));
     if (!levels.isEmpty()) {
-      all.addAll(fencer.check(node, levels, Deadline.after(CHECK_TIMEOUT)).devices());
+      NodeCheck found = fencer.check(node, levels, Deadline.after(CHECK_TIMEOUT));
+      all.addAll(readings.judged(node, levels, found.devices()));
     }
     return all.isEmpty() ? Optional.empty() : Optional.of(new NodeCheck(node, all));
+  }
+
+  /** The links are open: see {@link PowerReadings#PowerReadings}. */
+  void hearBy(Predicate<NodeName> links) {
+    speaks = links;
+  }
+
+  private boolean speaks(NodeName node) {
+    return speaks.test(node);
+  }
+
+  void read(AgreementEffect.ReadPower asked) {
+    Target target = new Target(asked.node(), asked.incarnation());
+    Thread.ofVirtual()
+        .name("read-power")
+        .start(() -> {
+          if (readings.isOff(target, devices.levels(asked.node()), asked.within())) {
+            loop.accept(
+                new CoreEvent.ForAgreement(
+                    new AgreementEvent.PowerIsOff(asked.node(), asked.incarnation())));
+          }
+        });
   }
 
   void cancel(CoreEffect.CancelFence order) {

@@ -28,6 +28,7 @@ import java.util.function.Supplier;
 public final class Agreement {
   private final AgreementState state;
   private final Authority authority;
+  private final EarlyReading earlyReading;
   private boolean replayed;
 
   /**
@@ -51,6 +52,7 @@ public final class Agreement {
       MonoTime now) {
     this.state = new AgreementState(config, incarnation, durable, report, now);
     this.authority = new Authority(state);
+    this.earlyReading = new EarlyReading(state);
     this.leaseUntil = now;
   }
 
@@ -166,9 +168,11 @@ public final class Agreement {
       case AgreementEvent.Tick ignored -> {
         state.hubs.upkeep();
         state.peers.upkeep();
+        earlyReading.upkeep();
       }
       case AgreementEvent.PeerSaid said -> received(said);
-      case AgreementEvent.ProcessGone gone -> state.peers.of(gone.node()).gone = true;
+      case AgreementEvent.ProcessGone gone -> state.peers.of(gone.node()).gone = Peers.Gone.PORT;
+      case AgreementEvent.PowerIsOff off -> earlyReading.answered(off);
       case AgreementEvent.Persisted done -> {
         state.disk.persisted(done.ticket());
         state.role.acknowledge();

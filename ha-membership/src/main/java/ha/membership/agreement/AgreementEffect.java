@@ -18,7 +18,9 @@ import java.util.SortedMap;
 
 /** What an {@link Agreement} wants done, in this order. */
 public sealed interface AgreementEffect {
-  /** For the links, the disk and the log: whoever drives the agreement carries these out. */
+  /**
+   * For the links, the disk, devices and the log: whoever drives the agreement carries these out.
+   */
   sealed interface Outward extends AgreementEffect {}
 
   /** What was agreed, for the controller of this node. */
@@ -43,6 +45,12 @@ public sealed interface AgreementEffect {
 
   /** One write at a time; answered by {@code Persisted} or {@code PersistFailed}. */
   record Persist(long ticket, DiskWrite write) implements Outward {}
+
+  /**
+   * Read the power of a node that is silent, for so long at most, and switch nothing; answered by
+   * {@code PowerIsOff} if it is, else not at all.
+   */
+  record ReadPower(NodeName node, Incarnation incarnation, Duration within) implements Outward {}
 
   /**
    * Of two nodes: read the peer's power and, unless it is off already, switch it off after {@code

@@ -22,6 +22,9 @@ public sealed interface AgreementEvent {
   /** Hint: on every link, that node's host says that nobody listens at its daemon's port. */
   record ProcessGone(NodeName node) implements AgreementEvent {}
 
+  /** Hint: what {@link AgreementEffect.ReadPower} has found. */
+  record PowerIsOff(NodeName node, Incarnation incarnation) implements AgreementEvent {}
+
   /** That write is durable. */
   record Persisted(long ticket) implements AgreementEvent {}
 

@@ -251,10 +251,11 @@ final class Election {
         && !shunned.containsKey(node);
   }
 
-  /** Whether the sender has a place with somebody else. */
+  /** Whether the sender has a place with somebody else; that one is off, only this node knows. */
   private boolean busy(PeerMessage.Beat beat) {
     return beat.role() != PeerMessage.Role.FREE
-        && !beat.namesAsLeader(state.self, state.incarnation);
+        && !beat.namesAsLeader(state.self, state.incarnation)
+        && beat.leader().filter(leader -> state.peers.gone(leader) == Peers.Gone.POWER).isEmpty();
   }
 
   /**

@@ -34,6 +34,15 @@ final class Peers {
     this.cutOffAt = state.now;
   }
 
+  /** What says that a silent node need not be waited for. */
+  enum Gone {
+    NOTHING,
+    /** Its host says that nobody listens at its daemon's port. */
+    PORT,
+    /** Its fence devices say that it is off. Its lease is waited for all the same. */
+    POWER
+  }
+
   /** One other node, as far as this one knows. */
   static final class Peer {
     final NodeName name;
@@ -59,8 +68,11 @@ final class Peers {
     /** When the leases end that its beats said; the newest may have said a shorter one. */
     @Nullable MonoTime leasesEnd;
 
+    /** When the last {@link EarlyReading} of this life was asked for. */
+    @Nullable MonoTime readAt;
+
     Term anchorTerm = Term.NONE;
-    boolean gone;
+    Gone gone = Gone.NOTHING;
     boolean saidLost;
 
     Peer(NodeName name) {
@@ -71,8 +83,9 @@ final class Peers {
       incarnation = life;
       beat = null;
       heardAt = null;
+      readAt = null;
       forget();
-      gone = false;
+      gone = Gone.NOTHING;
       saidLost = false;
     }
 
@@ -119,7 +132,7 @@ final class Peers {
     peer.beat = beat;
     peer.heardAt = state.now;
     peer.leasesEnd = later(peer.leasesEnd, state.now.plus(beat.lease()));
-    peer.gone = false;
+    peer.gone = Gone.NOTHING;
     if (beat.personal().filter(PeerMessage.Personal::asks).isPresent()
         && !state.hubs.watch(peer.name)) {
       state.beats.owe(peer.name);
@@ -218,7 +231,7 @@ final class Peers {
   private boolean hearsThisOne(Peer peer) {
     return peer.anchor != null
         && !state.past(peer.anchor, state.settings.detection())
-        && !processGone(peer);
+        && !isGone(peer);
   }
 
   /** Whether none of these can be lost until then, if no word comes. */
@@ -227,7 +240,7 @@ final class Peers {
       Peer peer = of(node);
       boolean lasts =
           peer.anchor != null
-              && !peer.gone
+              && peer.gone == Gone.NOTHING
               && until.before(peer.anchor.plus(state.settings.detection()));
       if (!lasts && !node.equals(state.self)) {
         return false;
@@ -242,15 +255,16 @@ final class Peers {
     return anchor != null && state.now.before(anchor);
   }
 
-  /** Whether its host says that its daemon is gone, and nothing speaks against it. */
-  private boolean processGone(Peer peer) {
-    return peer.gone
+  private boolean isGone(Peer peer) {
+    return peer.gone != Gone.NOTHING
         && (peer.heardAt == null
             || state.past(peer.heardAt, state.hubs.interval().multipliedBy(2)));
   }
 
-  boolean processGone(NodeName node) {
-    return processGone(of(node));
+  /** What says that a node is gone, if nothing speaks against it. */
+  Gone gone(NodeName node) {
+    Peer peer = of(node);
+    return isGone(peer) ? peer.gone : Gone.NOTHING;
   }
 
   /** Whether a node was just heard to lead with authority, even if it does not hear this one. */
@@ -259,7 +273,7 @@ final class Peers {
     return says(node, PeerMessage.Beat::leadsWithAuthority)
         && peer.heardAt != null
         && state.configured(node)
-        && !processGone(peer)
+        && !isGone(peer)
         && !state.past(peer.heardAt, state.hubs.interval().multipliedBy(3));
   }
 
@@ -308,14 +322,16 @@ final class Peers {
     Peer peer = of(node);
     boolean unable = alive(node) && peer.beat != null && !peer.beat.able();
     boolean begins = peer.beganAt != null && !state.past(peer.beganAt, state.settings.detection());
-    return unable || processGone(node) || (canJudge(node) && !begins);
+    return unable || isGone(peer) || (canJudge(node) && !begins);
   }
 
   /** How this node knows that one is lost, in words. */
   String howLost(NodeName node) {
-    return processGone(node)
-        ? "its daemon is gone"
-        : "not heard for " + Durations.text(state.settings.detection());
+    return switch (gone(node)) {
+      case NOTHING -> "not heard for " + Durations.text(state.settings.detection());
+      case PORT -> "its daemon is gone";
+      case POWER -> "it is silent, and its power is off";
+    };
   }
 
   /** Whether a node is there and well, and only waits outside for the end of a fence. */
@@ -400,7 +416,7 @@ final class Peers {
   /** Until when {@code node} may act because this node answered its beats. */
   Optional<MonoTime> leaseGiven(NodeName node) {
     Peer peer = of(node);
-    if (peer.leasesEnd == null || peer.beat == null || processGone(peer)) {
+    if (peer.leasesEnd == null || peer.beat == null || gone(node) == Gone.PORT) {
       return Optional.empty();
     }
     // Clocks run apart a little; a quarter of a heartbeat is a hundred times what they do.

@@ -62,8 +62,11 @@ final class TermOpening {
     if (!state.configured(node)) {
       return "no longer configured";
     }
-    return state.peers.processGone(node)
-        ? "its daemon is gone, as its machine told " + state.self
-        : state.self + LedgerEntry.NodeLost.UNHEARD + Durations.text(state.settings.detection());
+    return switch (state.peers.gone(node)) {
+      case NOTHING ->
+          state.self + LedgerEntry.NodeLost.UNHEARD + Durations.text(state.settings.detection());
+      case PORT -> "its daemon is gone, as its machine told " + state.self;
+      case POWER -> "its power is off, as its fence device told " + state.self;
+    };
   }
 }

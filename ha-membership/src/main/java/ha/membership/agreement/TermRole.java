@@ -259,7 +259,10 @@ final class TermRole {
     if (incompatibility.isPresent()) {
       return incompatibility;
     }
-    if (open() && !candidate.equals(leader) && authority(state.now)) {
+    // Of a leader that is silent the proposer may know more; the promise makes it wait for the
+    // lease.
+    boolean heard = leads() || state.peers.leads(leader.node());
+    if (open() && !candidate.equals(leader) && heard && authority(state.now)) {
       return Optional.of("in term " + term + " led by " + leader.node());
     }
     // Who leads already was told to go on alone as well, and does not wait for a proposal.

@@ -112,7 +112,7 @@ final class TwoNodes {
     Incarnation newest = state.newestLife(node);
     return isOver(node)
         || saidGoodbye(node, newest)
-        || state.peers.processGone(node)
+        || state.peers.gone(node) == Peers.Gone.PORT
         || state.journal.tailMembership().isOneOf(node, newest, Standing.FENCED, Standing.LEFT);
   }
 
@@ -356,7 +356,7 @@ final class TwoNodes {
       cancelFence(node + " is back or need not be fenced");
       return;
     }
-    boolean gone = state.peers.processGone(node);
+    boolean gone = state.peers.gone(node) == Peers.Gone.PORT;
     // Who slept noticed the loss late; the other one's turn, whatever its rank, has come before.
     // Where the other's daemon is gone nobody hurries for that, but the rank counts all the same: a
     // firewall that is told on both sides to reject the links says the same as a closed port.

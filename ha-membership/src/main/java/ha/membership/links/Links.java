@@ -2,6 +2,7 @@ package ha.membership.links;
 
 import ha.model.NodeName;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jgroups.Address;
@@ -20,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The daemon's connection to the others. Any thread may call any method; none blocks on the network
- * but {@link #open} and {@link #close}.
+ * but {@link #open}, {@link #speaks} and {@link #close}.
  */
 public final class Links implements AutoCloseable {
   /** Most bytes of one message. */
@@ -28,6 +30,8 @@ public final class Links implements AutoCloseable {
 
   /** Most bytes of one beat; more than about 1400 travel in fragments. */
   public static final int LONGEST_BEAT = 16 << 10;
+
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(250);
 
   private static final Logger LOG = LoggerFactory.getLogger(Links.class);
 
@@ -177,6 +181,24 @@ public final class Links implements AutoCloseable {
   /** How many of the datagrams that came in since the start were judged so. */
   long count(Reception.Verdict verdict) {
     return wire.reception().count(verdict);
+  }
+
+  /** Waits until a peer is heard anew; false as soon as all its links are down. */
+  public boolean speaks(NodeName peer) {
+    long beganNanos = System.nanoTime();
+    while (true) {
+      Duration waited = Duration.ofNanos(System.nanoTime() - beganNanos);
+      List<LinkStatus> up = status().stream().filter(l -> l.peer().equals(peer) && l.up()).toList();
+      if (up.isEmpty() || Thread.currentThread().isInterrupted()) {
+        return false;
+      }
+      // What was on its way when the wait began proves nothing.
+      Duration lately = waited.minus(LOOK_AGAIN);
+      if (up.stream().anyMatch(l -> l.silence().orElse(waited).compareTo(lately) < 0)) {
+        return true;
+      }
+      LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+    }
   }
 
   /** Bytes of messages that wait for a peer. */

@@ -45,6 +45,8 @@ final class Chaos {
     world.duplication = on(1) ? 0.1 : 0;
     world.delay = Duration.ofMillis(on(2) ? 1 + random.nextInt(60) : 1);
     world.diskTime = Duration.ofMillis(on(3) ? 1 + random.nextInt(100) : 2);
+    world.readingTime = on(40) ? Optional.of(world.diskTime) : Optional.empty();
+    world.readingsLie = on(41) && hosts.size() > 2;
     int faults = 5 + random.nextInt(25);
     for (int i = 0; i < faults && world.violations.isEmpty(); i++) {
       fault();

@@ -244,6 +244,7 @@ final class Host {
       }
       case AgreementEffect.Send send -> world.carry(this, send.to(), send.message());
       case AgreementEffect.Persist persist -> persist(persist);
+      case AgreementEffect.ReadPower request -> read(request);
       case AgreementEffect.FencePeer request -> fence(request);
       case AgreementEffect.RestorePeer restore -> {
         if (fencingWorks) {
@@ -334,6 +335,19 @@ final class Host {
     } catch (IOException e) {
       event(new AgreementEvent.PersistFailed(persist.ticket(), e.toString()));
     }
+  }
+
+  private void read(AgreementEffect.ReadPower request) {
+    long of = process;
+    Host target = world.host(request.node().value());
+    world.readingTime.ifPresent(time ->
+        world.at(
+            time,
+            () -> {
+              if (of == process && (!target.powered || world.readingsLie)) {
+                event(new AgreementEvent.PowerIsOff(request.node(), request.incarnation()));
+              }
+            }));
   }
 
   private void fence(AgreementEffect.FencePeer request) {

@@ -223,11 +223,16 @@ final class Scenario {
     told.event(new AgreementEvent.FenceConfirmed(off.name, life, "", "root", "looked at it"));
   }
 
-  /** {@code fencing fails}, {@code fencing works}; {@code fencing takes 10m}. */
+  /**
+   * {@code fencing fails}, {@code fencing works}; {@code fencing takes 10m}. {@code fencing reads
+   * 50ms}: early readings are answered, after so long; {@code fencing misreads}: always with off.
+   */
   private void fencing(String[] words) {
     switch (words[0]) {
       case "fails" -> world.all().forEach(host -> host.fencingWorks = false);
       case "works" -> world.all().forEach(host -> host.fencingWorks = true);
+      case "reads" -> world.readingTime = Optional.of(time(words[1]));
+      case "misreads" -> world.readingsLie = true;
       case "takes" -> world.bmcTime = time(words[1]);
       default -> throw new IllegalArgumentException(words[0]);
     }
@@ -277,6 +282,8 @@ final class Scenario {
           case AgreementEffect.Say say -> say.sentence();
           case AgreementEffect.FencePeer fence ->
               "[fences " + fence.node() + " in " + seconds(fence.delay()) + "]";
+          case AgreementEffect.ReadPower read when world.readingTime.isPresent() ->
+              "[reads the power of " + read.node() + ", for " + seconds(read.within()) + "]";
           case AgreementEffect.RestorePeer on -> "[switches " + on.node() + " on]";
           case AgreementEffect.CancelFence off -> "[calls the fence off: " + off.reason() + "]";
           case AgreementEffect.BreakOffFence off -> "[breaks the fence off: " + off.reason() + "]";

@@ -49,6 +49,11 @@ final class World {
   final TreeMap<Long, String> committed = new TreeMap<>();
 
   Duration bmcTime = Duration.ofMillis(300);
+
+  /** How long an early reading takes; empty: none is answered. */
+  Optional<Duration> readingTime = Optional.empty();
+
+  boolean readingsLie;
   Duration resolution = Duration.ofMillis(1);
   double loss;
   double duplication;

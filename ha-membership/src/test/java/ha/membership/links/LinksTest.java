@@ -99,6 +99,18 @@ class LinksTest {
   }
 
   @Test
+  void aNodeThatHasJustEndedDoesNotSpeakThoughItsLinkIsStillUp() throws Exception {
+    cluster(2, 1);
+    NodeName name = new NodeName("b");
+    try (TestNode a = start("a")) {
+      try (TestNode b = start("b")) {
+        await().atMost(SOON).until(() -> b.hears("a") && a.links.speaks(name));
+      }
+      assertThat(a.links.speaks(name)).isFalse();
+    }
+  }
+
+  @Test
   void aMessageToANodeThatWasNeverHeardIsRefused() throws Exception {
     cluster(2, 1);
     try (TestNode a = start("a")) {

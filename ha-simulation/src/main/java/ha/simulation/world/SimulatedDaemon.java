@@ -292,6 +292,7 @@ public final class SimulatedDaemon {
       case CoreEffect.RunAgent e -> executor.run(e);
       case CoreEffect.CancelRecurring e -> executor.cancelRecurring(e);
       case CoreEffect.CancelQueued ignored -> executor.cancelQueued();
+      case CoreEffect.OfAgreement(AgreementEffect.ReadPower e) -> fences.read(e);
       case CoreEffect.Fence e -> fences.fence(spoilt(e));
       case CoreEffect.CancelFence e -> fences.cancel(e);
       case CoreEffect.BreakOffFence e -> fences.breakOff(e);

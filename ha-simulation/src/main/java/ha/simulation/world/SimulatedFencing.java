@@ -12,6 +12,8 @@ import ha.fencing.FenceOutcome.Ending;
 import ha.fencing.FenceRequest;
 import ha.fencing.FencerSettings;
 import ha.fencing.device.Cause;
+import ha.membership.agreement.AgreementEffect;
+import ha.membership.agreement.AgreementEvent;
 import ha.model.DeviceId;
 import ha.model.MonoTime;
 import ha.model.plan.PlannedAction.FenceMode;
@@ -63,6 +65,23 @@ final class SimulatedFencing {
                 order.turns(),
                 TIMEOUT.plus(order.delay()),
                 order.reason())));
+  }
+
+  /** No proof to the oracle: nothing may be taken over on this alone. */
+  void read(AgreementEffect.ReadPower asked) {
+    AgreementEvent off = new AgreementEvent.PowerIsOff(asked.node(), asked.incarnation());
+    world
+        .machine(asked.node())
+        .bmc()
+        .ask(
+            daemon.machine(),
+            MachinePower.Command.STATUS,
+            reply -> {
+              if (reply.equals(Optional.of(MachinePower.Reply.IS_OFF))) {
+                world.counters().count("read as off early");
+                daemon.post(() -> daemon.step(new CoreEvent.ForAgreement(off)));
+              }
+            });
   }
 
   void cancel(CoreEffect.CancelFence order) {

@@ -1,0 +1,74 @@
+package ha.membership.agreement;
+
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Has the power of a member read when it has been silent for half the detection: who is off need
+ * not be waited for. That is only a hint: leases run their time, and the proof is the fence's own
+ * reading.
+ *
+ * <p>A BMC has few sessions, and the fence may need one in a moment. So one node reads, one node at
+ * a time, no longer than until that is lost anyway, and not again soon.
+ */
+final class EarlyReading {
+  private static final Duration AGAIN = Duration.ofMinutes(1);
+
+  private final AgreementState state;
+
+  EarlyReading(AgreementState state) {
+    this.state = state;
+  }
+
+  /** What the passing of time calls for. */
+  void upkeep() {
+    suspect().map(state.peers::of).ifPresent(this::ask);
+  }
+
+  /** The leader answers for its members, and the first of those by name for the leader. */
+  private Optional<NodeName> suspect() {
+    if (state.role.leads()) {
+      List<NodeName> silent =
+          state.role.members().keySet().stream().filter(this::isSilent).toList();
+      return silent.size() == 1 ? Optional.of(silent.getFirst()) : Optional.empty();
+    }
+    return state.role.leader().filter(this::isSilent).filter(this::isFirstBeside);
+  }
+
+  private boolean isFirstBeside(NodeName leader) {
+    return state.role.members().keySet().stream()
+        .filter(node -> !node.equals(leader) && !state.electorate().isWitness(node))
+        .findFirst()
+        .equals(Optional.of(state.self));
+  }
+
+  private boolean isSilent(NodeName node) {
+    MonoTime heardAt = node.equals(state.self) ? null : state.peers.of(node).heardAt;
+    return heardAt != null
+        && 2 * state.now.since(heardAt).toNanos() >= state.settings.detection().toNanos();
+  }
+
+  private void ask(Peers.Peer peer) {
+    MonoTime anchor = peer.anchor;
+    boolean lately = peer.readAt != null && !state.past(peer.readAt, AGAIN);
+    if (anchor != null && state.peers.alive(peer.name) && !lately) {
+      peer.readAt = state.now;
+      Duration left = anchor.plus(state.settings.detection()).since(state.now);
+      state.out.add(new AgreementEffect.ReadPower(peer.name, peer.incarnation, left));
+    }
+  }
+
+  /** It counts unless the node was heard since the question. */
+  void answered(AgreementEvent.PowerIsOff answer) {
+    Peers.Peer peer = state.peers.of(answer.node());
+    if (peer.incarnation.equals(answer.incarnation())
+        && peer.readAt != null
+        && peer.heardAt != null
+        && peer.heardAt.before(peer.readAt)) {
+      peer.gone = Peers.Gone.POWER;
+    }
+  }
+}
