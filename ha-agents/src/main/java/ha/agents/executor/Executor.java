@@ -23,9 +23,14 @@ import ha.model.plan.PlannedAction;
 import ha.model.system.SecretFile;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,7 +71,7 @@ public final class Executor implements AutoCloseable {
       Commands commands = settings.agents().settings().commands();
       AgentCall call = call(agent.get(), Operation.VALIDATE, action, Term.NONE, commands);
       AgentCall whole = SecretFiles.read(call, agent.get(), settings.secrets());
-      return Invocation.call(agent.get(), whole, () -> true).orElseThrow().result();
+      return Invocation.await(agent.get(), whole, () -> true).orElseThrow().result();
     } catch (SecretFile.Unusable e) {
       return AgentResult.invalid(String.valueOf(e.getMessage()));
     }
@@ -115,14 +120,15 @@ public final class Executor implements AutoCloseable {
   // ---- what the machine says -------------------------------------------------------------------
 
   /** Begins what is to begin; what is to be told is left to the caller. */
-  private synchronized List<ExecutorEffect> step(ExecutorEvent event) {
+  private List<ExecutorEffect> step(ExecutorEvent event) {
+    return step(event, this::begin);
+  }
+
+  private synchronized List<ExecutorEffect> step(ExecutorEvent event, Consumer<Job> run) {
     List<ExecutorEffect> effects = machine.step(event, now(), Instant.now());
     for (ExecutorEffect effect : effects) {
       switch (effect) {
-        case ExecutorEffect.Run(Job job) ->
-            Thread.ofVirtual()
-                .name("operation " + job.request().operationId())
-                .start(() -> execute(job));
+        case ExecutorEffect.Run(Job job) -> run.accept(job);
         case ExecutorEffect.EndWatch(ResourceId resource) -> watches.end(resource);
         case ExecutorEffect.WakeAt(MonoTime moment) -> wakeAt(moment);
         case ExecutorEffect.Begin _, ExecutorEffect.Tell _ -> {}
@@ -174,67 +180,13 @@ public final class Executor implements AutoCloseable {
 
   // ---- agents ----------------------------------------------------------------------------------
 
-  private void execute(Job job) {
-    MonoTime began = now();
-    Instant wall = Instant.now();
-    Optional<AgentThread> hanging = Optional.empty();
-    try {
-      PlannedAction.Operation action = job.request().action();
-      Optional<ResourceAgent> agent = settings.agents().find(action.agent());
-      Optional<Operation> operation = Operation.named(action.operation());
-      if (agent.isPresent() && operation.isPresent()) {
-        hanging = call(job, agent.get(), operation.get(), began, wall);
-      } else {
-        Failed failed =
-            agent.isEmpty()
-                ? missing(action)
-                : new Failed(
-                    Kind.UNIMPLEMENTED, "there is no operation '" + action.operation() + "'");
-        end(job, failed, "", "", wall, began);
+  private void begin(Job job) {
+    AgentThreads.begin(() -> {
+      Queue<Job> own = new ArrayDeque<>(List.of(job));
+      while (!own.isEmpty()) {
+        new JobRun(own.remove(), own).begin();
       }
-    } catch (InterruptedException e) {
-      // Nobody interrupts these threads; the virtual machine is ending.
-      Thread.currentThread().interrupt();
-      return;
-    } catch (RuntimeException e) {
-      LOG.error("Bug: {} could not be run", job.request(), e);
-      end(job, new AgentResult.Unknown("bug in the executor: " + e), "", "", wall, began);
-    }
-    release(job, hanging);
-  }
-
-  /** Calls the agent, if it may be; the thread in which it hangs all the same. */
-  private Optional<AgentThread> call(
-      Job job, ResourceAgent agent, Operation operation, MonoTime began, Instant wall)
-      throws InterruptedException {
-    OutputKeeper output = new OutputKeeper(settings.agents().settings().commands());
-    PressureReading before = pressure.updateAndGet(last -> last.at(began));
-    AgentCall call;
-    try {
-      AgentCall requested = call(agent, operation, job.request().action(), term(job), output);
-      call = SecretFiles.read(requested, agent, settings.secrets());
-    } catch (SecretFile.Unusable e) {
-      String why = String.valueOf(e.getMessage());
-      end(job, AgentResult.invalid(why), "", "", wall, began);
-      return Optional.empty();
-    }
-    Optional<Invocation.Ended> ended = Invocation.call(agent, call, () -> isAdmitted(job));
-    if (ended.isEmpty()) {
-      return Optional.empty();
-    }
-    StopEscalation escalation =
-        new StopEscalation(job.request().action().force(), agent.provesStopped());
-    AgentResult result = ended.get().result();
-    Optional<AgentThread> hanging = ended.get().hanging();
-    if (operation == Operation.STOP) {
-      hanging = escalate(escalation, job, agent, call, ended.get());
-      result = escalation.result();
-    }
-    watches.begin(agent, call, result);
-    AgentResult explained = before.explain(result, now());
-    String said = SecretParameters.masked(output.text(), call.parameters());
-    end(job, explained, said, escalation.remark(), wall, began);
-    return hanging;
+    });
   }
 
   /** A repeat goes on in the term that there is, whoever requested it. */
@@ -278,28 +230,6 @@ public final class Executor implements AutoCloseable {
         : least;
   }
 
-  /** Goes on from an ordinary stop that has ended; the thread in which the agent hangs. */
-  private Optional<AgentThread> escalate(
-      StopEscalation escalation,
-      Job job,
-      ResourceAgent agent,
-      AgentCall stop,
-      Invocation.Ended ended)
-      throws InterruptedException {
-    Invocation.Ended last = ended;
-    Optional<Operation> next = escalation.next(last.result(), last.hanging().isPresent());
-    while (next.isPresent()) {
-      if (next.get() == Operation.FORCE_STOP) {
-        LOG.warn("{} of {}; stopping it by force", escalation.failed(), stop.resource());
-        tell(new Forcing(job.request(), escalation.failed()));
-      }
-      AgentCall call = stop.asking(next.get()).from(stop.clock().now());
-      last = Invocation.call(agent, call, () -> true).orElseThrow();
-      next = escalation.next(last.result(), last.hanging().isPresent());
-    }
-    return last.hanging();
-  }
-
   /** The last gate before the agent. */
   private boolean isAdmitted(Job job) {
     boolean permitted = job.repeat() || settings.permitted().test(job.request());
@@ -308,27 +238,130 @@ public final class Executor implements AutoCloseable {
     return effects.contains(new ExecutorEffect.Begin(job));
   }
 
-  private void end(
-      Job job, AgentResult result, String output, String remark, Instant wall, MonoTime began) {
-    LOG.debug("{}: {}", job.request(), result);
-    Finished end = new Finished(job.request(), result, output, wall, now().since(began), remark);
-    take(new ExecutorEvent.Ended(job, end));
-  }
+  /** One job from its turn to its release. Where its agent hangs, another thread ends it. */
+  private final class JobRun {
+    private final Job job;
+    private final PlannedAction.Operation action;
+    private final Queue<Job> own;
+    private final MonoTime began = now();
+    private final Instant wall = Instant.now();
+    private final PressureReading before = pressure.updateAndGet(last -> last.at(began));
+    private final OutputKeeper output = new OutputKeeper(settings.agents().settings().commands());
+    private Optional<CompletionStage<?>> hanging = Optional.empty();
 
-  private void release(Job job, Optional<AgentThread> hanging) {
-    take(new ExecutorEvent.Released(job, hanging.map(t -> job.request().action().operation())));
-    if (hanging.isPresent()) {
-      LOG.error("The agent hangs in {}; nothing runs beside it", job.request());
-      Thread.startVirtualThread(() -> awaitEnd(job, hanging.get()));
+    /**
+     * @param own takes a job that this thread is to do next, which spares waking another
+     */
+    JobRun(Job job, Queue<Job> own) {
+      this.job = job;
+      this.action = job.request().action();
+      this.own = own;
     }
-  }
 
-  private void awaitEnd(Job job, AgentThread stuck) {
-    try {
-      stuck.join();
-      take(new ExecutorEvent.HangingEnded(job.request().resource()));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    void begin() {
+      guarded(() -> {
+        Optional<ResourceAgent> agent = settings.agents().find(action.agent());
+        Optional<Operation> operation = Operation.named(action.operation());
+        if (agent.isEmpty()) {
+          end(missing(action), "", "");
+        } else if (operation.isEmpty()) {
+          String why = "there is no operation '" + action.operation() + "'";
+          end(new Failed(Kind.UNIMPLEMENTED, why), "", "");
+        } else {
+          ask(agent.get(), operation.get());
+        }
+      });
+    }
+
+    private void guarded(Runnable part) {
+      try {
+        part.run();
+      } catch (RuntimeException e) {
+        LOG.error("Bug: {} could not be run", job.request(), e);
+        end(new AgentResult.Unknown("bug in the executor: " + e), "", "");
+      }
+    }
+
+    private void ask(ResourceAgent agent, Operation operation) {
+      AgentCall call;
+      try {
+        AgentCall requested = call(agent, operation, action, term(job), output);
+        call = SecretFiles.read(requested, agent, settings.secrets());
+      } catch (SecretFile.Unusable e) {
+        end(AgentResult.invalid(String.valueOf(e.getMessage())), "", "");
+        return;
+      }
+      StopEscalation escalation = new StopEscalation(action.force(), agent.provesStopped());
+      invoke(
+          agent,
+          call,
+          () -> isAdmitted(job),
+          result -> {
+            if (operation == Operation.STOP) {
+              escalate(escalation, agent, call, result);
+            } else {
+              answered(agent, call, result, "");
+            }
+          });
+    }
+
+    private void invoke(
+        ResourceAgent agent, AgentCall call, BooleanSupplier gate, Consumer<AgentResult> then) {
+      Invocation.call(
+          agent,
+          call,
+          gate,
+          ended -> {
+            hanging = ended.flatMap(Invocation.Ended::hanging);
+            guarded(() -> ended.map(Invocation.Ended::result).ifPresentOrElse(then, this::release));
+          });
+    }
+
+    /** Goes on from what the agent has said last to a stop. */
+    private void escalate(
+        StopEscalation escalation, ResourceAgent agent, AgentCall stop, AgentResult last) {
+      Optional<Operation> next = escalation.next(last, hanging.isPresent());
+      if (next.isEmpty()) {
+        answered(agent, stop, escalation.result(), escalation.remark());
+        return;
+      }
+      if (next.get() == Operation.FORCE_STOP) {
+        LOG.warn("{} of {}; stopping it by force", escalation.failed(), stop.resource());
+        tell(new Forcing(job.request(), escalation.failed()));
+      }
+      AgentCall call = stop.asking(next.get()).from(stop.clock().now());
+      invoke(agent, call, () -> true, result -> escalate(escalation, agent, stop, result));
+    }
+
+    private void answered(ResourceAgent agent, AgentCall call, AgentResult result, String remark) {
+      watches.begin(agent, call, result);
+      String said = SecretParameters.masked(output.text(), call.parameters());
+      end(before.explain(result, now()), said, remark);
+    }
+
+    private void end(AgentResult result, String said, String remark) {
+      LOG.debug("{}: {}", job.request(), result);
+      Finished end = new Finished(job.request(), result, said, wall, now().since(began), remark);
+      take(new ExecutorEvent.Ended(job, end));
+      release();
+    }
+
+    private void release() {
+      ExecutorEvent released =
+          new ExecutorEvent.Released(job, hanging.map(_ -> action.operation()));
+      tell(step(released, this::next));
+      hanging.ifPresent(agent -> {
+        LOG.error("The agent hangs in {}; nothing runs beside it", job.request());
+        var _ = agent.thenRun(() -> take(new ExecutorEvent.HangingEnded(action.resource())));
+      });
+    }
+
+    private void next(Job next) {
+      if (hanging.isEmpty() && own.isEmpty()) {
+        own.add(next);
+      } else {
+        Executor.this.begin(next);
+      }
     }
   }
 }

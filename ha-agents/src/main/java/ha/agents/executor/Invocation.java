@@ -9,13 +9,23 @@ import ha.agents.ResourceAgent;
 import ha.agents.command.Pause;
 import ha.model.Durations;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Calls an agent on a thread of its own and comes back in time, whatever the agent does. */
+/**
+ * One call of an agent, which ends in time whatever the agent does. No second thread waits for it
+ * meanwhile: waking one costs more than a built-in monitor.
+ */
 final class Invocation {
   private static final Logger LOG = LoggerFactory.getLogger(Invocation.class);
 
@@ -25,43 +35,88 @@ final class Invocation {
   /** For an interrupted agent to kill its programs and return. */
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-  private Invocation() {}
+  private final Thread thread = Thread.currentThread();
+  private final Duration timeout;
+  private final Consumer<Optional<Ended>> then;
+  private final AtomicBoolean told = new AtomicBoolean();
+  private final CompletableFuture<Boolean> hangEnded = new CompletableFuture<>();
+
+  /** Why it is being interrupted; empty while it is in time. */
+  private volatile Optional<String> overdue = Optional.empty();
+
+  private boolean returned;
+
+  private Invocation(Duration timeout, Consumer<Optional<Ended>> then) {
+    this.timeout = timeout;
+    this.then = then;
+  }
 
   /**
    * How a call ended.
    *
-   * @param hanging the thread of an agent that did not even heed its interruption
+   * @param hanging of an agent that did not even heed its interruption: completes when it returns
    */
-  record Ended(AgentResult result, Optional<AgentThread> hanging) {}
+  record Ended(AgentResult result, Optional<CompletionStage<?>> hanging) {}
 
   /**
-   * Calls the agent, if {@code gate} lets it: asked on the agent's own thread, with nothing between
-   * its answer and the agent.
+   * Calls the agent on this thread, one of {@link AgentThreads}, if {@code gate} lets it; nothing
+   * comes between its answer and the agent.
    *
-   * @return empty if the gate was closed
+   * @param then told once, with nothing if the gate was closed: on this thread, or on another if
+   *     the agent hangs
    */
-  static Optional<Ended> call(ResourceAgent agent, AgentCall call, BooleanSupplier gate)
+  static void call(
+      ResourceAgent agent, AgentCall call, BooleanSupplier gate, Consumer<Optional<Ended>> then) {
+    Invocation invocation = new Invocation(call.timeout(), then);
+    Future<?> timeout = AgentThreads.after(call.remaining().plus(GRACE), invocation::interrupt);
+    String idle = invocation.thread.getName();
+    invocation.thread.setName(call.operation().wireName() + " " + call.resource());
+    Optional<AgentResult> answer = perform(agent, call, gate);
+    invocation.thread.setName(idle);
+    timeout.cancel(false);
+    invocation.returned(answer);
+  }
+
+  /** The same for whoever can wait, on any thread. */
+  static Optional<Ended> await(ResourceAgent agent, AgentCall call, BooleanSupplier gate)
       throws InterruptedException {
-    AtomicReference<Optional<AgentResult>> answer = new AtomicReference<>(Optional.empty());
-    AgentThread worker =
-        AgentThread.begin(
-            call.operation().wireName() + " " + call.resource(),
-            () -> answer.set(perform(agent, call, gate)));
-    if (worker.join(call.remaining().plus(GRACE))) {
-      return answer.get().map(result -> new Ended(result, Optional.empty()));
-    }
-    String where = where(worker);
-    worker.interrupt();
-    boolean ended = worker.join(PATIENCE);
+    BlockingQueue<Optional<Ended>> end = new ArrayBlockingQueue<>(1);
+    AgentThreads.begin(() -> call(agent, call, gate, end::add));
+    return end.take();
+  }
+
+  private void interrupt() {
     String reason =
-        "the agent did not answer within "
-            + Durations.rounded(call.timeout())
-            + "; it was "
-            + where;
-    return Optional.of(
-        new Ended(
-            ended ? late(answer.get(), reason) : new TimedOut(reason + " and does not end"),
-            ended ? Optional.empty() : Optional.of(worker)));
+        "the agent did not answer within " + Durations.rounded(timeout) + "; it was " + where();
+    overdue = Optional.of(reason);
+    // First, for even interrupting may hang: it closes the file that the thread waits for.
+    var _ = AgentThreads.after(PATIENCE, () -> giveUp(reason));
+    synchronized (this) {
+      if (!returned) {
+        thread.interrupt();
+      }
+    }
+  }
+
+  private void giveUp(String reason) {
+    if (told.compareAndSet(false, true)) {
+      AgentResult result = new TimedOut(reason + " and does not end");
+      then.accept(Optional.of(new Ended(result, Optional.of(hangEnded))));
+    }
+  }
+
+  private void returned(Optional<AgentResult> answer) {
+    synchronized (this) {
+      returned = true;
+      // Never what the thread does next.
+      Thread.interrupted();
+    }
+    if (told.compareAndSet(false, true)) {
+      Optional<AgentResult> result = overdue.map(reason -> late(answer, reason)).or(() -> answer);
+      then.accept(result.map(one -> new Ended(one, Optional.empty())));
+    } else {
+      hangEnded.complete(true);
+    }
   }
 
   private static AgentResult late(Optional<AgentResult> answer, String reason) {
@@ -71,9 +126,6 @@ final class Invocation {
   private static Optional<AgentResult> perform(
       ResourceAgent agent, AgentCall call, BooleanSupplier gate) {
     try {
-      if (Thread.interrupted()) {
-        return Optional.of(new TimedOut("not begun by its deadline"));
-      }
       return gate.getAsBoolean() ? Optional.of(insist(agent, call, gate)) : Optional.empty();
     } catch (InterruptedException e) {
       return Optional.of(new TimedOut("interrupted at its deadline"));
@@ -123,8 +175,8 @@ final class Invocation {
     };
   }
 
-  private static String where(AgentThread worker) {
-    return worker.stack().stream()
+  private String where() {
+    return Arrays.stream(thread.getStackTrace())
         .filter(f -> f.getClassName().startsWith("ha.") || !f.getClassName().startsWith("java."))
         .findFirst()
         .map(f -> "in " + f.getClassName() + "." + f.getMethodName() + ":" + f.getLineNumber())

@@ -14,8 +14,11 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,11 +56,32 @@ final class InvocationTest {
       AgentCall monitor =
           new Calls("scripted", "free").of(Operation.MONITOR, Duration.ofSeconds(20));
 
-      assertThat(Invocation.call(agent, monitor, () -> true))
+      assertThat(Invocation.await(agent, monitor, () -> true))
           .hasValueSatisfying(e -> assertThat(e.result()).isEqualTo(AgentResult.OK));
     } finally {
       letGo(held, calls);
     }
+  }
+
+  /** The next job may run on the same thread. */
+  @Test
+  void anInterruptionEndsWithTheCall() {
+    ScriptedAgent agent = new ScriptedAgent();
+    agent.on(
+        "monitor",
+        call -> {
+          while (!Thread.currentThread().isInterrupted()) {
+            LockSupport.park();
+          }
+          return AgentResult.OK;
+        });
+    AgentCall monitor = new Calls("scripted", "a").of(Operation.MONITOR, Duration.ofMillis(1));
+    CompletableFuture<Optional<Invocation.Ended>> ended = new CompletableFuture<>();
+
+    Invocation.call(agent, monitor, () -> true, ended::complete);
+
+    assertThat(Thread.interrupted()).isFalse();
+    assertThat(ended.join().orElseThrow().result()).isInstanceOf(AgentResult.TimedOut.class);
   }
 
   @Test
@@ -103,7 +127,7 @@ final class InvocationTest {
 
   private static AgentResult result(ScriptedAgent agent, AgentCall call, BooleanSupplier gate)
       throws InterruptedException {
-    return Invocation.call(agent, call, gate).orElseThrow().result();
+    return Invocation.await(agent, call, gate).orElseThrow().result();
   }
 
   /** Until somebody opens the other end, the kernel does not return. */
@@ -117,7 +141,7 @@ final class InvocationTest {
 
   private static void call(ScriptedAgent agent, AgentCall call) {
     try {
-      assertThat(Invocation.call(agent, call, () -> true)).isPresent();
+      assertThat(Invocation.await(agent, call, () -> true)).isPresent();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

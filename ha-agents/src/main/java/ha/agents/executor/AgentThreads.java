@@ -1,0 +1,46 @@
+package ha.agents.executor;
+
+import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The threads on which agents run. Not virtual ones: the kernel may hold them (a file system that
+ * waits for a lost node), and with each one of the few carriers that all virtual threads share. Nor
+ * new ones, which cost more than a built-in monitor. Thread-safe.
+ */
+final class AgentThreads {
+  private static final Duration SHORT_OF_THREADS = Duration.ofMillis(100);
+  private static final ExecutorService THREADS =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("agent").factory());
+  private static final ScheduledThreadPoolExecutor TIMER = timer();
+
+  private AgentThreads() {}
+
+  private static ScheduledThreadPoolExecutor timer() {
+    ScheduledThreadPoolExecutor timer =
+        new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("timeouts").factory());
+    timer.setRemoveOnCancelPolicy(true);
+    // A timer is woken for each task that is due before all others; usual timeouts come after this.
+    var _ = timer.scheduleWithFixedDelay(() -> {}, 0, 5, TimeUnit.SECONDS);
+    return timer;
+  }
+
+  /** Begins work that has a thread to itself until it ends. */
+  static void begin(Runnable work) {
+    try {
+      THREADS.execute(work);
+    } catch (OutOfMemoryError noThread) {
+      var _ = after(SHORT_OF_THREADS, work);
+    }
+  }
+
+  /** The same later, unless it is cancelled before. */
+  static Future<?> after(Duration delay, Runnable work) {
+    long nanos = TimeUnit.NANOSECONDS.convert(delay);
+    return TIMER.schedule(() -> begin(work), nanos, TimeUnit.NANOSECONDS);
+  }
+}
