@@ -20,7 +20,6 @@ import ha.model.snapshot.OperationRecord;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -106,11 +105,12 @@ final class Execution {
 
   /** Says again what was not heard of. */
   void resend(Step step) {
-    released.entrySet().stream()
-        .filter(e -> step.mono().since(e.getValue()).compareTo(MemberState.RESEND) >= 0)
-        .map(Map.Entry::getKey)
-        .toList()
-        .forEach(node -> release(node, step));
+    new TreeMap<>(released)
+        .forEach((node, at) -> {
+          if (step.mono().since(at).compareTo(MemberState.RESEND) >= 0) {
+            release(node, step);
+          }
+        });
     members.values().forEach(member -> member.resend(step));
   }
 

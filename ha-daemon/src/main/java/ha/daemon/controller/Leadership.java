@@ -119,9 +119,14 @@ final class Leadership {
   }
 
   private boolean nothingInFlight() {
-    return members.values().stream()
-        .flatMap(m -> m.inFlight().stream())
-        .allMatch(f -> !f.interval().isZero());
+    for (MemberState member : members.values()) {
+      for (InFlight operation : member.inFlight()) {
+        if (operation.interval().isZero()) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   /** Entries that are on their way into the record. */

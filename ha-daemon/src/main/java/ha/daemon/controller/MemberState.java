@@ -179,10 +179,11 @@ final class MemberState {
 
   /** Says again what was not heard of. */
   void resend(Step step) {
-    unaccepted.values().stream()
-        .filter(sent -> step.mono().since(sent.at()).compareTo(RESEND) >= 0)
-        .toList()
-        .forEach(sent -> send(sent.command(), step));
+    for (Sent sent : List.copyOf(unaccepted.values())) {
+      if (step.mono().since(sent.at()).compareTo(RESEND) >= 0) {
+        send(sent.command(), step);
+      }
+    }
   }
 
   /** Whether something is on its way that must not be overtaken by an operation. */

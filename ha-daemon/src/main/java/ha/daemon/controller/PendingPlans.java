@@ -29,7 +29,7 @@ final class PendingPlans {
 
   /** Whether {@code by} waits for a plan. */
   boolean isWaiting(Object by) {
-    return open.stream().anyMatch(asked -> asked.by().equals(by));
+    return !open.isEmpty() && open.stream().anyMatch(asked -> asked.by().equals(by));
   }
 
   /** Who leads has changed, and nobody who asked has a use for the answer any more. */

@@ -60,7 +60,11 @@ final class Fencings {
   /** The nodes that may be switched off at any moment, if they are others than when last asked. */
   Optional<AgreementEvent> changed() {
     TreeSet<NodeName> nodes = new TreeSet<>();
-    open.values().stream().filter(f -> !f.off()).forEach(f -> nodes.add(f.node()));
+    for (Fenced fenced : open.values()) {
+      if (!fenced.off()) {
+        nodes.add(fenced.node());
+      }
+    }
     if (nodes.equals(told)) {
       return Optional.empty();
     }

@@ -31,6 +31,9 @@ public final class Agreement {
   private final EarlyReading earlyReading;
   private boolean replayed;
 
+  /** Whether nothing but beats have come since a tick after which it was calm. */
+  private boolean calm;
+
   /**
    * As of the last step that was no routine. What a member has given holds even if it restarts
    * meanwhile, for its new life waits that out.
@@ -139,16 +142,16 @@ public final class Agreement {
     } else {
       settle();
       leaseUntil = state.role.leaseUntil();
+      calm = event instanceof AgreementEvent.Tick && calmUntil().isPresent();
     }
     return List.copyOf(state.out);
   }
 
-  /** Among many nodes, what follows from their hundreds of beats waits for a tick. */
+  /** What follows from a beat waits for a tick: in a calm, and among the hundreds of many nodes. */
   private boolean isRoutine(AgreementEvent event) {
     return event instanceof AgreementEvent.PeerSaid(var from, var life, PeerMessage.Beat _)
-        && !state.hubs.areAll()
         && (!authority.isAnnounced() || mayAct(state.now))
-        && !state.role.ledBy(from, life);
+        && (calm || (!state.hubs.areAll() && !state.role.ledBy(from, life)));
   }
 
   private void notePause(MonoTime now) {

@@ -3,6 +3,7 @@ package ha.membership.agreement;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,8 +32,12 @@ final class EarlyReading {
   /** The leader answers for its members, and the first of those by name for the leader. */
   private Optional<NodeName> suspect() {
     if (state.role.leads()) {
-      List<NodeName> silent =
-          state.role.members().keySet().stream().filter(this::isSilent).toList();
+      List<NodeName> silent = new ArrayList<>();
+      for (NodeName node : state.role.members().keySet()) {
+        if (isSilent(node)) {
+          silent.add(node);
+        }
+      }
       return silent.size() == 1 ? Optional.of(silent.getFirst()) : Optional.empty();
     }
     return state.role.leader().filter(this::isSilent).filter(this::isFirstBeside);

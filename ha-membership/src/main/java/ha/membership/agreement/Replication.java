@@ -151,7 +151,11 @@ final class Replication {
 
   /** Newest index that every member has on its disk. */
   long everywhere() {
-    return members.values().stream().mapToLong(one -> one.match).min().orElse(Long.MAX_VALUE);
+    long least = Long.MAX_VALUE;
+    for (Progress one : members.values()) {
+      least = Math.min(least, one.match);
+    }
+    return least;
   }
 
   /** Says again what was not answered. */

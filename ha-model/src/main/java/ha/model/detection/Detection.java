@@ -109,8 +109,9 @@ public final class Detection {
 
   /** The detection that bears a silence: half as long again, and one lost beat more. */
   public Duration need(Silence silence) {
-    Duration borne =
-        RoundTimes.up(silence.length().multipliedBy(3).dividedBy(2).plus(settings.heartbeat()));
+    // Each beat ends a silence, and Duration would multiply with BigDecimal.
+    Duration longer = silence.length().plusMillis(silence.length().toMillis() / 2);
+    Duration borne = RoundTimes.up(longer.plus(settings.heartbeat()));
     return switch (silence.kind()) {
       case LOSSY -> WARY;
       case HUNG -> Durations.max(WARY, borne);
