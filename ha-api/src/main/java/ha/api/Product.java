@@ -7,10 +7,16 @@ import java.nio.charset.StandardCharsets;
 
 /** What this program is. */
 public final class Product {
+  private static final String VERSION = read();
+
   private Product() {}
 
   /** Version of the build that these classes are from. */
   public static String version() {
+    return VERSION;
+  }
+
+  private static String read() {
     try (InputStream text = Product.class.getResourceAsStream("version.txt")) {
       return text == null
           ? "unknown"

@@ -94,7 +94,9 @@ final class TermRole {
   }
 
   boolean ledBy(NodeName node, Incarnation incarnation) {
-    return stage != Stage.FREE && new NodeLife(node, incarnation).equals(leader);
+    return stage != Stage.FREE
+        && leader.node().equals(node)
+        && leader.incarnation().equals(incarnation);
   }
 
   /** Whether this node is bound by its promise of that term to that life. */

@@ -40,7 +40,7 @@ final class IncomingSession {
   final Salt salt;
   final Pieces pieces = new Pieces();
   private final SecretKey key;
-  private final Cipher cipher;
+  private Cipher cipher;
   private final byte[] nonce = new byte[12];
   private @Nullable Peer peer;
   private @Nullable ReplayWindow window;
@@ -80,6 +80,8 @@ final class IncomingSession {
   /** The session is alive: from now on its datagrams count, those after {@code counter}. */
   void prove(Peer by, long counter) {
     peer = by;
+    // One that is shared expands the key anew whenever the speaker changes.
+    cipher = Sender.newCipher();
     floor = counter;
     window = new ReplayWindow(counter);
   }
