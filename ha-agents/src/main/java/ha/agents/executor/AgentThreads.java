@@ -6,6 +6,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The threads on which agents run. Not virtual ones: the kernel may hold them (a file system that
@@ -13,7 +15,8 @@ import java.util.concurrent.TimeUnit;
  * new ones, which cost more than a built-in monitor. Thread-safe.
  */
 final class AgentThreads {
-  private static final Duration SHORT_OF_THREADS = Duration.ofMillis(100);
+  private static final Logger LOG = LoggerFactory.getLogger(AgentThreads.class);
+  private static final Duration SHORT_OF_THREADS = Duration.ofSeconds(1);
   private static final ExecutorService THREADS =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("agent").factory());
   private static final ScheduledThreadPoolExecutor TIMER = timer();
@@ -34,13 +37,16 @@ final class AgentThreads {
     try {
       THREADS.execute(work);
     } catch (OutOfMemoryError noThread) {
-      var _ = after(SHORT_OF_THREADS, work);
+      LOG.warn("an agent waits, for this machine has no thread for it: {}", noThread.getMessage());
+      var _ = after(SHORT_OF_THREADS, () -> begin(work));
     }
   }
 
-  /** The same later, unless it is cancelled before. */
+  /**
+   * Does something later, unless it is cancelled; on a virtual thread, which is always to be had.
+   */
   static Future<?> after(Duration delay, Runnable work) {
     long nanos = TimeUnit.NANOSECONDS.convert(delay);
-    return TIMER.schedule(() -> begin(work), nanos, TimeUnit.NANOSECONDS);
+    return TIMER.schedule(() -> Thread.startVirtualThread(work), nanos, TimeUnit.NANOSECONDS);
   }
 }

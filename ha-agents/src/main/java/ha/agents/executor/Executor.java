@@ -183,8 +183,12 @@ public final class Executor implements AutoCloseable {
   private void begin(Job job) {
     AgentThreads.begin(() -> {
       Queue<Job> own = new ArrayDeque<>(List.of(job));
-      while (!own.isEmpty()) {
-        new JobRun(own.remove(), own).begin();
+      try {
+        while (!own.isEmpty()) {
+          new JobRun(own.remove(), own).begin();
+        }
+      } finally {
+        own.forEach(this::begin);
       }
     });
   }
@@ -248,6 +252,7 @@ public final class Executor implements AutoCloseable {
     private final PressureReading before = pressure.updateAndGet(last -> last.at(began));
     private final OutputKeeper output = new OutputKeeper(settings.agents().settings().commands());
     private Optional<CompletionStage<?>> hanging = Optional.empty();
+    private boolean released;
 
     /**
      * @param own takes a job that this thread is to do next, which spares waking another
@@ -278,7 +283,9 @@ public final class Executor implements AutoCloseable {
         part.run();
       } catch (RuntimeException e) {
         LOG.error("Bug: {} could not be run", job.request(), e);
-        end(new AgentResult.Unknown("bug in the executor: " + e), "", "");
+        if (!released) {
+          end(new AgentResult.Unknown("bug in the executor: " + e), "", "");
+        }
       }
     }
 
@@ -347,9 +354,8 @@ public final class Executor implements AutoCloseable {
     }
 
     private void release() {
-      ExecutorEvent released =
-          new ExecutorEvent.Released(job, hanging.map(_ -> action.operation()));
-      tell(step(released, this::next));
+      released = true;
+      tell(step(new ExecutorEvent.Released(job, hanging.map(_ -> action.operation())), this::next));
       hanging.ifPresent(agent -> {
         LOG.error("The agent hangs in {}; nothing runs beside it", job.request());
         var _ = agent.thenRun(() -> take(new ExecutorEvent.HangingEnded(action.resource())));
