@@ -31,7 +31,7 @@ import org.slf4j.event.Level;
 
 /**
  * Executes fence requests: a {@link FenceMachine} with a clock, and devices that block threads of
- * their own. Thread-safe; nothing but {@link #check} and {@link #isOff} blocks.
+ * their own. Thread-safe; nothing but {@link #check} and {@link #read} blocks.
  */
 public final class Fencer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Fencer.class);
@@ -217,8 +217,9 @@ public final class Fencer implements AutoCloseable {
     return new NodeCheck(node, checks.stream().map(Supplier::get).toList());
   }
 
-  /** Whether all of these devices read a node as off. Blocks until the deadline at most. */
-  public static boolean isOff(Target target, List<FenceDevice> devices, Deadline deadline) {
+  /** What each of these devices reads of a node's power; all are asked at the same time. */
+  public static List<FenceResult> read(
+      Target target, List<FenceDevice> devices, Deadline deadline) {
     List<DeviceCall> begun =
         devices.stream()
             .map(device ->
@@ -229,7 +230,7 @@ public final class Fencer implements AutoCloseable {
                     deadline.remaining(),
                     limit -> device.status(target, limit)))
             .toList();
-    return begun.stream().allMatch(call -> call.attempt().join().result().off());
+    return begun.stream().map(call -> call.attempt().join().result()).toList();
   }
 
   /** Takes no more requests and withdraws those that have switched nothing yet. */

@@ -1,5 +1,7 @@
 package ha.daemon.runtime;
 
+import static java.util.Objects.requireNonNull;
+
 import ha.agents.executor.Alarm;
 import ha.daemon.controller.ControllerEvent;
 import ha.daemon.controller.ControllerEvent.FenceProgress.Failed;
@@ -59,12 +61,10 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FenceEdge.class);
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration UNFENCE_AGAIN = Duration.ofSeconds(5);
-  private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(10);
 
   private final Alarm alarm = new Alarm("fence-check");
   private final FenceCheckRounds rounds;
   private final Fencer fencer;
-  private final PowerReadings readings = new PowerReadings(this::speaks);
   private final Path directory;
   private final NodeName self;
   private final Incarnation first;
@@ -73,14 +73,14 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
   private volatile Predicate<NodeName> speaks = _ -> false;
   private volatile Incarnation unfencing = Incarnation.UNKNOWN;
   private volatile SortedMap<NodeName, CoreEffect.Watched> watched = new TreeMap<>();
-  private volatile Devices devices =
-      new Devices(new TreeMap<>(), new TreeMap<>(), Optional.empty());
+  private volatile Devices devices;
 
   /** Built devices, why others could not be, and the definitions that all are from. */
   private record Devices(
       Map<DeviceId, FenceDevice> built,
       Map<DeviceId, String> broken,
-      Optional<Definitions> definitions) {
+      Optional<Definitions> definitions,
+      PowerReadings readings) {
     /** How long one attempt may last. */
     Duration timeout() {
       return definitions
@@ -131,6 +131,7 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
     this.loop = loop;
     this.rounds = new FenceCheckRounds(self, alarm::set, this::check, InstantSource.system(), loop);
     this.fencer = new Fencer(FencerSettings.DEFAULT, rounds::attempted);
+    this.devices = new Devices(Map.of(), Map.of(), Optional.empty(), readings(Map.of()));
   }
 
   /**
@@ -204,22 +205,37 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
             }
           }
         });
-    devices = new Devices(built, broken, Optional.of(definitions));
+    devices =
+        new Devices(built, broken, Optional.of(definitions), readings(definitions.fenceDevices()));
     unfencing = Incarnation.UNKNOWN;
     rounds.use(definitions);
   }
 
+  private PowerReadings readings(Map<DeviceId, FenceDeviceDefinition> defined) {
+    // The dummy reads a file, and says off until somebody writes that.
+    Predicate<FenceDevice> switchesPower =
+        device ->
+            !device.unfences()
+                && !requireNonNull(defined.get(device.id())).agent().equals("fence_dummy");
+    return new PowerReadings(fencer, switchesPower, node -> speaks.test(node));
+  }
+
   void fence(CoreEffect.Fence order) {
     Devices present = devices;
-    List<List<FenceDevice>> levels = present.levels(order.node());
+    List<List<FenceDevice>> usable = present.levels(order.node());
+    List<List<FenceDevice>> levels = present.readings().believed(order.node(), usable);
     if (levels.isEmpty()) {
-      String why = "no usable fence device is defined for " + order.node();
+      String why =
+          usable.isEmpty()
+              ? "no usable fence device is defined for " + order.node()
+              : "the fence devices of " + order.node() + " have called it off while it was heard";
+      String mend = usable.isEmpty() ? "; define one" : "; mend their definition";
       String confirm = "hactl fence confirm " + order.node() + " --reason \"...\"";
       post(
           order.request(),
           order.mode() == FenceMode.ON
               ? new OnEnded(false, why)
-              : new Failed("", why + "; define one, or confirm by hand: " + confirm));
+              : new Failed("", why + mend + ", or confirm by hand: " + confirm));
       return;
     }
     FenceRequest request =
@@ -285,10 +301,7 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
     Devices present = devices;
     List<List<FenceDevice>> levels = present.levels(node);
     List<NodeCheck.DeviceCheck> all = new ArrayList<>(present.unusable(node));
-    if (!levels.isEmpty()) {
-      NodeCheck found = fencer.check(node, levels, Deadline.after(CHECK_TIMEOUT));
-      all.addAll(readings.judged(node, levels, found.devices()));
-    }
+    all.addAll(present.readings().check(node, levels));
     return all.isEmpty() ? Optional.empty() : Optional.of(new NodeCheck(node, all));
   }
 
@@ -297,16 +310,15 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
     speaks = links;
   }
 
-  private boolean speaks(NodeName node) {
-    return speaks.test(node);
-  }
-
   void read(AgreementEffect.ReadPower asked) {
     Target target = new Target(asked.node(), asked.incarnation());
+    Devices present = devices;
     Thread.ofVirtual()
         .name("read-power")
         .start(() -> {
-          if (readings.isOff(target, devices.levels(asked.node()), asked.within())) {
+          List<List<FenceDevice>> levels = present.levels(asked.node());
+          if (!levels.isEmpty()
+              && present.readings().isOff(target, levels.getFirst(), asked.within())) {
             loop.accept(
                 new CoreEvent.ForAgreement(
                     new AgreementEvent.PowerIsOff(asked.node(), asked.incarnation())));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.fencing.Fencer;
 import ha.fencing.FencerSettings;
-import ha.fencing.NodeCheck;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceDevice;
@@ -17,6 +16,7 @@ import ha.model.NodeName;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class PowerReadingsTest {
@@ -27,7 +27,6 @@ class PowerReadingsTest {
   private static final class Outlet implements FenceDevice {
     private final DeviceId id;
     private volatile PowerState power = PowerState.ON;
-    private boolean unfences;
 
     Outlet(String name) {
       id = new DeviceId(name);
@@ -36,11 +35,6 @@ class PowerReadingsTest {
     @Override
     public DeviceId id() {
       return id;
-    }
-
-    @Override
-    public boolean unfences() {
-      return unfences;
     }
 
     @Override
@@ -60,7 +54,9 @@ class PowerReadingsTest {
 
     @Override
     public FenceResult status(Target target, Deadline deadline) {
-      return FenceResult.read(power, "");
+      return power == PowerState.UNKNOWN
+          ? FenceResult.failed(Cause.BUSY, "no session is free")
+          : FenceResult.read(power, "");
     }
 
     @Override
@@ -71,78 +67,100 @@ class PowerReadingsTest {
 
   private final Outlet left = new Outlet("left");
   private final Outlet right = new Outlet("right");
-  private List<List<FenceDevice>> levels = List.of(List.of(left, right));
+  private final List<FenceDevice> level = List.of(left, right);
   private BooleanSupplier speaks = () -> true;
-  private final PowerReadings readings = new PowerReadings(_ -> speaks.getAsBoolean());
+  private boolean switchesPower = true;
+  @AutoClose private final Fencer fencer = new Fencer(FencerSettings.DEFAULT, (_, _) -> {});
+  private final PowerReadings readings =
+      new PowerReadings(fencer, _ -> switchesPower, _ -> speaks.getAsBoolean());
 
   private List<Cause> check() {
-    try (Fencer fencer = new Fencer(FencerSettings.DEFAULT, (_, _) -> {})) {
-      NodeCheck found = fencer.check(BOB, levels, Deadline.after(AMPLE));
-      return readings.judged(BOB, levels, found.devices()).stream()
-          .map(one -> one.result().cause())
-          .toList();
-    }
+    return readings.check(BOB, List.of(level)).stream().map(one -> one.result().cause()).toList();
   }
 
-  private boolean isOffWithoutPower() {
-    left.power = PowerState.OFF;
-    right.power = PowerState.OFF;
-    return isOff();
+  private void both(PowerState power) {
+    left.power = power;
+    right.power = power;
   }
 
-  private boolean isOff() {
-    return readings.isOff(new Target(BOB, new Incarnation(1)), levels, AMPLE);
+  private boolean isOff(Duration within) {
+    return readings.isOff(new Target(BOB, new Incarnation(1)), level, within);
+  }
+
+  private boolean isBelieved() {
+    return !readings.believed(BOB, List.of(level)).isEmpty();
   }
 
   @Test
   void aNodeIsOffWhenAllItsSuppliesAre() {
     check();
-    assertThat(isOff()).isFalse();
+    assertThat(isOff(AMPLE)).isFalse();
     left.power = PowerState.OFF;
-    assertThat(isOff()).isFalse();
-    assertThat(isOffWithoutPower()).isTrue();
+    assertThat(check()).containsExactly(Cause.ALREADY_OFF, Cause.ON_CONFIRMED);
+    assertThat(isOff(AMPLE)).isFalse();
+    right.power = PowerState.OFF;
+    assertThat(isOff(AMPLE)).isTrue();
   }
 
   @Test
-  void devicesThatNeverReadItAsOnAreNotBelieved() {
-    assertThat(isOffWithoutPower()).isFalse();
+  void devicesAreNotAskedThatNeedMoreTimeThanIsLeft() {
+    check();
+    both(PowerState.OFF);
+    assertThat(isOff(Duration.ofNanos(1))).isFalse();
+  }
+
+  @Test
+  void norThoseThatNeverReadTheNodeAsOn() {
+    both(PowerState.OFF);
     speaks = () -> false;
     assertThat(check()).containsOnly(Cause.ALREADY_OFF);
-    assertThat(isOff()).isFalse();
+    assertThat(isOff(AMPLE)).isFalse();
+    assertThat(isBelieved()).isTrue();
   }
 
   @Test
-  void norAreThoseOfNewDefinitions() {
+  void devicesThatCallALivingNodeOffAreNotBelievedUntilTheySayOn() {
     check();
-    levels = List.of(List.of(left));
-    assertThat(isOffWithoutPower()).isFalse();
+    both(PowerState.OFF);
+    assertThat(check()).containsOnly(Cause.BAD_CONFIGURATION);
+    assertThat(isOff(AMPLE)).isFalse();
+
+    speaks = () -> false;
+    assertThat(check()).containsOnly(Cause.BAD_CONFIGURATION);
+    assertThat(isBelieved()).isFalse();
+
+    both(PowerState.ON);
+    assertThat(check()).containsOnly(Cause.ON_CONFIRMED);
+    assertThat(isBelieved()).isTrue();
   }
 
   @Test
-  void aDeviceThatCallsALivingNodeOffFailsAndIsNotBelievedAnyMore() {
-    check();
-    right.power = PowerState.OFF;
-    assertThat(check()).containsExactly(Cause.ON_CONFIRMED, Cause.BAD_CONFIGURATION);
-    assertThat(isOffWithoutPower()).isFalse();
+  void aNodeThatIsSwitchedOnDuringTheCheckIsNoFaultOfItsDevices() {
+    assertThat(checkWhileOffBecomes(PowerState.ON)).containsOnly(Cause.ON_CONFIRMED);
   }
 
   @Test
-  void aNodeThatIsSwitchedOnDuringTheCheckIsNoFaultOfItsDevice() {
-    right.power = PowerState.OFF;
+  void aDoubtThatCannotBeClearedFailsTheCheck() {
+    assertThat(checkWhileOffBecomes(PowerState.UNKNOWN)).containsOnly(Cause.BUSY);
+    assertThat(isBelieved()).isTrue();
+  }
+
+  private List<Cause> checkWhileOffBecomes(PowerState power) {
+    both(PowerState.OFF);
     speaks =
         () -> {
-          right.power = PowerState.ON;
+          both(power);
           return true;
         };
-    assertThat(check()).containsExactly(Cause.ON_CONFIRMED, Cause.ALREADY_OFF);
+    return check();
   }
 
   @Test
   void aNodeThatIsCutOffFromItsDisksMayWellLive() {
-    right.unfences = true;
+    switchesPower = false;
     check();
-    assertThat(isOffWithoutPower()).isFalse();
-    left.power = PowerState.ON;
-    assertThat(check()).containsExactly(Cause.ON_CONFIRMED, Cause.ALREADY_OFF);
+    both(PowerState.OFF);
+    assertThat(check()).containsOnly(Cause.ALREADY_OFF);
+    assertThat(isOff(AMPLE)).isFalse();
   }
 }

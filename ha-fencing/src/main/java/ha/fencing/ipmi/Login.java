@@ -63,8 +63,7 @@ final class Login {
     Optional<IpmiFailure> first = Optional.empty();
     while (true) {
       try {
-        IpmiSession session = handshake(suite);
-        session.call(Codes.APPLICATION, Codes.SET_SESSION_PRIVILEGE, privilege.number());
+        IpmiSession session = privileged(handshake(suite));
         if (first.isEmpty() || first.get().why() != Cause.BUSY) {
           bmc.remember(suite);
         }
@@ -84,6 +83,16 @@ final class Login {
         }
         pauseAfter(failure);
       }
+    }
+  }
+
+  private IpmiSession privileged(IpmiSession session) throws IpmiFailure {
+    try {
+      session.call(Codes.APPLICATION, Codes.SET_SESSION_PRIVILEGE, privilege.number());
+      return session;
+    } catch (IpmiFailure e) {
+      session.close();
+      throw e;
     }
   }
 

@@ -255,7 +255,12 @@ final class Election {
   private boolean busy(PeerMessage.Beat beat) {
     return beat.role() != PeerMessage.Role.FREE
         && !beat.namesAsLeader(state.self, state.incarnation)
-        && beat.leader().filter(leader -> state.peers.gone(leader) == Peers.Gone.POWER).isEmpty();
+        && beat.leader().filter(leader -> isOff(leader, beat.leaderIncarnation())).isEmpty();
+  }
+
+  private boolean isOff(NodeName node, Incarnation life) {
+    return state.peers.gone(node) == Peers.Gone.POWER
+        && state.peers.of(node).incarnation.equals(life);
   }
 
   /**
