@@ -93,8 +93,9 @@ final class Beats {
   private void sendOneByOne(boolean due, Duration authority) {
     boolean calls = due && state.past(calledAt, state.settings.detection().dividedBy(CALLS));
     calledAt = calls ? state.now : calledAt;
-    SortedSet<NodeName> misses = new TreeSet<>(state.others());
+    TreeSet<NodeName> misses = new TreeSet<>(state.others());
     misses.removeIf(state.peers::alive);
+    state.role.leader().filter(state.peers::isSilent).ifPresent(misses::add);
     boolean hub = state.hubs.includeSelf();
     for (NodeName node : state.others()) {
       boolean watched = state.hubs.watch(node) && state.peers.of(node).beat != null;

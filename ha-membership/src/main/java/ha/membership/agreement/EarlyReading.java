@@ -34,13 +34,13 @@ final class EarlyReading {
     if (state.role.leads()) {
       List<NodeName> silent = new ArrayList<>();
       for (NodeName node : state.role.members().keySet()) {
-        if (isSilent(node)) {
+        if (state.peers.isSilent(node)) {
           silent.add(node);
         }
       }
       return silent.size() == 1 ? Optional.of(silent.getFirst()) : Optional.empty();
     }
-    return state.role.leader().filter(this::isSilent).filter(this::isFirstBeside);
+    return state.role.leader().filter(state.peers::isSilent).filter(this::isFirstBeside);
   }
 
   private boolean isFirstBeside(NodeName leader) {
@@ -48,12 +48,6 @@ final class EarlyReading {
         .filter(node -> !node.equals(leader) && !state.electorate().isWitness(node))
         .findFirst()
         .equals(Optional.of(state.self));
-  }
-
-  private boolean isSilent(NodeName node) {
-    MonoTime heardAt = node.equals(state.self) ? null : state.peers.of(node).heardAt;
-    return heardAt != null
-        && 2 * state.now.since(heardAt).toNanos() >= state.settings.detection().toNanos();
   }
 
   private void ask(Peers.Peer peer) {

@@ -251,16 +251,22 @@ final class Election {
         && !shunned.containsKey(node);
   }
 
-  /** Whether the sender has a place with somebody else; that one is off, only this node knows. */
+  /** Whether the sender has a place with somebody else, who may still lead. */
   private boolean busy(PeerMessage.Beat beat) {
     return beat.role() != PeerMessage.Role.FREE
         && !beat.namesAsLeader(state.self, state.incarnation)
-        && beat.leader().filter(leader -> isOff(leader, beat.leaderIncarnation())).isEmpty();
+        && beat.leader().filter(leader -> isOver(leader, beat)).isEmpty();
   }
 
-  private boolean isOff(NodeName node, Incarnation life) {
-    return state.peers.gone(node) == Peers.Gone.POWER
-        && state.peers.of(node).incarnation.equals(life);
+  /** Whether the sender need not lose its leader by itself first, up to a heartbeat later. */
+  private boolean isOver(NodeName leader, PeerMessage.Beat beat) {
+    // Who was left out before has not heard the leader for long, and adds nothing to a short
+    // silence.
+    boolean missed =
+        beat.term().equals(state.role.term())
+            && beat.personal().filter(said -> said.misses().contains(leader)).isPresent();
+    return state.peers.of(leader).incarnation.equals(beat.leaderIncarnation())
+        && (state.peers.gone(leader) == Peers.Gone.POWER || (missed && state.peers.lost(leader)));
   }
 
   /**

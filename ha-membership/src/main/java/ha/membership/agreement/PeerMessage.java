@@ -83,7 +83,8 @@ public sealed interface PeerMessage {
    * @param count how many went to this node; the beats' own numbers count those to others, too
    * @param hub whether the sender watches all
    * @param asks whether it waits for an answer
-   * @param misses the nodes that it does not hear both ways
+   * @param misses the nodes that it does not hear both ways, and its leader as soon as that is
+   *     silent
    */
   record Personal(long count, boolean hub, boolean asks, SortedSet<NodeName> misses) {
     public Personal {

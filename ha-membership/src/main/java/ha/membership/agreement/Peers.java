@@ -222,6 +222,13 @@ final class Peers {
         && (!state.past(peer.heardAt, state.settings.detection()) || hearsThisOne(peer));
   }
 
+  /** Whether nothing has come from a node for half the detection. */
+  boolean isSilent(NodeName node) {
+    MonoTime heardAt = node.equals(state.self) ? null : of(node).heardAt;
+    return heardAt != null
+        && 2 * state.now.since(heardAt).toNanos() >= state.settings.detection().toNanos();
+  }
+
   /** Whether node and this one hear each other, and can count on that. */
   boolean alive(NodeName node) {
     Peer peer = of(node);
