@@ -28,9 +28,6 @@ import org.slf4j.LoggerFactory;
 final class PowerReadings {
   private static final Logger LOG = LoggerFactory.getLogger(PowerReadings.class);
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(10);
-  private static final String WRONG =
-      "it says that %s is off, but %1$s is heard, so it is not used until it says on; is its"
-          + " address or outlet that of another machine?";
 
   private final Fencer fencer;
   private final Predicate<FenceDevice> switchesPower;
@@ -101,7 +98,12 @@ final class PowerReadings {
   }
 
   private static DeviceCheck failed(Level level, DeviceCheck check) {
-    FenceResult result = FenceResult.failed(Cause.BAD_CONFIGURATION, WRONG.formatted(level.node));
+    String why =
+        "it says that %s is off, but %1$s is heard, so it is not used until it says on"
+            .formatted(level.node);
+    FenceResult result =
+        FenceResult.failed(
+            Cause.BAD_CONFIGURATION, why + "; is its address or outlet that of another machine?");
     return new DeviceCheck(check.level(), check.device(), result, check.took());
   }
 

@@ -39,7 +39,7 @@ class FenceEdgeTest {
         alice: {links: [127.0.0.1], fence: [bmc]}
         bob: {links: [127.0.0.2], fence: [bmc]}
       fence-devices:
-        bmc: {agent: ipmi, address: 127.0.0.1, port: %d, user: ha, password-file: password}
+        bmc: {agent: ipmi, address: 127.0.0.1, port: PORT, user: ha, password-file: password}
       """;
 
   private final MemoryPower power = new MemoryPower(true);
@@ -56,7 +56,7 @@ class FenceEdgeTest {
   void define(@TempDir Path directory) throws IOException {
     PrivateFiles.replace(directory.resolve("password"), "secret");
     edge = new FenceEdge(directory, new NodeName("alice"), LIFE, told::add);
-    edge.use(Definers.recorded(YAML.formatted(bmc.port())).orElseThrow());
+    edge.use(Definers.recorded(YAML.replace("PORT", Integer.toString(bmc.port()))).orElseThrow());
   }
 
   private void checkUntil(String word) {
