@@ -32,7 +32,7 @@ final class BrokenVariantTest {
   @CsvSource({
     "FENCE_IS_NOT_WAITED_FOR, 1",
     "IGNORE_LAST_MAN, 1",
-    "IGNORE_LEASE, 153",
+    "IGNORE_LEASE, 22",
   })
   void isNoticed(String name, long first) {
     long seed = caught(name, first).seed();
