@@ -1,7 +1,5 @@
 package ha.daemon.runtime;
 
-import static java.util.Objects.requireNonNull;
-
 import ha.agents.executor.Alarm;
 import ha.daemon.controller.ControllerEvent;
 import ha.daemon.controller.ControllerEvent.FenceProgress.Failed;
@@ -131,7 +129,12 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
     this.loop = loop;
     this.rounds = new FenceCheckRounds(self, alarm::set, this::check, InstantSource.system(), loop);
     this.fencer = new Fencer(FencerSettings.DEFAULT, rounds::attempted);
-    this.devices = new Devices(Map.of(), Map.of(), Optional.empty(), readings(Map.of()));
+    this.devices =
+        new Devices(
+            Map.of(),
+            Map.of(),
+            Optional.empty(),
+            new PowerReadings(fencer, node -> speaks.test(node)));
   }
 
   /**
@@ -205,19 +208,10 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
             }
           }
         });
-    devices =
-        new Devices(built, broken, Optional.of(definitions), readings(definitions.fenceDevices()));
+    PowerReadings readings = devices.readings().of(definitions.fenceDevices());
+    devices = new Devices(built, broken, Optional.of(definitions), readings);
     unfencing = Incarnation.UNKNOWN;
     rounds.use(definitions);
-  }
-
-  private PowerReadings readings(Map<DeviceId, FenceDeviceDefinition> defined) {
-    // The dummy reads a file, and says off until somebody writes that.
-    Predicate<FenceDevice> switchesPower =
-        device ->
-            !device.unfences()
-                && !requireNonNull(defined.get(device.id())).agent().equals("fence_dummy");
-    return new PowerReadings(fencer, switchesPower, node -> speaks.test(node));
   }
 
   void fence(CoreEffect.Fence order) {

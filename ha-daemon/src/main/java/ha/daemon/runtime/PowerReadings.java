@@ -1,5 +1,7 @@
 package ha.daemon.runtime;
 
+import static java.util.Objects.requireNonNull;
+
 import ha.fencing.Fencer;
 import ha.fencing.NodeCheck.DeviceCheck;
 import ha.fencing.device.Cause;
@@ -8,8 +10,10 @@ import ha.fencing.device.FenceDevice;
 import ha.fencing.device.FenceResult;
 import ha.fencing.device.PowerState;
 import ha.fencing.device.Target;
+import ha.model.DeviceId;
 import ha.model.Durations;
 import ha.model.NodeName;
+import ha.model.definition.FenceDeviceDefinition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,34 +25,66 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the devices of one set of definitions read of the nodes' power, and whether that can be
- * believed. A level that belongs to another machine, which is off, would confirm every fence at
- * once while the node runs on. Thread-safe.
+ * What fence devices read of the nodes' power, and whether that can be believed. A level that
+ * belongs to another machine, which is off, would confirm every fence at once while the node runs
+ * on. Thread-safe.
  */
 final class PowerReadings {
   private static final Logger LOG = LoggerFactory.getLogger(PowerReadings.class);
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(10);
 
   private final Fencer fencer;
-  private final Predicate<FenceDevice> switchesPower;
   private final Predicate<NodeName> speaks;
+  private final Map<DeviceId, FenceDeviceDefinition> defined;
 
   /** Levels that have read their node as on, with the least time that this took. */
-  private final Map<Level, Duration> proven = new ConcurrentHashMap<>();
+  private final Map<Level, Duration> proven;
 
   /** Levels that have called a living node off, and not on since. */
-  private final Set<Level> wrong = ConcurrentHashMap.newKeySet();
+  private final Set<Level> wrong;
 
-  private record Level(NodeName node, List<FenceDevice> devices) {}
+  /** By what its devices are told, so that it is the same when anything else is defined anew. */
+  private record Level(NodeName node, List<Device> devices) {}
+
+  private record Device(String agent, Map<String, String> parameters) {}
 
   /**
-   * @param switchesPower whether a node cannot live while that device says off
    * @param speaks waits until something more comes from a node, or that cannot be expected
    */
-  PowerReadings(Fencer fencer, Predicate<FenceDevice> switchesPower, Predicate<NodeName> speaks) {
+  PowerReadings(Fencer fencer, Predicate<NodeName> speaks) {
+    this(fencer, speaks, Map.of(), new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet());
+  }
+
+  private PowerReadings(
+      Fencer fencer,
+      Predicate<NodeName> speaks,
+      Map<DeviceId, FenceDeviceDefinition> defined,
+      Map<Level, Duration> proven,
+      Set<Level> wrong) {
     this.fencer = fencer;
-    this.switchesPower = switchesPower;
     this.speaks = speaks;
+    this.defined = defined;
+    this.proven = proven;
+    this.wrong = wrong;
+  }
+
+  /** For the devices that are built from these definitions; it knows all that this one does. */
+  PowerReadings of(Map<DeviceId, FenceDeviceDefinition> definitions) {
+    return new PowerReadings(fencer, speaks, definitions, proven, wrong);
+  }
+
+  private Device device(FenceDevice built) {
+    FenceDeviceDefinition definition = requireNonNull(defined.get(built.id()));
+    return new Device(definition.agent(), definition.parameters());
+  }
+
+  private Level level(NodeName node, List<FenceDevice> devices) {
+    return new Level(node, devices.stream().map(this::device).toList());
+  }
+
+  /** The dummy reads a file, and says off until somebody writes that. */
+  private boolean switchesPower(FenceDevice built) {
+    return !built.unfences() && !device(built).agent.equals("fence_dummy");
   }
 
   /** Asks all devices of a node whether they would fence it. Blocks. */
@@ -58,8 +94,9 @@ final class PowerReadings {
     for (int i = 0; i < levels.size(); i++) {
       int number = i + 1;
       List<DeviceCheck> checks = found.stream().filter(one -> one.level() == number).toList();
-      Level level = new Level(node, levels.get(i));
-      judged.addAll(level.devices.stream().allMatch(switchesPower) ? judge(level, checks) : checks);
+      List<FenceDevice> devices = levels.get(i);
+      boolean power = devices.stream().allMatch(this::switchesPower);
+      judged.addAll(power ? judge(node, devices, checks) : checks);
     }
     return judged;
   }
@@ -69,13 +106,15 @@ final class PowerReadings {
   }
 
   /** Only a whole level counts: one of two supplies may well be off. */
-  private List<DeviceCheck> judge(Level level, List<DeviceCheck> first) {
+  private List<DeviceCheck> judge(
+      NodeName node, List<FenceDevice> devices, List<DeviceCheck> first) {
+    Level level = level(node, devices);
     List<DeviceCheck> checks = first;
-    if (all(first, PowerState.OFF) && speaks.test(level.node)) {
+    if (all(first, PowerState.OFF) && speaks.test(node)) {
       // Once more, for the node may have been switched on in between.
       int number = first.getFirst().level();
       checks =
-          ask(level.node, List.of(level.devices)).stream()
+          ask(node, List.of(devices)).stream()
               .map(one -> new DeviceCheck(number, one.device(), one.result(), one.took()))
               .toList();
       if (all(checks, PowerState.OFF)) {
@@ -109,19 +148,19 @@ final class PowerReadings {
 
   /** Those of a node's levels that are not known to be wrong. */
   List<List<FenceDevice>> believed(NodeName node, List<List<FenceDevice>> levels) {
-    return levels.stream().filter(level -> !wrong.contains(new Level(node, level))).toList();
+    return levels.stream().filter(devices -> !wrong.contains(level(node, devices))).toList();
   }
 
   /**
    * Whether a level reads the node as off. It is asked only if it has read that node as on, in half
    * this time: a login that is broken off may hold a session that the fence needs. Blocks.
    */
-  boolean isOff(Target target, List<FenceDevice> level, Duration within) {
-    Duration took = proven.get(new Level(target.node(), level));
+  boolean isOff(Target target, List<FenceDevice> devices, Duration within) {
+    Duration took = proven.get(level(target.node(), devices));
     if (took == null || took.multipliedBy(2).compareTo(within) > 0) {
       return false;
     }
-    List<FenceResult> read = Fencer.read(target, level, Deadline.after(within));
+    List<FenceResult> read = Fencer.read(target, devices, Deadline.after(within));
     LOG.info("{} is silent; its power was read: {}", target.node(), read);
     return read.stream().allMatch(FenceResult::off);
   }

@@ -13,8 +13,10 @@ import ha.fencing.device.Target;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.definition.FenceDeviceDefinition;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,7 @@ class PowerReadingsTest {
   private static final class Outlet implements FenceDevice {
     private final DeviceId id;
     private volatile PowerState power = PowerState.ON;
+    private boolean unfences;
 
     Outlet(String name) {
       id = new DeviceId(name);
@@ -35,6 +38,11 @@ class PowerReadingsTest {
     @Override
     public DeviceId id() {
       return id;
+    }
+
+    @Override
+    public boolean unfences() {
+      return unfences;
     }
 
     @Override
@@ -69,10 +77,22 @@ class PowerReadingsTest {
   private final Outlet right = new Outlet("right");
   private final List<FenceDevice> level = List.of(left, right);
   private BooleanSupplier speaks = () -> true;
-  private boolean switchesPower = true;
   @AutoClose private final Fencer fencer = new Fencer(FencerSettings.DEFAULT, (_, _) -> {});
-  private final PowerReadings readings =
-      new PowerReadings(fencer, _ -> switchesPower, _ -> speaks.getAsBoolean());
+  private PowerReadings readings =
+      new PowerReadings(fencer, _ -> speaks.getAsBoolean()).of(defined("fence_apc", "pdu-1"));
+
+  private Map<DeviceId, FenceDeviceDefinition> defined(String agent, String address) {
+    String yaml =
+        """
+        cluster: {name: test}
+        nodes: {bob: {links: [127.0.0.2], fence: [[left, right]]}}
+        fence-devices:
+          left: {agent: %s, ip: %s, plug: '1'}
+          right: {agent: %1$s, ip: %2$s, plug: '2'}
+        """
+            .formatted(agent, address);
+    return Definers.recorded(yaml).orElseThrow().fenceDevices();
+  }
 
   private List<Cause> check() {
     return readings.check(BOB, List.of(level)).stream().map(one -> one.result().cause()).toList();
@@ -135,6 +155,23 @@ class PowerReadingsTest {
   }
 
   @Test
+  void theyStayWrongUntilTheirOwnDefinitionChanges() {
+    both(PowerState.OFF);
+    check();
+    readings = readings.of(defined("fence_apc", "pdu-1"));
+    assertThat(isBelieved()).isFalse();
+    readings = readings.of(defined("fence_apc", "pdu-2"));
+    assertThat(isBelieved()).isTrue();
+  }
+
+  @Test
+  void theDummyMaySayWhatItLikes() {
+    readings = readings.of(defined("fence_dummy", "none"));
+    both(PowerState.OFF);
+    assertThat(check()).containsOnly(Cause.ALREADY_OFF);
+  }
+
+  @Test
   void aNodeThatIsSwitchedOnDuringTheCheckIsNoFaultOfItsDevices() {
     assertThat(checkWhileOffBecomes(PowerState.ON)).containsOnly(Cause.ON_CONFIRMED);
   }
@@ -157,7 +194,7 @@ class PowerReadingsTest {
 
   @Test
   void aNodeThatIsCutOffFromItsDisksMayWellLive() {
-    switchesPower = false;
+    right.unfences = true;
     check();
     both(PowerState.OFF);
     assertThat(check()).containsOnly(Cause.ALREADY_OFF);
