@@ -1,9 +1,9 @@
 package ha.agents;
 
+import ha.model.system.ProgramFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /** Programs that tests write. */
 public final class Scripts {
@@ -12,9 +12,7 @@ public final class Scripts {
   /** A program for {@code /bin/sh}. */
   public static Path shell(Path path, String body) throws IOException {
     Files.createDirectories(path.getParent());
-    Files.writeString(path, "#!/bin/sh\n" + body + "\n");
-    Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
-    return path;
+    return ProgramFiles.write(path, "rwxr-xr-x", "#!/bin/sh\n" + body + "\n");
   }
 
   /** How many living processes have {@code text} in their arguments. */

@@ -4,12 +4,11 @@ import ha.agents.AgentCall;
 import ha.agents.AgentSettings;
 import ha.agents.ClusterView;
 import ha.model.system.PrivateFiles;
+import ha.model.system.ProgramFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -67,9 +66,7 @@ final class AttributeHelpers {
       PrivateFiles.makeDirectory(directory);
     }
     for (String name : NAMES) {
-      Path program = programs.resolve(name);
-      PrivateFiles.replace(program, text);
-      Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+      ProgramFiles.write(programs.resolve(name), "rwx------", text);
     }
     installed = true;
   }

@@ -2,10 +2,10 @@ package ha.agents.drbd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.agents.Scripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,16 +26,14 @@ class FencePeerScriptTest {
   private int handler(String answer, int code, String... arguments)
       throws IOException, InterruptedException {
     Path hactl =
-        Files.writeString(
+        Scripts.shell(
             directory.resolve("hactl"),
             """
-            #!/bin/sh
             echo "$*" >> '%s'
             printf '%%s\\n' '%s'
             exit %d
             """
                 .formatted(directory.resolve("asked"), answer, code));
-    Files.setPosixFilePermissions(hactl, PosixFilePermissions.fromString("rwx------"));
     List<String> command = new ArrayList<>(List.of("/bin/sh", SCRIPT.toString()));
     command.addAll(List.of(arguments));
     ProcessBuilder builder = new ProcessBuilder(command);

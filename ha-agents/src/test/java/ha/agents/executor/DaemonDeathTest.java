@@ -8,11 +8,11 @@ import ha.agents.Agents;
 import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.agents.ResourceAgent;
+import ha.agents.Scripts;
 import ha.agents.command.ProcFs;
 import ha.model.definition.AgentRef;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,17 +27,7 @@ class DaemonDeathTest {
   void processesGoOnAndUnfinishedOperationsEnd() throws Exception {
     Path script = directory.resolve("ocf/resource.d/test/Slow");
     Path pid = directory.resolve("pid");
-    Files.createDirectories(script.getParent());
-    Files.writeString(
-        script,
-        "#!/bin/sh\nsleep 3600 & echo $! > "
-            + pid
-            + ".new; mv "
-            + pid
-            + ".new "
-            + pid
-            + "; wait\n");
-    Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Scripts.shell(script, "sleep 3600 & echo $! > %1$s.new; mv %1$s.new %1$s; wait".formatted(pid));
     ProcessBuilder builder =
         new ProcessBuilder(
                 ProcessHandle.current().info().command().orElseThrow(),

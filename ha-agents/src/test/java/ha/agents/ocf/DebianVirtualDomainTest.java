@@ -12,6 +12,7 @@ import ha.agents.Agents;
 import ha.agents.Calls;
 import ha.agents.Needs;
 import ha.agents.Operation;
+import ha.agents.Scripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,10 +43,9 @@ class DebianVirtualDomainTest extends AgentContract {
   @Override
   protected Calls prepare() throws IOException {
     // Beside our own programs, which scripts find before all others.
-    ScriptTree.executable(
+    Scripts.shell(
         directory.resolve("ocf-helpers/virsh"),
         """
-        #!/bin/sh
         hosts=DIR/hosts
         echo "$*" >>DIR/asked
         while :; do

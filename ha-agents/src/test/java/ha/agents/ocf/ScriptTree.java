@@ -3,10 +3,9 @@ package ha.agents.ocf;
 import ha.agents.AgentSettings;
 import ha.agents.Agents;
 import ha.agents.ClusterView;
+import ha.agents.Scripts;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /** A tree of OCF scripts that a test writes. */
 final class ScriptTree {
@@ -21,14 +20,7 @@ final class ScriptTree {
   }
 
   Path write(String type, String body) throws IOException {
-    return executable(root().resolve("resource.d/test").resolve(type), "#!/bin/sh\n" + body + "\n");
-  }
-
-  static Path executable(Path path, String text) throws IOException {
-    Files.createDirectories(path.getParent());
-    Files.writeString(path, text);
-    Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
-    return path;
+    return Scripts.shell(root().resolve("resource.d/test").resolve(type), body);
   }
 
   Agents agents() {

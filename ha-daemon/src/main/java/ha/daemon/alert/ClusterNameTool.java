@@ -1,14 +1,13 @@
 package ha.daemon.alert;
 
 import ha.agents.Tools;
+import ha.model.system.ProgramFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,8 +21,7 @@ import org.slf4j.LoggerFactory;
 record ClusterNameTool(Optional<Path> directory) implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final String NAME = "crm_attribute";
-  private static final Set<PosixFilePermission> FOR_ALL =
-      PosixFilePermissions.fromString("rwxr-xr-x");
+  private static final String FOR_ALL = "rwxr-xr-x";
   private static final String SCRIPT =
       """
       #!/bin/sh
@@ -39,8 +37,8 @@ record ClusterNameTool(Optional<Path> directory) implements AutoCloseable {
     try {
       Path directory = Files.createTempDirectory(temporary, "had-alert-");
       made = Optional.of(directory);
-      Files.setPosixFilePermissions(Files.writeString(directory.resolve(NAME), SCRIPT), FOR_ALL);
-      Files.setPosixFilePermissions(directory, FOR_ALL);
+      ProgramFiles.write(directory.resolve(NAME), FOR_ALL, SCRIPT);
+      Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString(FOR_ALL));
       return new ClusterNameTool(made);
     } catch (IOException e) {
       LOG.warn("an alert agent is run without {}: {}", NAME, e.toString());

@@ -11,13 +11,13 @@ import ha.api.AlertMessage;
 import ha.api.Product;
 import ha.model.definition.AlertDefinition;
 import ha.model.json.Json;
+import ha.model.system.ProgramFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -47,9 +47,7 @@ class TransportTest {
   }
 
   private String file(String name, String text) throws IOException {
-    Path file = Files.writeString(directory.resolve(name), text);
-    return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"))
-        .toString();
+    return ProgramFiles.write(directory.resolve(name), "rwx------", text).toString();
   }
 
   private static AlertMessage plain() {

@@ -27,13 +27,12 @@ import ha.model.ledger.Position;
 import ha.model.plan.Plan;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
+import ha.model.system.ProgramFiles;
 import ha.model.yaml.YamlReader;
 import ha.policy.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -163,19 +162,18 @@ final class FencePeerHandlerTest {
   /** As dlm_controld runs it, with a Corosync that knows two nodes. */
   private Process beginForLocks(String lost) throws IOException {
     Path programs = only("curl");
-    Path corosync =
-        Files.writeString(
-            programs.resolve("corosync-cmapctl"),
-            """
-            #!/bin/sh
-            echo "nodelist.local_node_pos (u32) = 0
-            nodelist.node.0.name (str) = alice
-            nodelist.node.0.nodeid (u32) = 1
-            nodelist.node.0.ring0_addr (str) = 10.0.0.1
-            nodelist.node.1.name (str) = bob
-            nodelist.node.1.nodeid (u32) = 12"
-            """);
-    Files.setPosixFilePermissions(corosync, PosixFilePermissions.fromString("rwx------"));
+    ProgramFiles.write(
+        programs.resolve("corosync-cmapctl"),
+        "rwx------",
+        """
+        #!/bin/sh
+        echo "nodelist.local_node_pos (u32) = 0
+        nodelist.node.0.name (str) = alice
+        nodelist.node.0.nodeid (u32) = 1
+        nodelist.node.0.ring0_addr (str) = 10.0.0.1
+        nodelist.node.1.name (str) = bob
+        nodelist.node.1.nodeid (u32) = 12"
+        """);
     ProcessBuilder builder = new ProcessBuilder("/bin/sh", LOCKS_SCRIPT.toString());
     builder.environment().clear();
     builder.environment().put("PATH", programs.toString());
@@ -195,9 +193,8 @@ final class FencePeerHandlerTest {
     for (String name : List.of(client, "sed", "sleep", "timeout")) {
       Path there = Path.of("/usr/bin", name);
       assumeTrue(Files.exists(there), there + " is not installed");
-      Path program =
-          Files.writeString(programs.resolve(name), "#!/bin/sh\nexec %s \"$@\"\n".formatted(there));
-      Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+      ProgramFiles.write(
+          programs.resolve(name), "rwx------", "#!/bin/sh\nexec %s \"$@\"\n".formatted(there));
     }
     return programs;
   }
@@ -226,13 +223,10 @@ final class FencePeerHandlerTest {
   }
 
   private void drbdSays(String connection, String state) throws IOException {
-    Path drbdadm = only("curl").resolve("drbdadm");
-    Path next =
-        Files.writeString(
-            directory.resolve("drbdadm"),
-            "#!/bin/sh\n[ \"$*\" = 'cstate %s' ] && echo %s\n".formatted(connection, state));
-    Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rwx------"));
-    Files.move(next, drbdadm, StandardCopyOption.ATOMIC_MOVE);
+    ProgramFiles.write(
+        only("curl").resolve("drbdadm"),
+        "rwx------",
+        "#!/bin/sh\n[ \"$*\" = 'cstate %s' ] && echo %s\n".formatted(connection, state));
   }
 
   /** That the peer's replica is behind. */

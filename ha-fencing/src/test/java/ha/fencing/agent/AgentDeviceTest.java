@@ -16,6 +16,7 @@ import ha.fencing.ipmi.sim.BmcFaults;
 import ha.model.DeviceId;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.SourcePosition;
+import ha.model.system.ProgramFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,16 +62,15 @@ class AgentDeviceTest {
 
   private FenceDevice scripted(String metadata, String script, Map<String, String> parameters)
       throws IOException {
-    Path file = directory.resolve("fence_test");
-    Files.writeString(
-        file,
+    ProgramFiles.write(
+        directory.resolve("fence_test"),
+        "rwxr-xr-x",
         "#!/bin/sh\nhere="
             + directory
             + "\n"
             + "while IFS= read -r line; do eval \"${line%%=*}='${line#*=}'\"; done\n"
             + metadata
             + script);
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     return built(build("fence_test", parameters));
   }
 

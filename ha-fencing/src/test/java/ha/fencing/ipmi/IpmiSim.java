@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import ha.fencing.ipmi.sim.PowerSwitch;
 import ha.fencing.ipmi.wire.Frame;
+import ha.model.system.ProgramFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -84,19 +85,15 @@ public final class IpmiSim implements AutoCloseable {
    * Program by which the simulator reads ({@code get power}) and switches ({@code set power 0}).
    */
   private Path program(Path directory) throws IOException {
-    Path program = directory.resolve("chassis");
-    Files.writeString(
-        program,
+    return ProgramFiles.write(
+        directory.resolve("chassis"),
+        "rwx------",
         """
         #!/bin/bash
         exec 3<>/dev/tcp/127.0.0.1/%d && echo "$*" >&3 && IFS= read -r answer <&3 || exit 1
         [ -z "$answer" ] || echo "$answer"
         """
             .formatted(chassis.getLocalPort()));
-    if (!program.toFile().setExecutable(true)) {
-      throw new IOException("cannot make " + program + " executable");
-    }
-    return program;
   }
 
   private Path configuration(Path directory, String user, String password) throws IOException {

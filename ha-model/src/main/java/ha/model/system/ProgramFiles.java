@@ -1,0 +1,53 @@
+package ha.model.system;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/**
+ * Scripts that are written in order to be run. Linux runs no file that anybody has open for writing
+ * ("Text file busy", execve(2)), and a program that another thread is just starting has all our
+ * open files for a moment. So this process never opens the one that is run: {@code cp} does.
+ */
+public final class ProgramFiles {
+  private ProgramFiles() {}
+
+  /**
+   * Writes a script, or replaces one that may be running; it can be run at every moment from now
+   * on. One caller at a time for each file.
+   *
+   * @param mode as {@code ls} shows it: {@code rwxr-xr-x}
+   */
+  public static Path write(Path file, String mode, String text) throws IOException {
+    Path source = file.resolveSibling("." + file.getFileName() + ".text");
+    Path fresh = file.resolveSibling("." + file.getFileName() + ".new");
+    try {
+      copy(Files.writeString(source, text), fresh);
+      Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString(mode));
+      return Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(source);
+      Files.deleteIfExists(fresh);
+    }
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    ProcessBuilder command = new ProcessBuilder("cp", "--", from.toString(), to.toString());
+    Process cp = Spawn.start(command.redirectErrorStream(true));
+    try (InputStream output = cp.getInputStream()) {
+      cp.getOutputStream().close();
+      String said = new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
+      if (cp.waitFor() != 0) {
+        throw new IOException("cannot write " + to + ": " + said);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while writing " + to);
+    }
+  }
+}
