@@ -70,6 +70,10 @@ final class Execution {
     return transition.isComplete();
   }
 
+  boolean awaits(ResourceId primitive) {
+    return transition.awaits(primitive);
+  }
+
   /** Nothing of it can go on, and it has not come to its end; or it asked for what cannot be. */
   boolean isStuck() {
     return overtaken || (transition.isOver() && !transition.isComplete());

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 final class IndexedDefinitions {
   private final Definitions definitions;
   private final TreeMap<String, Primitive> primitives = new TreeMap<>();
+  private final Map<ResourceId, ResourceDefinition> resources = new HashMap<>();
   private final Map<String, Integer> promotedMax = new HashMap<>();
   private final Priorities priorities;
 
@@ -29,6 +30,7 @@ final class IndexedDefinitions {
     this.priorities = Priorities.in(definitions);
     definitions.primitives().forEach(p -> primitives.putIfAbsent(p.id().value(), p));
     for (ResourceDefinition resource : definitions.resources().values()) {
+      resource.withParts().forEach(part -> resources.put(part.id(), part));
       if (resource instanceof Clone clone) {
         int most = promotedMax(clone);
         clone.child().primitives().forEach(p -> promotedMax.merge(p.id().base(), most, Math::max));
@@ -52,6 +54,11 @@ final class IndexedDefinitions {
   /** The definition of what {@code instance} is one of. */
   Optional<Primitive> primitive(ResourceId instance) {
     return Optional.ofNullable(primitives.get(instance.base()));
+  }
+
+  /** A resource, or a part of one. */
+  Optional<ResourceDefinition> resource(ResourceId id) {
+    return Optional.ofNullable(resources.get(id));
   }
 
   /** How many of a primitive may be promoted, by the most generous rule; 1 if nothing is said. */

@@ -111,11 +111,18 @@ final class Leadership {
 
   /** Nothing is left to do, and nothing that would change that is on its way. */
   boolean isSettled() {
-    return !dirty
-        && !pendingPlans.isWaiting(this)
-        && entries.isEmpty()
-        && execution.isComplete()
-        && nothingInFlight();
+    return isPlanCurrent() && execution.isComplete() && nothingInFlight();
+  }
+
+  /** The same of one primitive, whatever is being done to others. */
+  boolean isSettled(ResourceId primitive) {
+    return isPlanCurrent()
+        && !execution.awaits(primitive)
+        && members.values().stream().noneMatch(member -> member.isBusyWith(primitive));
+  }
+
+  private boolean isPlanCurrent() {
+    return !dirty && !pendingPlans.isWaiting(this) && entries.isEmpty();
   }
 
   private boolean nothingInFlight() {

@@ -5,6 +5,7 @@ import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Term;
 import ha.model.definition.NodeDefinition;
+import ha.model.definition.ResourceDefinition;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
@@ -41,7 +42,7 @@ final class OverrideLifter {
     }
     List<LedgerEntry> entries = new ArrayList<>();
     for (OverrideFact fact : view.record().overrides()) {
-      reasonToLift(fact, news, leadership, view, step.now())
+      reasonToLift(fact, leadership, view, step.now())
           .ifPresent(why -> entries.add(lifted(fact, why, step.now())));
     }
     if (!entries.isEmpty()) {
@@ -87,7 +88,7 @@ final class OverrideLifter {
   }
 
   private static Optional<String> reasonToLift(
-      OverrideFact fact, boolean news, Leadership leadership, View view, Now now) {
+      OverrideFact fact, Leadership leadership, View view, Now now) {
     if (!fact.override().isInForce(now.wall())) {
       return DaemonAbsence.isBoundedBy(fact.override(), view.record())
           ? Optional.empty()
@@ -95,7 +96,8 @@ final class OverrideLifter {
     }
     return switch (fact.override()) {
       case OperatorOverride.Restart restart ->
-          news && isStopped(restart.resource(), leadership.plan())
+          isSettled(restart.resource(), leadership, view)
+                  && isStopped(restart.resource(), leadership.plan())
               ? Optional.of("stopped everywhere, starting again")
               : Optional.empty();
       case OperatorOverride.FenceWanted wanted ->
@@ -148,6 +150,18 @@ final class OverrideLifter {
         .findFirst()
         .map(node -> move.resource() + " is on " + node)
         .orElse(move.resource() + " could not be placed");
+  }
+
+  /**
+   * Whether all is done to it that will be; another's slow start is not to keep it down. A bundle
+   * has containers that no definition names, so it waits for all.
+   */
+  private static boolean isSettled(ResourceId resource, Leadership leadership, View view) {
+    return view.indexed()
+        .flatMap(definitions -> definitions.resource(resource))
+        .filter(found -> !(found instanceof ResourceDefinition.Bundle))
+        .map(found -> found.primitives().stream().allMatch(p -> leadership.isSettled(p.id())))
+        .orElseGet(leadership::isSettled);
   }
 
   private static boolean isStopped(ResourceId resource, Plan plan) {

@@ -2,6 +2,7 @@ package ha.daemon.controller;
 
 import ha.model.NodeName;
 import ha.model.OperationKey;
+import ha.model.ResourceId;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
 import java.util.ArrayDeque;
@@ -107,6 +108,15 @@ final class Transition {
       }
     }
     return false;
+  }
+
+  /**
+   * Whether something is still to be done to a primitive, or to a node: that one may be running it.
+   */
+  boolean awaits(ResourceId primitive) {
+    return !prepared.fenced().isEmpty()
+        || Arrays.stream(prepared.operationsOn(primitive))
+            .anyMatch(i -> progress[i] != Progress.DONE);
   }
 
   private static boolean concerns(PlannedAction action, NodeName node) {
