@@ -13,6 +13,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -65,8 +66,22 @@ record Failures(Context context) {
                     + "' is one too many",
                 "",
                 "",
-                "one after the other: " + command.qualifiedName() + " " + more.getFirst()))
+                instead(more.getFirst(), command)))
         : Optional.empty();
+  }
+
+  /** Other tools take the place after the resource. What a node would else be is not guessed. */
+  private static String instead(String second, CommandSpec command) {
+    String name = command.qualifiedName();
+    String first = String.join(" ", command.positionalParameters().getFirst().stringValues());
+    String asNode =
+        Stream.of("--to", "--on", "--node")
+            .filter(command.optionsMap()::containsKey)
+            .findFirst()
+            .map(option -> String.join(" ", name, first, option, second))
+            .map(line -> "if " + second + " is a node: " + line + "; else ")
+            .orElse("");
+    return asNode + "one after the other: " + name + " " + second;
   }
 
   private static List<String> suggestions(UnmatchedArgumentException unmatched) {

@@ -38,6 +38,14 @@ class CommandLineTest {
   }
 
   @Test
+  void nodeAfterTheResourceIsShownItsOption() {
+    assertThat(run().hactl("migrate", "web", "bob").err())
+        .contains("if bob is a node: hactl migrate web --to bob");
+    assertThat(run().hactl("cleanup", "web", "bob").err()).contains("hactl cleanup web --node bob");
+    assertThat(run().hactl("stop", "web", "bob").err()).doesNotContain("is a node");
+  }
+
+  @Test
   void errorsAreJsonToo() {
     assertThat(run().hactl("status", "-o", "json").err()).contains("\"kind\" : \"UNREACHABLE\"");
   }
