@@ -35,7 +35,9 @@ final class DetectionLines {
     return Line.of(
         Tone.WARNING,
         told(proposal.because(), now)
-            + "; so that this costs no node, write under cluster: "
+            + "; if takeovers may wait "
+            + Durations.text(proposal.detection())
+            + " so that this costs no node, write under cluster: "
             + proposal.line());
   }
 
