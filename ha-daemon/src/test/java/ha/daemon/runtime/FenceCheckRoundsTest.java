@@ -15,6 +15,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -146,6 +149,32 @@ class FenceCheckRoundsTest {
         .singleElement()
         .asString()
         .contains("failed");
+  }
+
+  /** An answer that is the same as the last would not be recorded, and be waited for in vain. */
+  @Test
+  void testThatFollowsAnotherAtOnceHasAnAnswerOfItsOwn() throws InterruptedException {
+    NodeName bob = new NodeName("bob");
+    FenceResult on = FenceResult.failed(Cause.ON_CONFIRMED, "on");
+    NodeCheck check =
+        new NodeCheck(
+            bob, List.of(new NodeCheck.DeviceCheck(1, new DeviceId("pdu"), on, Duration.ZERO)));
+    BlockingQueue<CoreEvent> answers = new LinkedBlockingQueue<>();
+    long began = System.nanoTime();
+    FenceCheckRounds tested =
+        new FenceCheckRounds(
+            new NodeName("alice"),
+            clock,
+            _ -> Optional.of(check),
+            () -> Instant.EPOCH.plusNanos(System.nanoTime() - began),
+            answers::add);
+    tested.use(Definers.recorded(YAML).orElseThrow());
+
+    tested.now(bob);
+    CoreEvent first = answers.poll(1, TimeUnit.MINUTES);
+    tested.now(bob);
+
+    assertThat(answers.poll(1, TimeUnit.MINUTES)).isNotNull().isNotEqualTo(first);
   }
 
   private static Definitions withMore(int nodes) {

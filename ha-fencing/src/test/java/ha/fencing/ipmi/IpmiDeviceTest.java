@@ -8,6 +8,7 @@ import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceResult;
 import ha.fencing.device.PowerState;
 import ha.fencing.ipmi.sim.BmcFaults;
+import ha.fencing.ipmi.sim.BmcFaults.Reply;
 import ha.fencing.ipmi.sim.BmcUser;
 import ha.fencing.ipmi.sim.SimulatedBmc;
 import ha.fencing.ipmi.wire.CipherSuite;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -116,6 +118,19 @@ class IpmiDeviceTest {
     assertThat(reader.monitor(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.PRIVILEGE);
     assertThat(reader.off(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.PRIVILEGE);
     assertThat(rig.power.isOn()).isTrue();
+  }
+
+  @Test
+  void loginThatBreaksOffLeavesNoSessionOpen() {
+    rig.faults(
+        BmcFaults.of(f -> {
+          f.sessionLimit = 1;
+          f.codes = Map.of(Reply.PRIVILEGE_REFUSED, Codes.PRIVILEGE_EXCEEDS_LIMIT);
+        }));
+    assertThat(rig.off().cause()).isEqualTo(Cause.PRIVILEGE);
+
+    rig.faults(BmcFaults.of(f -> f.sessionLimit = 1));
+    assertThat(rig.off().cause()).isEqualTo(Cause.OFF_CONFIRMED);
   }
 
   private static IpmiSettings settings(IpmiSettings from, Optional<Path> kg, Privilege privilege) {
