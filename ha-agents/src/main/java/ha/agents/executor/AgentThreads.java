@@ -37,7 +37,10 @@ final class AgentThreads {
     try {
       THREADS.execute(work);
     } catch (OutOfMemoryError noThread) {
-      LOG.warn("an agent waits, for this machine has no thread for it: {}", noThread.getMessage());
+      LOG.warn(
+          "an agent waits, for this machine has no thread for it ({}): see whether memory is short,"
+              + " or the limit of tasks is reached (systemctl status had)",
+          noThread.getMessage());
       var _ = after(SHORT_OF_THREADS, () -> begin(work));
     }
   }

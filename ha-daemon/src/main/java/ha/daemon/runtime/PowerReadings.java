@@ -14,6 +14,7 @@ import ha.model.DeviceId;
 import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.UnreliableFenceAgent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,9 +83,9 @@ final class PowerReadings {
     return new Level(node, devices.stream().map(this::device).toList());
   }
 
-  /** The dummy reads a file, and says off until somebody writes that. */
+  /** An agent for tests reads a file, and says off until somebody writes that. */
   private boolean switchesPower(FenceDevice built) {
-    return !built.unfences() && !device(built).agent.equals("fence_dummy");
+    return !built.unfences() && !UnreliableFenceAgent.isForTests(device(built).agent);
   }
 
   /** Asks all devices of a node whether they would fence it. Blocks. */

@@ -60,7 +60,12 @@ public record UnreliableFenceAgent(Use use, String why, String instead) {
         });
   }
 
-  /** The same, only for agents that are of no use to anybody. */
+  /** Whether an agent only pretends to switch. */
+  public static boolean isForTests(String agent) {
+    return of(agent).filter(unproven -> unproven.use() == Use.TESTS).isPresent();
+  }
+
+  /** What {@link #of} says, only for agents that are of no use to anybody. */
   public static Optional<UnreliableFenceAgent> refused(String agent) {
     return of(agent).filter(unproven -> unproven.use() == Use.NOTHING);
   }
