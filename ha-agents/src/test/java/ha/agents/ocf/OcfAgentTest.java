@@ -144,8 +144,12 @@ class OcfAgentTest {
   @Test
   void deadlineKillsGrandchildrenAndNamesThem() throws Exception {
     Path pid = directory.resolve("pid");
-    tree.write("It", "sh -c 'sleep 3600 & echo $! > " + pid + "; wait' & wait");
-    AgentResult result = agent().perform(calls.of(Operation.STOP, Duration.ofMillis(600)));
+    tree.write(
+        "It", "[ $1 = stop ] || exit 0; sh -c 'sleep 3600 & echo $! > " + pid + "; wait' & wait");
+    ResourceAgent agent = agent();
+    // The first call writes the helper programs, which is not to use up the time.
+    var _ = agent.perform(calls.of(Operation.START));
+    AgentResult result = agent.perform(calls.of(Operation.STOP, Duration.ofSeconds(2)));
     assertThat(result).isInstanceOf(TimedOut.class);
     assertThat(result.reason()).contains("sleep");
     // A zombie, where nothing reaps orphans, has been killed as well.

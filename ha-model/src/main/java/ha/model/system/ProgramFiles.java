@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.UUID;
 
 /**
  * Scripts that are written in order to be run. Linux runs no file that anybody has open for writing
@@ -19,13 +20,14 @@ public final class ProgramFiles {
 
   /**
    * Writes a script, or replaces one that may be running; it can be run at every moment from now
-   * on. One caller at a time for each file.
+   * on. Of several who write it at once, in any process, the last one counts.
    *
    * @param mode as {@code ls} shows it: {@code rwxr-xr-x}
    */
   public static Path write(Path file, String mode, String text) throws IOException {
-    Path source = file.resolveSibling("." + file.getFileName() + ".text");
-    Path fresh = file.resolveSibling("." + file.getFileName() + ".new");
+    String mine = "." + UUID.randomUUID();
+    Path source = file.resolveSibling(mine + ".text");
+    Path fresh = file.resolveSibling(mine + ".new");
     try {
       copy(Files.writeString(source, text), fresh);
       Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString(mode));
@@ -37,7 +39,7 @@ public final class ProgramFiles {
   }
 
   private static void copy(Path from, Path to) throws IOException {
-    ProcessBuilder command = new ProcessBuilder("cp", "--", from.toString(), to.toString());
+    ProcessBuilder command = new ProcessBuilder("/bin/cp", "--", from.toString(), to.toString());
     Process cp = Spawn.start(command.redirectErrorStream(true));
     try (InputStream output = cp.getInputStream()) {
       cp.getOutputStream().close();

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -57,10 +56,8 @@ final class ProgramFilesTest {
   @Test
   void isReplacedWhileItIsRun() throws Exception {
     Path program = ProgramFiles.write(directory.resolve("program"), "rwx------", SCRIPT);
-    List<Callable<Integer>> jobs = new ArrayList<>();
-    jobs.add(often(() -> run(program)));
-    jobs.add(often(() -> run(ProgramFiles.write(program, "rwxr-xr-x", SCRIPT))));
-    atOnce(jobs);
+    Callable<Integer> replaces = often(() -> run(ProgramFiles.write(program, "rwxr-xr-x", SCRIPT)));
+    atOnce(List.of(often(() -> run(program)), replaces, replaces));
 
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(program)))
         .isEqualTo("rwxr-xr-x");
@@ -68,14 +65,12 @@ final class ProgramFilesTest {
   }
 
   @Test
-  void copyThatFailsLeavesWhatWasThere() throws Exception {
-    Path program = ProgramFiles.write(directory.resolve("program"), "rwx------", SCRIPT);
-    Files.createSymbolicLink(directory.resolve(".program.new"), directory.resolve("no/where"));
+  void failureLeavesNothingBehind() throws IOException {
+    Path taken = Files.createDirectory(directory.resolve("program"));
 
     assertThatIOException()
-        .isThrownBy(() -> ProgramFiles.write(program, "rwx------", "#!/bin/sh\n"))
-        .withMessageContainingAll("cannot write " + directory, "cp: ");
-    assertThat(run(program)).isEqualTo(7);
+        .isThrownBy(() -> ProgramFiles.write(taken, "rwx------", SCRIPT))
+        .withMessageContaining(taken.toString());
     assertThat(directory.toFile().list()).containsExactly("program");
   }
 }
