@@ -62,6 +62,10 @@ final class Execution {
     this.entries = entries;
   }
 
+  PreparedPlan prepared() {
+    return transition.prepared();
+  }
+
   Plan plan() {
     return transition.plan();
   }
@@ -70,8 +74,8 @@ final class Execution {
     return transition.isComplete();
   }
 
-  boolean awaits(ResourceId primitive) {
-    return transition.awaits(primitive);
+  boolean awaitsStops() {
+    return transition.awaitsStops();
   }
 
   /** Nothing of it can go on, and it has not come to its end; or it asked for what cannot be. */

@@ -9,6 +9,7 @@ import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.definition.ResourceDefinition.Primitive;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -21,7 +22,7 @@ import java.util.TreeMap;
 final class IndexedDefinitions {
   private final Definitions definitions;
   private final TreeMap<String, Primitive> primitives = new TreeMap<>();
-  private final Map<ResourceId, ResourceDefinition> resources = new HashMap<>();
+  private final Map<ResourceId, List<Primitive>> primitivesOf = new HashMap<>();
   private final Map<String, Integer> promotedMax = new HashMap<>();
   private final Priorities priorities;
 
@@ -30,7 +31,7 @@ final class IndexedDefinitions {
     this.priorities = Priorities.in(definitions);
     definitions.primitives().forEach(p -> primitives.putIfAbsent(p.id().value(), p));
     for (ResourceDefinition resource : definitions.resources().values()) {
-      resource.withParts().forEach(part -> resources.put(part.id(), part));
+      resource.withParts().forEach(part -> primitivesOf.put(part.id(), part.primitives()));
       if (resource instanceof Clone clone) {
         int most = promotedMax(clone);
         clone.child().primitives().forEach(p -> promotedMax.merge(p.id().base(), most, Math::max));
@@ -56,9 +57,9 @@ final class IndexedDefinitions {
     return Optional.ofNullable(primitives.get(instance.base()));
   }
 
-  /** A resource, or a part of one. */
-  Optional<ResourceDefinition> resource(ResourceId id) {
-    return Optional.ofNullable(resources.get(id));
+  /** What a resource is made of; a primitive, of itself. */
+  List<Primitive> primitivesOf(ResourceId resource) {
+    return primitivesOf.getOrDefault(resource, List.of());
   }
 
   /** How many of a primitive may be promoted, by the most generous rule; 1 if nothing is said. */

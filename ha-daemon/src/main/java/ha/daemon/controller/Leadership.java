@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -96,6 +97,10 @@ final class Leadership {
     return execution.plan();
   }
 
+  PreparedPlan prepared() {
+    return execution.prepared();
+  }
+
   List<HeldBack> heldBack() {
     return execution.heldBack();
   }
@@ -111,24 +116,24 @@ final class Leadership {
 
   /** Nothing is left to do, and nothing that would change that is on its way. */
   boolean isSettled() {
-    return isPlanCurrent() && execution.isComplete() && nothingInFlight();
+    return isPlanCurrent() && execution.isComplete() && nothingInFlight(_ -> true);
   }
 
-  /** The same of one primitive, whatever is being done to others. */
-  boolean isSettled(ResourceId primitive) {
+  /** The same of what the plan leaves stopped, whatever is being started or moved meanwhile. */
+  boolean areStopsSettled() {
     return isPlanCurrent()
-        && !execution.awaits(primitive)
-        && members.values().stream().noneMatch(member -> member.isBusyWith(primitive));
+        && !execution.awaitsStops()
+        && nothingInFlight(prepared()::leavesStopped);
   }
 
   private boolean isPlanCurrent() {
     return !dirty && !pendingPlans.isWaiting(this) && entries.isEmpty();
   }
 
-  private boolean nothingInFlight() {
+  private boolean nothingInFlight(Predicate<ResourceId> counts) {
     for (MemberState member : members.values()) {
       for (InFlight operation : member.inFlight()) {
-        if (operation.interval().isZero()) {
+        if (operation.interval().isZero() && counts.test(operation.resource())) {
           return false;
         }
       }

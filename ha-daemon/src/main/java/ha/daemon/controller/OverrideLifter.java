@@ -2,10 +2,9 @@ package ha.daemon.controller;
 
 import ha.model.Incarnation;
 import ha.model.ResourceId;
-import ha.model.Role;
 import ha.model.Term;
 import ha.model.definition.NodeDefinition;
-import ha.model.definition.ResourceDefinition;
+import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
@@ -96,8 +95,7 @@ final class OverrideLifter {
     }
     return switch (fact.override()) {
       case OperatorOverride.Restart restart ->
-          isSettled(restart.resource(), leadership, view)
-                  && isStopped(restart.resource(), leadership.plan())
+          leadership.areStopsSettled() && isStopped(restart.resource(), leadership.prepared(), view)
               ? Optional.of("stopped everywhere, starting again")
               : Optional.empty();
       case OperatorOverride.FenceWanted wanted ->
@@ -153,21 +151,17 @@ final class OverrideLifter {
   }
 
   /**
-   * Whether all is done to it that will be; another's slow start is not to keep it down. A bundle
-   * has containers that no definition names, so it waits for all.
+   * Of what has parts, such as a group, some will do: the rest is not to stay down for a member
+   * that nobody may touch.
    */
-  private static boolean isSettled(ResourceId resource, Leadership leadership, View view) {
-    return view.indexed()
-        .flatMap(definitions -> definitions.resource(resource))
-        .filter(found -> !(found instanceof ResourceDefinition.Bundle))
-        .map(found -> found.primitives().stream().allMatch(p -> leadership.isSettled(p.id())))
-        .orElseGet(leadership::isSettled);
-  }
-
-  private static boolean isStopped(ResourceId resource, Plan plan) {
-    return plan.placement().stream()
-        .filter(p -> isOf(resource, p))
-        .allMatch(p -> p.role() == Role.STOPPED);
+  private static boolean isStopped(ResourceId resource, PreparedPlan plan, View view) {
+    boolean runs = false;
+    boolean stopped = false;
+    for (Primitive part : view.indexed().orElseThrow().primitivesOf(resource)) {
+      runs |= plan.leavesActive(part.id());
+      stopped |= plan.leavesStopped(part.id());
+    }
+    return !plan.leavesActive(resource) && (stopped || !runs);
   }
 
   private static boolean isOf(ResourceId resource, Placement placement) {

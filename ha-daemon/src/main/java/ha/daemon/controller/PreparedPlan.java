@@ -2,6 +2,7 @@ package ha.daemon.controller;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.Role;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * A plan, and what is looked up in it for each operation, found once where the plan is made.
@@ -28,6 +30,9 @@ public final class PreparedPlan {
   private final int[] place;
   private final Map<String, int[]> operations = new HashMap<>();
   private final Set<ResourceId> copied = new HashSet<>();
+  private final Set<String> active = new HashSet<>();
+  private final Set<String> stopped = new HashSet<>();
+  private final int[] operationsOnStopped;
   private final SortedSet<NodeName> fenced = new TreeSet<>();
 
   PreparedPlan(Plan plan) {
@@ -56,7 +61,14 @@ public final class PreparedPlan {
       if (!placement.resource().equals(placement.base())) {
         copied.add(placement.base());
       }
+      (placement.role() == Role.STOPPED ? stopped : active).add(placement.resource().base());
     }
+    this.operationsOnStopped =
+        IntStream.range(0, size)
+            .filter(i ->
+                plan.actions().get(i) instanceof PlannedAction.Operation o
+                    && leavesStopped(o.resource()))
+            .toArray();
   }
 
   private int number(NodeName name) {
@@ -115,6 +127,21 @@ public final class PreparedPlan {
   /** Operations on a resource, or on any instance of it, in the plan's order. */
   int[] operationsOn(ResourceId resource) {
     return operations.getOrDefault(resource.base(), new int[0]);
+  }
+
+  /** Whether a primitive, or any instance of it, is active in the end. */
+  boolean leavesActive(ResourceId resource) {
+    return active.contains(resource.base());
+  }
+
+  /** Whether a primitive, or any instance of it, is stopped in the end. */
+  boolean leavesStopped(ResourceId resource) {
+    return stopped.contains(resource.base());
+  }
+
+  /** Operations on all that it {@link #leavesStopped}. */
+  int[] operationsOnStopped() {
+    return operationsOnStopped;
   }
 
   /** Nodes that it wants fenced. */

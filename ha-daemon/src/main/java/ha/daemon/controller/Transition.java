@@ -2,7 +2,6 @@ package ha.daemon.controller;
 
 import ha.model.NodeName;
 import ha.model.OperationKey;
-import ha.model.ResourceId;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
 import java.util.ArrayDeque;
@@ -110,13 +109,14 @@ final class Transition {
     return false;
   }
 
-  /**
-   * Whether something is still to be done to a primitive, or to a node: that one may be running it.
-   */
-  boolean awaits(ResourceId primitive) {
-    return !prepared.fenced().isEmpty()
-        || Arrays.stream(prepared.operationsOn(primitive))
-            .anyMatch(i -> progress[i] != Progress.DONE);
+  /** Whether something is still to be done to what the plan leaves stopped, or to be fenced. */
+  boolean awaitsStops() {
+    for (int i : prepared.operationsOnStopped()) {
+      if (progress[i] != Progress.DONE) {
+        return true;
+      }
+    }
+    return !prepared.fenced().isEmpty();
   }
 
   private static boolean concerns(PlannedAction action, NodeName node) {
