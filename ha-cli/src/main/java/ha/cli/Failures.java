@@ -70,7 +70,10 @@ record Failures(Context context) {
         : Optional.empty();
   }
 
-  /** Other tools take the place after the resource. What a node would else be is not guessed. */
+  /**
+   * People write {@code migrate web bob}, as other tools have it. Only options that say where are
+   * offered: whose data to keep, say, is not to be guessed.
+   */
   private static String instead(String second, CommandSpec command) {
     String name = command.qualifiedName();
     String first = String.join(" ", command.positionalParameters().getFirst().stringValues());

@@ -35,9 +35,9 @@ final class DetectionLines {
     return Line.of(
         Tone.WARNING,
         told(proposal.because(), now)
-            + "; if takeovers may wait "
+            + "; so that this costs no node (a takeover may then wait "
             + Durations.text(proposal.detection())
-            + " so that this costs no node, write under cluster: "
+            + "), write under cluster: "
             + proposal.line());
   }
 
