@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import ha.api.ConsoleLink;
 import ha.api.ConsoleRequest;
 import ha.api.Endpoints;
+import ha.api.Reply;
 import ha.cli.Hactl;
 import ha.model.json.Json;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,10 +56,16 @@ class ConsolePagesTest {
     started.ifPresent(Browser::close);
   }
 
+  /** The first one has a certificate made, which on a crowded machine outlasts a call. */
   static String link(TestCluster cluster, String node) {
-    return TestCluster.done(
-            cluster.call(node, Endpoints.CONSOLE, new ConsoleRequest(Optional.empty())))
-        .link();
+    Reply<ConsoleLink> reply =
+        Awaitility.await("the console of " + node)
+            .pollDelay(Duration.ZERO)
+            .atMost(TestCluster.PATIENCE)
+            .until(
+                () -> cluster.call(node, Endpoints.CONSOLE, new ConsoleRequest(Optional.empty())),
+                answer -> answer instanceof Reply.Done<ConsoleLink>);
+    return TestCluster.done(reply).link();
   }
 
   private Browser loggedIn(TestCluster cluster, String node) {
