@@ -60,6 +60,27 @@ class StatusGoldenTest {
     golden("being-replaced", replaced, ExitCode.OK, how -> how.width(120));
   }
 
+  @Test
+  void whatStillRunsIsNotCalledStopped() throws IOException {
+    ClusterStatus s = Samples.healthy();
+    ResourceStatus vm = Samples.vm();
+    ResourceStatus unwanted =
+        new ResourceStatus(
+            vm.id(),
+            vm.kind(),
+            vm.agent(),
+            Role.STOPPED,
+            false,
+            "",
+            vm.instances(),
+            List.of(),
+            List.of(),
+            List.of());
+    ClusterStatus waiting =
+        Samples.cluster(s.quorum(), s.leader(), s.nodes(), List.of(unwanted), List.of(), List.of());
+    golden("to-be-stopped", waiting, ExitCode.OK, how -> how);
+  }
+
   private static NodeStatus with(
       NodeStatus n, Standing standing, List<ResourceId> keeps, Optional<String> version) {
     return new NodeStatus(

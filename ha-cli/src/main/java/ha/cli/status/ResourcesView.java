@@ -165,7 +165,8 @@ final class ResourcesView {
       notes.add(Line.of(Tone.WARNING, "hands off"));
     }
     if (resource.targetRole() == Role.STOPPED) {
-      notes.add(Line.of(Tone.FAINT, "stopped on purpose"));
+      boolean stopped = StatusLookup.activeOn(resource).isEmpty();
+      notes.add(Line.of(Tone.FAINT, stopped ? "stopped on purpose" : "is to be stopped"));
     }
     if (!resource.failures().isEmpty() && resource.blocked().isEmpty()) {
       notes.add(Line.of(Tone.WARNING, "has failed, see below"));

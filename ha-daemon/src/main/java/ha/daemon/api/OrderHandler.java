@@ -7,6 +7,7 @@ import ha.api.Refusal;
 import ha.daemon.call.Considered.ToRecord;
 import ha.daemon.controller.DaemonAbsence;
 import ha.daemon.controller.NodeReport;
+import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
@@ -52,11 +53,7 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
               o.node() + (o.on() ? " goes into standby" : " takes part again"));
       case Order.MaintenanceOrder o -> maintenance(o);
       case Order.TargetRoleOrder o -> targetRole(o);
-      case Order.RestartOrder o ->
-          set(
-              new OperatorOverride.Restart(resource(o.resource()).id(), expiry(MOVE_DEADLINE)),
-              o.reason(),
-              o.resource() + " restarts");
+      case Order.RestartOrder o -> restart(o);
       case Order.CleanupOrder o -> cleanup(o);
       case Order.TicketOrder o -> ticket(o);
       case Order.FenceOrder o -> fence(o);
@@ -73,6 +70,17 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
           throw new Refusal(
               Kind.REFUSED, "there is a leader already: nothing to lead alone for", "hactl status");
     };
+  }
+
+  private ToRecord restart(Order.RestartOrder o) throws Refusal {
+    String when =
+        situation.inMaintenance(definitions)
+            ? " only if the cluster's maintenance ends within " + Durations.text(MOVE_DEADLINE)
+            : "";
+    return set(
+        new OperatorOverride.Restart(resource(o.resource()).id(), expiry(MOVE_DEADLINE)),
+        o.reason(),
+        o.resource() + " restarts" + when);
   }
 
   private ToRecord migrate(Order.MigrateOrder o) throws Refusal {

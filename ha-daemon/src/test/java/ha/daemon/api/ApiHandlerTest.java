@@ -211,6 +211,17 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
+  void restartInMaintenanceSaysThatItWaits() {
+    var maintenance = new OperatorOverride.ClusterMaintenance(Optional.empty());
+    commit(new LedgerEntry.OverrideSet(AT, maintenance, "root@alice", ""));
+    var commit = (ApiEffect.Commit) order(new Order.RestartOrder(WEB, ""), leading()).getFirst();
+
+    assertThat(
+            answer(handler.recorded(commit.token(), true, "", record), OrderAccepted.class).text())
+        .isEqualTo("web restarts only if the cluster's maintenance ends within 15min");
+  }
+
+  @Test
   void orderIsAnsweredOnceWhenItIsRecorded() {
     List<ApiEffect> taken = order(new Order.RestartOrder(WEB, ""), leading());
     ApiEffect.Commit commit = (ApiEffect.Commit) taken.getFirst();
