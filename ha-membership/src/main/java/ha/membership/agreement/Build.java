@@ -12,7 +12,7 @@ package ha.membership.agreement;
  */
 public record Build(String version, int needs, int knows) {
   /** 1: {@code FormatRaised}; the others are named below. */
-  public static final int NEWEST = 4;
+  public static final int NEWEST = 5;
 
   /** From this format on a leader may take back what it ordered. */
   public static final int WITHDRAWN_ORDERS = 2;
@@ -34,6 +34,15 @@ public record Build(String version, int needs, int knows) {
 
   /** From this format on a node is heard with its own key only. */
   public static final int NODE_KEYS = 4;
+
+  /** From this format on the cluster uses the longer default fence delay. */
+  public static final int SAFE_FENCE_DELAY = 5;
+
+  /** From this format on resources that keep failing are moved or blocked by default. */
+  public static final int FAILURE_LIMITS = 5;
+
+  /** From this format on the cluster records whether a fence device belongs to its node. */
+  public static final int DEVICE_IDENTITY = 5;
 
   private static final int OLDEST = 0;
 
