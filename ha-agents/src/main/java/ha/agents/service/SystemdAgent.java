@@ -185,14 +185,21 @@ final class SystemdAgent implements ResourceAgent {
   }
 
   /**
-   * While the daemon itself is being stopped both would wait: it for the unit, and systemd, with
-   * whatever the daemon is ordered to start after, for the daemon.
+   * Avoids a deadlock while the daemon is stopping: systemd delays the stop of every unit that the
+   * daemon is ordered after. An indirect ordering, for example through remote-fs.target, shows only
+   * as a job that waits.
    */
   private AgentResult end(AgentCall call) throws InterruptedException {
     boolean waits =
-        see(call, DAEMON) instanceof Seen.Known(UnitState daemon) && daemon.endsBefore(unit);
+        see(call, DAEMON) instanceof Seen.Known(UnitState daemon)
+            && daemon.stopping()
+            && (daemon.after().contains(unit) || hasWaitingJob(call));
     Command command = waits ? systemctl.stopAtOnce(unit) : systemctl.act("stop", unit);
     return order(call, command);
+  }
+
+  private boolean hasWaitingJob(AgentCall call) throws InterruptedException {
+    return see(call, unit) instanceof Seen.Known(UnitState state) && state.up() && state.ordered();
   }
 
   /** Kills every process of the unit, which also ends a stop that waits for them. */

@@ -79,9 +79,8 @@ public record UnitState(
     return !ordered && (active.equals("deactivating") || sub.startsWith("auto-restart"));
   }
 
-  /** Whether it is being stopped, and the other unit has to wait for that. */
-  boolean endsBefore(String unit) {
-    return active.equals("deactivating") && after.contains(unit);
+  boolean stopping() {
+    return active.equals("deactivating");
   }
 
   /** Known to be down; in maintenance systemd tidies up after it. */

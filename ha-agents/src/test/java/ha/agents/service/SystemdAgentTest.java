@@ -69,6 +69,15 @@ class SystemdAgentTest extends AgentContract {
     assertThat(perform(Operation.STOP)).isEqualTo(AgentResult.OK);
   }
 
+  @Test
+  void stopsAtShutdownIfTheDaemonIsOrderedAfterTheUnitIndirectly() throws Exception {
+    assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
+    systemd().say("daemon-after", "remote-fs.target");
+    systemd().say("daemon-ends", "deactivating");
+    systemd().say("job", "17");
+    assertThat(perform(Operation.STOP)).isEqualTo(AgentResult.OK);
+  }
+
   @ParameterizedTest
   @CsvSource({"not-found, NOT_INSTALLED", "masked, INVALID_PARAMETER", "error, INVALID_PARAMETER"})
   void whatCannotBeStartedIsNotTried(String load, Kind kind) throws Exception {

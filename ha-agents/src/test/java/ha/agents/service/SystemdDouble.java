@@ -35,8 +35,8 @@ record SystemdDouble(Path directory) {
       fi
       case $* in
         show\\ *had.service)
-          printf 'LoadState=loaded\\nAfter=network.target web.service\\nActiveState=%s\\n' \\
-            "$(is daemon-ends active)" ;;
+          printf 'LoadState=loaded\\nAfter=%s\\nActiveState=%s\\n' \\
+            "$(is daemon-after 'network.target web.service')" "$(is daemon-ends active)" ;;
         show\\ *web-all.service)
           printf 'LoadState=loaded\\nActiveState=active\\nUnitFileState=%s\\n' "$(is all enabled)" ;;
         show\\ *)
@@ -54,7 +54,7 @@ record SystemdDouble(Path directory) {
         *\\ stop\\ *)
           if [ -f stubborn ]; then exit 1; fi
           case $* in *--job-mode=ignore-dependencies*) ;; *) [ ! -f daemon-ends ] || exit 1 ;; esac
-          rm -f active result ;;
+          rm -f active result job ;;
         list-unit-files*) echo 'web.service enabled enabled'; echo 'getty@.service enabled -' ;;
       esac
       """;

@@ -1,0 +1,5 @@
+/** Checks of the files that the packages install. */
+@NullMarked
+package ha.checks.packaging;
+
+import org.jspecify.annotations.NullMarked;
