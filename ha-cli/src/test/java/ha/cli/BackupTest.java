@@ -110,6 +110,14 @@ class BackupTest extends CommandTest {
   }
 
   @Test
+  void aMissingBackupFileIsReportedAsMissing() {
+    Run failed = run().hactl("restore", root.resolve("typo.zip").toString(), "--yes");
+
+    assertThat(failed.code()).isEqualTo(1);
+    assertThat(failed.err()).contains("typo.zip does not exist").doesNotContain("are you root?");
+  }
+
+  @Test
   void theKeysOfTheFormerNodesAreForgotten() throws IOException {
     assertThat(backup().code()).isEqualTo(ExitCode.OK);
     Path known = Files.createDirectories(root.resolve("state")).resolve("known-keys");

@@ -49,8 +49,8 @@ final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    Backup backup = read();
     try {
-      Backup backup = Backup.read(file);
       Path ledger = Path.of(backup.about().ledger());
       refuseWhereARecordIs(ledger);
       // By these it would not hear the nodes that were installed anew.
@@ -71,6 +71,21 @@ final class RestoreCommand implements Callable<Integer> {
             .page()
             .add(Line.GOOD, "all is back; when every node is as far: systemctl start had"));
     return ExitCode.OK;
+  }
+
+  private Backup read() {
+    String remedy = "name a file that hactl backup has written";
+    if (Files.notExists(file)) {
+      throw new CommandFailure(Kind.INVALID, "the backup file " + file + " does not exist", remedy);
+    }
+    if (!Files.isReadable(file)) {
+      throw new CommandFailure(Kind.DENIED, "no permission to read " + file, "run this as root");
+    }
+    try {
+      return Backup.read(file);
+    } catch (IOException | IllegalArgumentException e) {
+      throw new CommandFailure(Kind.INVALID, String.valueOf(e.getMessage()), remedy);
+    }
   }
 
   private static void refuseWhereARecordIs(Path ledger) throws IOException {
