@@ -4,6 +4,7 @@ import ha.api.ExitReasonFile;
 import ha.daemon.runtime.CacheTraining;
 import ha.daemon.runtime.Daemon;
 import ha.daemon.runtime.Daemon.CannotStart;
+import ha.daemon.runtime.LogBuffer;
 import ha.membership.links.KeyFile;
 import ha.membership.links.LinksException;
 import ha.model.yaml.NodeConfig;
@@ -104,9 +105,11 @@ public final class Had {
 
   private static int serve(NodeConfig config, boolean witness)
       throws CannotStart, InterruptedException {
+    LogBuffer log = LogBuffer.replaceStandardOutput();
     try {
-      return Daemon.prepare(config, witness).serve();
+      return Daemon.prepare(config, witness).serve(log::drain);
     } catch (CannotStart e) {
+      log.drain();
       ExitReasonFile.tell(config.socket(), String.valueOf(e.getMessage()));
       throw e;
     }

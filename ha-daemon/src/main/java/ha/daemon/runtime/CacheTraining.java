@@ -84,7 +84,7 @@ public final class CacheTraining {
             }
             daemon.shutDown();
           });
-      return daemon.serve();
+      return daemon.serve(() -> {});
     } finally {
       delete(stage);
     }

@@ -141,8 +141,9 @@ public final class Daemon implements AutoCloseable {
     }
   }
 
-  /** What the others wait for to hold this node for off. */
+  /** Adapts the watchdogs, systemd's and the node's own, to the configuration. */
   private void relyOn(Definitions definitions) {
+    systemd.tolerate(definitions.cluster());
     WatchdogPromise promise = WatchdogPromise.of(definitions, config.node());
     watchdog.ifPresent(w -> {
       w.relyOn(promise);
@@ -232,8 +233,12 @@ public final class Daemon implements AutoCloseable {
     }
   }
 
-  /** Runs until it is told to stop; returns the exit code of the process. */
-  public int serve() throws InterruptedException {
+  /**
+   * Runs until it is told to stop; returns the exit code of the process.
+   *
+   * @param flushLog runs after the last log line, before a signal may end the process
+   */
+  public int serve(Runnable flushLog) throws InterruptedException {
     LOG.info("had of node {} begins", config.node());
     OwnJars.open();
     blackBox.formerEnd().ifPresent(this::tellFormerEnd);
@@ -254,6 +259,7 @@ public final class Daemon implements AutoCloseable {
     } finally {
       links.interrupt();
       close();
+      flushLog.run();
       ended.countDown();
     }
     try {

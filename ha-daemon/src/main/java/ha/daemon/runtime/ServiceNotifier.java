@@ -1,6 +1,8 @@
 package ha.daemon.runtime;
 
+import ha.model.Durations;
 import ha.model.MonoTime;
+import ha.model.definition.ClusterSettings;
 import ha.model.system.SystemCall;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -41,6 +44,8 @@ final class ServiceNotifier {
   /** Of the loop's thread. */
   private Optional<MonoTime> nextSign = Optional.empty();
 
+  private volatile Duration minimumTimeout = Duration.ZERO;
+
   /**
    * @param environment of this process
    * @param trouble told when nobody listens
@@ -63,11 +68,21 @@ final class ServiceNotifier {
         : Optional.empty();
   }
 
+  /**
+   * Keeps systemd from killing the daemon during a pause that the cluster tolerates. The factor of
+   * two covers the time between the last keep-alive message and the start of the pause.
+   */
+  void tolerate(ClusterSettings cluster) {
+    minimumTimeout = cluster.range().most().multipliedBy(2);
+  }
+
   /** Passes the loop's sign of life on, where systemd kills a daemon that gives none. */
   void loopIsAlive(MonoTime now) {
     if (patience.isPresent() && nextSign.filter(now::before).isEmpty()) {
       nextSign = Optional.of(now.plus(patience.get().dividedBy(SIGNS)));
-      send("WATCHDOG=1", "no sign of life to systemd: ");
+      // The timeout is repeated in each message, because a message can be lost.
+      long micros = TimeUnit.MICROSECONDS.convert(Durations.max(patience.get(), minimumTimeout));
+      send("WATCHDOG_USEC=" + micros + "\nWATCHDOG=1", "no sign of life to systemd: ");
     }
   }
 

@@ -3,11 +3,13 @@ package ha.daemon.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.MonoTime;
+import ha.model.definition.ClusterSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,12 +57,36 @@ final class ServiceNotifierTest {
                   self));
       notifier.loopIsAlive(at(0));
       notifier.loopIsAlive(at(2499));
-      assertThat(systemd.receive()).isEqualTo("WATCHDOG=1");
+      assertThat(systemd.receive()).isEqualTo("WATCHDOG_USEC=10000000\nWATCHDOG=1");
       assertThat(systemd.receive()).isEmpty();
 
       notifier.loopIsAlive(at(2500));
-      assertThat(systemd.receive()).isEqualTo("WATCHDOG=1");
+      assertThat(systemd.receive()).isEqualTo("WATCHDOG_USEC=10000000\nWATCHDOG=1");
     }
+  }
+
+  @Test
+  void theWatchdogTimeoutFollowsTheMaximumDetectionTimeout() throws Throwable {
+    Path path = directory.resolve("notify");
+    try (DatagramSocket systemd = new DatagramSocket(path)) {
+      ServiceNotifier notifier =
+          notifier(Map.of("NOTIFY_SOCKET", path.toString(), "WATCHDOG_USEC", "10000000"));
+      notifier.tolerate(cluster("detection", "30s"));
+      notifier.loopIsAlive(at(0));
+      assertThat(systemd.receive()).startsWith("WATCHDOG_USEC=60000000\n");
+
+      notifier.tolerate(cluster("detection-most", "20s"));
+      notifier.loopIsAlive(at(2500));
+      assertThat(systemd.receive()).startsWith("WATCHDOG_USEC=40000000\n");
+
+      notifier.tolerate(cluster("detection", "2s"));
+      notifier.loopIsAlive(at(5000));
+      assertThat(systemd.receive()).startsWith("WATCHDOG_USEC=10000000\n");
+    }
+  }
+
+  private static ClusterSettings cluster(String key, String value) {
+    return ClusterSettings.of("test", k -> Optional.of(value).filter(_ -> k.equals(key)));
   }
 
   @Test
