@@ -103,9 +103,26 @@ public record NodeStatus(
    *
    * @param checked last time somebody looked whether it works (UTC)
    * @param detail what came of the check, or empty
+   * @param identity absent in the answer of an older daemon
    */
   public record FenceDeviceStatus(
-      DeviceId id, String agent, CheckState state, Optional<Instant> checked, String detail) {}
+      DeviceId id,
+      String agent,
+      CheckState state,
+      Optional<Instant> checked,
+      String detail,
+      Optional<FenceIdentity> identity) {
+    /** As an older daemon reports it. */
+    public FenceDeviceStatus(
+        DeviceId id, String agent, CheckState state, Optional<Instant> checked, String detail) {
+      this(id, agent, state, checked, detail, Optional.empty());
+    }
+
+    /** How well the device is known to belong to the node. */
+    public FenceIdentity.Proof proof() {
+      return identity.orElse(FenceIdentity.UNPROVEN).proof();
+    }
+  }
 
   /** Result of a check that harms nothing. */
   public enum CheckState {
