@@ -2,7 +2,6 @@ package ha.daemon.selffence;
 
 import ha.daemon.blackbox.Note;
 import ha.daemon.blackbox.Recorder;
-import ha.daemon.controller.Holding;
 import ha.fencing.watchdog.Countdown;
 import ha.model.MonoTime;
 import java.io.IOException;
@@ -31,7 +30,14 @@ public final class NodeWatchdog {
   private static final Duration COMPLAIN_EVERY = Duration.ofSeconds(10);
   private static final Duration TRY_EVERY = Duration.ofSeconds(2);
 
+  /** Starts the countdown of a watchdog. */
+  @FunctionalInterface
+  public interface Device {
+    Countdown begin() throws IOException;
+  }
+
   private final Path path;
+  private final Device device;
   private final Duration timeout;
   private final boolean suspicious;
   private final Recorder blackBox;
@@ -54,8 +60,16 @@ public final class NodeWatchdog {
     }
   }
 
-  private NodeWatchdog(Path path, Duration timeout, boolean suspicious, Recorder blackBox) {
+  /**
+   * Uses a device that is known to work. The simulator passes its own.
+   *
+   * @param path the name of the device in messages
+   * @param suspicious another daemon has run since this node booted
+   */
+  public NodeWatchdog(
+      Path path, Device device, Duration timeout, boolean suspicious, Recorder blackBox) {
     this.path = path;
+    this.device = device;
     this.timeout = timeout;
     this.suspicious = suspicious;
     this.blackBox = blackBox;
@@ -79,11 +93,12 @@ public final class NodeWatchdog {
       // Begun in earnest by the loop: a daemon that cannot start must not reset its machine.
       Countdown.probe(path, timeout);
     }
-    return new NodeWatchdog(path, timeout, suspicious, blackBox);
+    return new NodeWatchdog(
+        path, () -> Countdown.begin(path, timeout), timeout, suspicious, blackBox);
   }
 
   private void begin(MonoTime now) throws IOException {
-    running = Optional.of(new Running(Countdown.begin(path, timeout), timeout, now));
+    running = Optional.of(new Running(device.begin(), timeout, now));
     LOG.info(
         "watchdog {}: this node is reset {} s after it was fed last", path, timeout.toSeconds());
     blackBox.note(Note.Kind.WATCHDOG_BEGUN, path + ", " + timeout.toSeconds() + " s");
@@ -117,7 +132,7 @@ public final class NodeWatchdog {
       return;
     }
     Running r = running.get();
-    mayHold = mayHold(facts.holding());
+    mayHold = facts.holding().mayHold(suspicious);
     Feeding.Verdict verdict =
         r.feeding.at(now, facts.resetReason(promise, mayHold), facts.spared());
     verdict
@@ -130,14 +145,6 @@ public final class NodeWatchdog {
     if (verdict.feed() && isDue(r, now)) {
       feed(r, now);
     }
-  }
-
-  private boolean mayHold(Holding holding) {
-    return switch (holding) {
-      case SOMETHING -> true;
-      case UNKNOWN -> suspicious;
-      case NOTHING -> false;
-    };
   }
 
   private boolean isDue(Running r, MonoTime now) {

@@ -105,6 +105,18 @@ final class NodeWatchdogTest {
   }
 
   @Test
+  void isNotFedWithoutALeaseWhileAMigrationMayArrive() throws Exception {
+    NodeWatchdog watchdog = first();
+    watchdog.tick(at(2), facts(false, Holding.UNVERIFIED));
+    watchdog.relyOn(WatchdogPromise.DISK);
+    watchdog.tick(at(4), facts(false, Holding.UNVERIFIED));
+    watchdog.tick(at(6), facts(false, Holding.NOTHING));
+    watchdog.leave(true);
+
+    expect("..V");
+  }
+
+  @Test
   void goesOnWhenTheDaemonEndsWithoutTheOthersKnowing() throws Exception {
     NodeWatchdog watchdog = first();
     watchdog.tick(at(1), facts(true, Holding.SOMETHING));
