@@ -4,19 +4,44 @@ import ha.model.ResourceId;
 import ha.model.system.OptionalFiles;
 import ha.model.system.PrivateFiles;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * What has to be known of a resource as long as it runs on this node, whatever becomes of its
  * definition: a line for each. Forgotten with a reboot, like what it is about.
  */
 public record ResourceNotes(Path directory) {
+  private static final String PREFIX = "r-";
+
   /** What was remembered of a resource. */
   public Optional<String> of(ResourceId resource) {
     // One that cannot be read is as good as none: the parameters tell it again.
     return OptionalFiles.text(file(resource)).filter(t -> !t.isEmpty());
+  }
+
+  /**
+   * All notes by resource.
+   *
+   * @throws IOException if the directory exists and cannot be listed
+   */
+  public SortedMap<ResourceId, String> all() throws IOException {
+    SortedMap<ResourceId, String> all = new TreeMap<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, PREFIX + "*")) {
+      for (Path file : files) {
+        ResourceId resource =
+            new ResourceId(file.getFileName().toString().substring(PREFIX.length()));
+        of(resource).ifPresent(text -> all.put(resource, text));
+      }
+    } catch (NoSuchFileException e) {
+      return all;
+    }
+    return all;
   }
 
   /**
@@ -40,6 +65,6 @@ public record ResourceNotes(Path directory) {
   }
 
   private Path file(ResourceId resource) {
-    return directory.resolve("r-" + resource.value());
+    return directory.resolve(PREFIX + resource.value());
   }
 }

@@ -43,12 +43,21 @@ public final class Executor implements AutoCloseable {
 
   private final ExecutorSettings settings;
   private final ExecutorMachine machine;
+  private final Consumer<OperationRequest> beginning;
   private final ResourceWatches watches = new ResourceWatches(this::take);
   private final Alarm alarm = new Alarm("operations");
   private final AtomicReference<PressureReading> pressure =
       new AtomicReference<>(new PressureReading(Pressure.now(), now()));
 
   public Executor(ExecutorSettings settings) {
+    this(settings, _ -> {});
+  }
+
+  /**
+   * @param beginning called on the operation's thread, immediately before the agent is called
+   */
+  public Executor(ExecutorSettings settings, Consumer<OperationRequest> beginning) {
+    this.beginning = beginning;
     this.settings = settings;
     this.machine = new ExecutorMachine(settings.limit());
   }
@@ -239,7 +248,11 @@ public final class Executor implements AutoCloseable {
     boolean permitted = job.repeat() || settings.permitted().test(job.request());
     List<ExecutorEffect> effects = step(new ExecutorEvent.AboutToBegin(job, permitted));
     tell(effects);
-    return effects.contains(new ExecutorEffect.Begin(job));
+    boolean admitted = effects.contains(new ExecutorEffect.Begin(job));
+    if (admitted) {
+      beginning.accept(job.request());
+    }
+    return admitted;
   }
 
   /** One job from its turn to its release. Where its agent hangs, another thread ends it. */

@@ -17,6 +17,7 @@ import ha.model.Shell;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.Removal;
 import ha.model.ledger.Revision;
 import ha.model.yaml.Finding;
 import ha.model.yaml.ReadResult;
@@ -93,9 +94,13 @@ public final class ApplyHandler {
     prepare.accept(request.yaml());
     List<LedgerEntry> entries = new ArrayList<>();
     // Before the definitions: nobody is ever defined and not known to hold nothing.
-    read.definitions().ifPresent(next -> entries.addAll(NodeChanges.newcomers(s, next)));
+    Definitions next = read.definitions().orElseThrow();
+    entries.addAll(NodeChanges.newcomers(s, next));
+    List<Removal> removals =
+        s.definitions().map(now -> new ResourceChanges(s, now, next).removals()).orElse(List.of());
     entries.add(
-        new LedgerEntry.DefinitionsApplied(s.at(), request.yaml(), author, request.reason()));
+        new LedgerEntry.DefinitionsApplied(
+            s.at(), request.yaml(), author, request.reason(), removals));
     return new Considered.ToRecord(
         entries, true, (cursor, record) -> recorded(answer, request.yaml(), cursor, record));
   }
@@ -166,6 +171,7 @@ public final class ApplyHandler {
     NodeChanges nodes = new NodeChanges(s, now, next);
     nodes.requireRemovedNodesOff();
     nodes.requireQuorum();
+    new ResourceChanges(s, now, next).requireKeptResourcesUnchanged();
   }
 
   private static PlanSummary planned(Definitions definitions, ApiView s, Decider decider) {

@@ -55,7 +55,7 @@ record NodeChanges(ApiView situation, Definitions now, Definitions next) {
     }
   }
 
-  private static boolean mayHold(NodeFact fact) {
+  static boolean mayHold(NodeFact fact) {
     return switch (fact.standing()) {
       case MEMBER, JOINING, LEAVING, LOST -> true;
       case LEFT -> DaemonAbsence.is(fact);

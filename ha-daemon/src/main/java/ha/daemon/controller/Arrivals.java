@@ -46,7 +46,11 @@ final class Arrivals {
     expected.remove(resource);
   }
 
-  void clear() {
-    expected.clear();
+  boolean isEmpty() {
+    return expected.isEmpty();
+  }
+
+  boolean expects(ResourceId resource) {
+    return expected.containsKey(resource);
   }
 }

@@ -41,6 +41,9 @@ public final class Controller {
   private final EarlyMessages early = new EarlyMessages();
   private View view;
 
+  /** Present until this daemon joins its first term. */
+  private Optional<View> viewOnDisk = Optional.empty();
+
   /** Whom this node has switched on, or why not, while nobody led who could record it. */
   private final SortedMap<NodeName, Optional<String>> power = new TreeMap<>();
 
@@ -63,13 +66,25 @@ public final class Controller {
     this.local = new LocalNode(self, incarnation);
     this.hold = new StartupHold(now.mono());
     this.view = view(record);
+    withoutLeader.begin(now.mono());
+  }
+
+  /**
+   * Sets the record with all entries on disk. A daemon cannot tell whether its newest entries were
+   * committed, and they may order a maintenance that it must respect until it has a leader.
+   */
+  public void startsWith(ClusterRecord onDisk) {
+    viewOnDisk = Optional.of(read(onDisk));
+  }
+
+  private View read(ClusterRecord record) {
+    return new View(
+        record,
+        record.revision().flatMap(r -> reader.apply(r.yaml())).map(IndexedDefinitions::new));
   }
 
   private View view(ClusterRecord record) {
-    View next =
-        new View(
-            record,
-            record.revision().flatMap(r -> reader.apply(r.yaml())).map(IndexedDefinitions::new));
+    View next = read(record);
     recheck.defined(next.defined());
     return next;
   }
@@ -144,7 +159,7 @@ public final class Controller {
       overrideLifter.keep(leadership, view, pendingPlans, step);
       receiveOwn(step);
     } else if (leader.isEmpty() && !awaitsLeader) {
-      withoutLeader.consider(local, view, self, pendingPlans, step);
+      withoutLeader.consider(local, viewOnDisk.orElse(view), self, pendingPlans, step);
     }
     if (local.isLeaving() && !awaitsLeader) {
       boolean alone = leadership != null && leadership.members().size() == 1;
@@ -176,6 +191,7 @@ public final class Controller {
         local.ended(e, step);
         withAlerts().ifPresent(d -> step.add(new CoreEffect.TellResult(e.result(), d)));
       }
+      case CoreEvent.Inherited e -> local.inherit(e, step);
       case CoreEvent.OperationRemarked e -> local.remarked(e.remark(), step);
       case CoreEvent.StopForced e -> local.forced(e.resource(), e.why(), step);
       case CoreEvent.AttributeSet e -> local.attribute(e, step);
@@ -234,6 +250,7 @@ public final class Controller {
   private void leading(AgreementEffect.Leading event, Step step) {
     term = event.term();
     leader = Optional.of(self);
+    viewOnDisk = Optional.empty();
     withoutLeader.end();
     hold.saw(event.members().keySet());
     pendingPlans.drop();
@@ -254,6 +271,7 @@ public final class Controller {
     leader = Optional.of(event.leader());
     leadership = null;
     pendingPlans.drop();
+    viewOnDisk = Optional.empty();
     withoutLeader.end();
     local.follow(term, event.leader(), step);
     step.say("this node follows " + event.leader() + " in term " + term);

@@ -54,6 +54,18 @@ public sealed interface CoreEvent {
   record OperationEnded(Optional<String> operationId, OperationRecord result)
       implements ForController {}
 
+  /**
+   * The state that an earlier daemon left on this node since the last boot. It must be the first
+   * event of a daemon, so that the first report to a leader includes it.
+   */
+  record Inherited(List<Interrupted> interrupted, List<Leftover> leftovers)
+      implements ForController {
+    public Inherited {
+      interrupted = List.copyOf(interrupted);
+      leftovers = List.copyOf(leftovers);
+    }
+  }
+
   /** The plan that {@link ControllerEffect.Decide} asked for has been made. */
   record Decided(long number, PreparedPlan plan) implements ForController {}
 

@@ -168,8 +168,7 @@ final class Execution {
       if (transition.isComplete()) {
         return;
       }
-      StartPreconditions preconditions =
-          new StartPreconditions(view.indexed().orElseThrow(), transition, members);
+      StartPreconditions preconditions = new StartPreconditions(view, transition, members);
       InFlightLimit limit = new InFlightLimit(transition.prepared(), members);
       BitSet ready = transition.ready();
       for (int index = ready.nextSetBit(0); index >= 0; index = ready.nextSetBit(index + 1)) {

@@ -87,6 +87,23 @@ final class Leadership {
           Optional.ofNullable(report.attributes().get(WatchdogReport.ATTRIBUTE)),
           step);
     });
+    members.forEach((node, member) -> announceMigrations(node, member, step));
+  }
+
+  /**
+   * A target whose daemon restarted during a migration must learn that it may hold the resource.
+   */
+  private void announceMigrations(NodeName node, MemberState source, Step step) {
+    for (InFlight operation : source.inFlight()) {
+      if (operation.operation().equals("migrate_to")) {
+        Arrival arrival = new Arrival(operation.resource(), node, source.incarnation());
+        operation
+            .action()
+            .migrationTarget()
+            .map(members::get)
+            .ifPresent(target -> target.expectAgain(arrival, step));
+      }
+    }
   }
 
   Term term() {
@@ -231,8 +248,7 @@ final class Leadership {
     Optional<InFlight> commanded = ended.operationId().flatMap(member::inFlight);
     ended.operationId().ifPresent(member::ended);
     if (result.status() != Status.CANCELLED) {
-      member.history().add(result);
-      member.arrivals().ended(result);
+      member.add(result);
     }
     migrationEnded(result, step);
     step.say(
@@ -345,6 +361,7 @@ final class Leadership {
     fresh = false;
     replanLimit.asked(view.record());
     forgetWhatMayHaveArrived(view.record(), step);
+    members.values().forEach(member -> member.adoptLeftovers(view.indexed().orElseThrow()));
     pendingPlans.ask(
         this,
         inputs(view, Optional.empty(), step.wall()),

@@ -47,6 +47,11 @@ final class LocalNode {
   /** What former lives of this daemon knew and nobody has looked at since. */
   private final NodeHistory former = new NodeHistory(List.of());
 
+  private final Leftovers leftovers = new Leftovers(List.of());
+
+  /** Resources whose history was dropped while they may have been active, until the next result. */
+  private final SortedSet<ResourceId> forgotten = new TreeSet<>();
+
   private final Map<String, InFlight> inFlight = new LinkedHashMap<>();
   private final LinkedHashSet<String> known = new LinkedHashSet<>();
   private final Deque<Change> unacknowledged = new ArrayDeque<>();
@@ -96,15 +101,51 @@ final class LocalNode {
 
   /**
    * Goes on as a new life. What was known is forgotten, so that everything here is probed before
-   * anything is decided (safety rule S3).
+   * anything is decided (safety rule S3). A probe cannot show that a stop is still owed or that a
+   * migration may still arrive, so these facts are kept.
    */
   void reborn(Incarnation next) {
     incarnation = next;
     history.records().forEach(former::add);
+    List<OperationRecord> unresolved = new ArrayList<>();
+    for (ResourceId resource : history.active()) {
+      OperationRecord last = history.latest(resource).getLast();
+      if (Interrupted.needsStop(last)) {
+        unresolved.add(new Interrupted(resource, last.agent(), last.operation()).asFailedProbe());
+      } else if (Interrupted.isRecordedBy(last)) {
+        unresolved.add(last);
+      } else {
+        leftovers.add(new Leftover(resource, last.agent()));
+      }
+    }
     history.clear();
-    arrivals.clear();
+    unresolved.forEach(this::restore);
     attributes.reborn();
     unacknowledged.clear();
+  }
+
+  /** Takes over the state that an earlier daemon left, before this one joins a term. */
+  void inherit(CoreEvent.Inherited inherited, Step step) {
+    inherited.leftovers().forEach(leftovers::add);
+    for (Interrupted one : inherited.interrupted()) {
+      step.say(
+          one.operation()
+              + " of "
+              + one.resource()
+              + " did not complete before had restarted; the resource must be stopped");
+      restore(one.asFailedProbe());
+    }
+  }
+
+  private void restore(OperationRecord record) {
+    remember(record.numbered(++calls));
+  }
+
+  private void remember(OperationRecord result) {
+    history.add(result);
+    former.forget(result.resource());
+    leftovers.ended(result);
+    forgotten.remove(result.resource());
   }
 
   boolean isLeaving() {
@@ -155,6 +196,9 @@ final class LocalNode {
     boolean changing = inFlight.values().stream().anyMatch(f -> !f.operation().equals("monitor"));
     if (changing || !active().isEmpty()) {
       return Holding.SOMETHING;
+    }
+    if (!arrivals.isEmpty() || !forgotten.isEmpty() || !leftovers.isEmpty()) {
+      return Holding.UNVERIFIED;
     }
     return probed.isAll(history, indexed) ? Holding.NOTHING : Holding.UNKNOWN;
   }
@@ -224,8 +268,7 @@ final class LocalNode {
     if (result.status() != OperationRecord.Status.CANCELLED) {
       arrivals.ended(result);
       result = arrivals.dated(result);
-      history.add(result);
-      former.forget(result.resource());
+      remember(result);
     }
     changed(new Change.OperationEnded(++version, answered, result), step);
   }
@@ -288,7 +331,10 @@ final class LocalNode {
   }
 
   private void forget(ResourceId resource) {
-    history.forget(resource);
+    if (arrivals.expects(resource)) {
+      forgotten.add(resource);
+    }
+    forgotten.addAll(history.forget(resource));
     arrivals.forget(resource);
   }
 
@@ -337,6 +383,7 @@ final class LocalNode {
         new ArrayList<>(inFlight.values()),
         attributes.all(),
         leaving,
-        arrivals.list());
+        arrivals.list(),
+        leftovers.list());
   }
 }

@@ -8,6 +8,7 @@ import ha.model.OperationKey;
 import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.plan.PlannedAction;
+import ha.model.snapshot.OperationRecord;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -40,7 +42,9 @@ final class MemberState {
   private final Incarnation incarnation;
   private final NodeHistory history;
   private final Arrivals arrivals;
+  private final Leftovers leftovers;
   private final Set<ResourceId> prepared = new TreeSet<>();
+  private final Set<ResourceId> announcedLate = new TreeSet<>();
   private final Map<String, InFlight> inFlight = new LinkedHashMap<>();
   private final Map<String, Sent> unaccepted = new LinkedHashMap<>();
   private int looks;
@@ -59,6 +63,7 @@ final class MemberState {
     NodeReport report = NodeReport.of(member.report());
     history = new NodeHistory(report.history());
     arrivals = new Arrivals(report.arrivals());
+    leftovers = new Leftovers(report.leftovers());
     report.inFlight().forEach(this::began);
     version = report.version();
     leaving = report.leaving();
@@ -74,6 +79,28 @@ final class MemberState {
 
   Arrivals arrivals() {
     return arrivals;
+  }
+
+  /** Adds the result of an operation that was run. */
+  void add(OperationRecord result) {
+    history.add(result);
+    arrivals.ended(result);
+    leftovers.ended(result);
+  }
+
+  /** Resources that are active, being changed, or expected to arrive. */
+  SortedSet<ResourceId> mayBeActive() {
+    SortedSet<ResourceId> all = new TreeSet<>(history.active());
+    inFlight.values().stream()
+        .filter(f -> f.interval().isZero())
+        .forEach(f -> all.add(f.resource()));
+    arrivals.list().forEach(arrival -> all.add(arrival.resource()));
+    return all;
+  }
+
+  /** Assumes that leftovers still run if no probe can find them, so that the plan stops them. */
+  void adoptLeftovers(IndexedDefinitions indexed) {
+    leftovers.takeUndefined(indexed).forEach(leftover -> history.add(leftover.asRunning()));
   }
 
   /** Resources of which the member has forgotten what it knew, for a migration to come. */
@@ -97,7 +124,8 @@ final class MemberState {
         List.copyOf(inFlight.values()),
         new TreeMap<>(),
         leaving,
-        arrivals.list());
+        arrivals.list(),
+        leftovers.list());
   }
 
   long version() {
@@ -162,6 +190,16 @@ final class MemberState {
     send(new ControllerMessage.ExpectArrival(term, commandIds.get(), arrival), step);
   }
 
+  /** Announces a migration that is already running to a daemon that has restarted since. */
+  void expectAgain(Arrival arrival, Step step) {
+    if (!arrivals.expects(arrival.resource())) {
+      arrivals.expect(arrival);
+      history.forget(arrival.resource());
+      announcedLate.add(arrival.resource());
+      expect(arrival, step);
+    }
+  }
+
   private void send(ControllerMessage.MemberCommand command, Step step) {
     unaccepted.put(command.commandId(), new Sent(command, step.mono()));
     step.send(node, command);
@@ -170,7 +208,9 @@ final class MemberState {
   /** The command with that number has arrived. */
   void accepted(String commandId) {
     Sent sent = unaccepted.remove(commandId);
-    if (sent != null && sent.command() instanceof ControllerMessage.ExpectArrival e) {
+    if (sent != null
+        && sent.command() instanceof ControllerMessage.ExpectArrival e
+        && !announcedLate.remove(e.resource())) {
       arrivals.expect(e.arrival());
       history.undate(e.resource());
       prepared.add(e.resource());

@@ -90,15 +90,20 @@ final class NodeHistory {
     change(key.resource(), known -> known.unwatched(key));
   }
 
-  /** Forgets {@code resource}; with a base name, all of its instances. */
-  void forget(ResourceId resource) {
-    change(resource, _ -> InstanceHistory.NOTHING);
+  /**
+   * Forgets {@code resource}; with a base name, all of its instances.
+   *
+   * @return those of them that were active
+   */
+  List<ResourceId> forget(ResourceId resource) {
     List<ResourceId> instances =
-        resources.tailMap(resource, false).keySet().stream()
+        resources.tailMap(resource, true).keySet().stream()
             .takeWhile(id -> id.value().startsWith(resource.value()))
-            .filter(id -> id.base().equals(resource.value()))
+            .filter(id -> id.equals(resource) || id.base().equals(resource.value()))
             .toList();
+    List<ResourceId> wereActive = instances.stream().filter(active::contains).toList();
     instances.forEach(id -> change(id, _ -> InstanceHistory.NOTHING));
+    return wereActive;
   }
 
   /**
@@ -160,6 +165,11 @@ final class NodeHistory {
         .filter(e -> e.getValue().hasFailed())
         .map(Map.Entry::getKey)
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The latest result of each operation of the resource, oldest first. */
+  List<OperationRecord> latest(ResourceId resource) {
+    return of(resource).latest();
   }
 
   /** Whether it is promoted, or nobody can tell. */

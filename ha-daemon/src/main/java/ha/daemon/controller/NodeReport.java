@@ -18,6 +18,7 @@ import java.util.TreeSet;
  * @param attributes that agents set on the node in this incarnation
  * @param leaving asked to leave
  * @param arrivals what live migrations under way may bring here
+ * @param leftovers resources that earlier incarnations left running, until they are probed
  */
 public record NodeReport(
     long version,
@@ -25,7 +26,8 @@ public record NodeReport(
     List<InFlight> inFlight,
     SortedMap<String, String> attributes,
     boolean leaving,
-    List<Arrival> arrivals) {
+    List<Arrival> arrivals,
+    List<Leftover> leftovers) {
   public static final NodeReport EMPTY =
       new NodeReport(0, List.of(), List.of(), new TreeMap<>(), false, List.of());
 
@@ -33,7 +35,19 @@ public record NodeReport(
     history = List.copyOf(history);
     inFlight = List.copyOf(inFlight);
     arrivals = List.copyOf(arrivals);
+    leftovers = List.copyOf(leftovers);
     attributes = FixedMap.copyOf(attributes);
+  }
+
+  /** A report without leftovers. */
+  public NodeReport(
+      long version,
+      List<OperationRecord> history,
+      List<InFlight> inFlight,
+      SortedMap<String, String> attributes,
+      boolean leaving,
+      List<Arrival> arrivals) {
+    this(version, history, inFlight, attributes, leaving, arrivals, List.of());
   }
 
   /** From the form in which it travels; an empty text is a node that has nothing to report. */

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 final class StartPreconditions {
   private final IndexedDefinitions indexed;
   private final Transition transition;
+  private final RemovedResources removed;
   private final SortedMap<NodeName, MemberState> members;
 
   /** Found once, for all that may begin in one step: what begins is of the plan. */
@@ -23,9 +24,9 @@ final class StartPreconditions {
 
   private boolean looked;
 
-  StartPreconditions(
-      IndexedDefinitions indexed, Transition transition, SortedMap<NodeName, MemberState> members) {
-    this.indexed = indexed;
+  StartPreconditions(View view, Transition transition, SortedMap<NodeName, MemberState> members) {
+    this.indexed = view.indexed().orElseThrow();
+    this.removed = new RemovedResources(view, members);
     this.transition = transition;
     this.members = members;
   }
@@ -33,7 +34,8 @@ final class StartPreconditions {
   /** Why it must not begin yet; empty if it may. */
   Optional<HeldBack> objection(PlannedAction.Operation action) {
     return why(action)
-        .map(why -> new HeldBack(action, why, "hactl cleanup " + action.base().base()));
+        .map(why -> new HeldBack(action, why, "hactl cleanup " + action.base().base()))
+        .or(() -> removed.objection(action));
   }
 
   private Optional<String> why(PlannedAction.Operation action) {

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What the disk held when the daemon began, known to be committed or not. It is shown and never
- * acted on: the controller learns of the entries only with the first tick, and of the newest only
- * from a leader, and until then the cluster would look as if it had never been defined.
+ * What the disk held when the daemon began, known to be committed or not. Nothing is started on its
+ * basis, but it is shown: the controller learns of the entries only with the first tick, and of the
+ * newest only from a leader, and until then the cluster would look as if it had never been defined.
  */
 record LedgerOnDisk(ClusterRecord record, Definitions definitions) {
   static ClusterRecord snapshot(Durable durable) {
@@ -19,17 +19,21 @@ record LedgerOnDisk(ClusterRecord record, Definitions definitions) {
     return state.isEmpty() ? ClusterRecord.EMPTY : Json.read(state, ClusterRecord.class);
   }
 
-  /** Empty unless the first definitions stand in the entries after {@code snapshot}. */
-  static Optional<LedgerOnDisk> beyond(
-      ClusterRecord snapshot, Durable durable, Function<String, Optional<Definitions>> reader) {
-    if (snapshot.revision().isPresent()) {
-      return Optional.empty();
-    }
+  /** The record with all entries after {@code snapshot}. */
+  static ClusterRecord all(ClusterRecord snapshot, Durable durable) {
     ClusterRecord record = snapshot;
     for (LogEntry entry : durable.entries()) {
       record = record.apply(entry.position(), entry.entry());
     }
-    ClusterRecord all = record;
+    return record;
+  }
+
+  /** Empty unless the first definitions stand in the entries after {@code snapshot}. */
+  static Optional<LedgerOnDisk> beyond(
+      ClusterRecord snapshot, ClusterRecord all, Function<String, Optional<Definitions>> reader) {
+    if (snapshot.revision().isPresent()) {
+      return Optional.empty();
+    }
     return all.revision().flatMap(r -> reader.apply(r.yaml())).map(d -> new LedgerOnDisk(all, d));
   }
 }

@@ -98,9 +98,11 @@ public final class NodeCore {
     this.counters = new MetricCounters(wall);
     this.began = now;
     ClusterRecord snapshot = LedgerOnDisk.snapshot(durable);
-    this.onDisk = LedgerOnDisk.beyond(snapshot, durable, reader);
+    ClusterRecord all = LedgerOnDisk.all(snapshot, durable);
+    this.onDisk = LedgerOnDisk.beyond(snapshot, all, reader);
     this.controller =
         new Controller(self, incarnation, snapshot, reader, new Now(now, wall, false, false));
+    controller.startsWith(all);
     this.agreement =
         new Agreement(config, incarnation, durable, () -> JsonText.of(controller.report()), now);
     this.ledgerUpkeep = new LedgerUpkeep(seed, controller.record());

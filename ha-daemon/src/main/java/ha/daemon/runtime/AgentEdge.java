@@ -50,6 +50,7 @@ final class AgentEdge implements AutoCloseable {
   private final StartForecast goodStarts;
   private final ReloadableParameters reloadable;
   private final StartParameters startParameters;
+  private final OperationJournal journal;
   private final Consumer<CoreEvent> loop;
 
   /**
@@ -80,6 +81,8 @@ final class AgentEdge implements AutoCloseable {
     reloadable = new ReloadableParameters(agents);
     startParameters =
         new StartParameters(config.runDirectory().resolve("agents").resolve("started-with"));
+    journal = new OperationJournal(config.runDirectory().resolve("agents").resolve("unfinished"));
+    loop.accept(new CoreEvent.Inherited(journal.interrupted(), startParameters.leftovers()));
     executor =
         new Executor(
             new ExecutorSettings(
@@ -90,7 +93,8 @@ final class AgentEdge implements AutoCloseable {
                 ExecutorSettings.USUAL_LIMIT,
                 request -> request.withoutLeader() || core.permits(request.term()),
                 startParameters::parametersOf,
-                this::told));
+                this::told),
+            request -> journal.beginning(request.action()));
   }
 
   /** What the agents of this node take; runs nothing. */
@@ -149,6 +153,7 @@ final class AgentEdge implements AutoCloseable {
         .map(text -> new OperationRemark.Unusual(action.resource(), action.operation(), text))
         .ifPresent(remark -> loop.accept(new CoreEvent.OperationRemarked(remark)));
     startParameters.ended(action, end.result());
+    journal.ended(end.record());
     return reloadable.noted(action, end.record());
   }
 

@@ -2,6 +2,7 @@ package ha.daemon.runtime;
 
 import ha.agents.AgentResult;
 import ha.agents.ResourceNotes;
+import ha.daemon.controller.Leftover;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
 import ha.model.json.Json;
@@ -9,6 +10,7 @@ import ha.model.plan.PlannedAction;
 import ha.policy.actions.Reloads;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -39,6 +41,17 @@ final class StartParameters {
     var _ = Json.text(new Started(AgentRef.parse("dummy"), new TreeMap<>(), new TreeMap<>()));
   }
 
+  /**
+   * The resources that an earlier daemon started and did not stop.
+   *
+   * @throws IOException if the notes cannot be listed
+   */
+  List<Leftover> leftovers() throws IOException {
+    return remembered.all().entrySet().stream()
+        .map(note -> new Leftover(note.getKey(), Json.read(note.getValue(), Started.class).agent()))
+        .toList();
+  }
+
   /** What the agent is to be given; asked when the operation begins, on its thread. */
   SortedMap<String, String> parametersOf(PlannedAction.Operation action) {
     return switch (action.operation()) {
@@ -59,7 +72,14 @@ final class StartParameters {
       remember(action);
     } else if (action.operation().equals("stop") && result instanceof AgentResult.Ok) {
       forget(action.base());
+    } else if (found && result instanceof AgentResult.NotRunning && isAsStarted(action)) {
+      forget(action.base());
     }
+  }
+
+  /** Whether the operation addresses the very thing that was started, and not a sibling of it. */
+  private boolean isAsStarted(PlannedAction.Operation action) {
+    return action.resource().equals(action.base()) && asStarted(action).equals(action.parameters());
   }
 
   private void remember(PlannedAction.Operation action) {

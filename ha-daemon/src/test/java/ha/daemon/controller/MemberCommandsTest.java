@@ -321,6 +321,34 @@ final class MemberCommandsTest {
   }
 
   @Test
+  void forgottenResourceIsHeldUntilItIsProbed() {
+    alice.follow(BOB);
+    alice.step(
+        new CoreEvent.OperationEnded(
+            Optional.empty(), Samples.result(START_ON_ALICE, OcfExitCode.OK, EPOCH)));
+
+    alice.hear(BOB, new ControllerMessage.Forget(alice.term(), "1.1", WEB));
+    assertThat(alice.controller().holding().mayHold(false)).isTrue();
+
+    PlannedAction.Operation probe = Samples.operation(WEB, "monitor", ALICE);
+    alice.step(
+        new CoreEvent.OperationEnded(
+            Optional.empty(), Samples.result(probe, OcfExitCode.NOT_RUNNING, EPOCH)));
+    assertThat(alice.controller().holding().mayHold(false)).isFalse();
+  }
+
+  @Test
+  void cancelledArrivalIsHeldUntilItIsProbed() {
+    alice.follow(BOB);
+    Arrival arrival = new Arrival(WEB, BOB, new Incarnation(1));
+    alice.hear(BOB, new ControllerMessage.ExpectArrival(alice.term(), "1.1", arrival));
+
+    alice.hear(BOB, new ControllerMessage.Forget(alice.term(), "1.2", WEB));
+
+    assertThat(alice.controller().holding().mayHold(false)).isTrue();
+  }
+
+  @Test
   void nothingIsBroughtUpWhileAnUnplannedStopIsUnderWay() {
     PlannedAction.Operation stop = Samples.operation(WEB, "stop", BOB);
     alice.plan = Samples.plan(stop);

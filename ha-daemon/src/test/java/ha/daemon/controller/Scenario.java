@@ -6,8 +6,10 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Term;
+import ha.model.definition.AgentRef;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.Removal;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,11 +56,18 @@ final class Scenario {
       case "cluster" -> settings = ", " + rest;
       case "nodes" -> nodes(names(words, 1));
       case "apply" -> commit(new LedgerEntry.DefinitionsApplied(wall(), yaml(), "root", ""));
+      case "rename" -> rename(words[1], words[2]);
+      case "restart" -> restart(words);
+      case "reboot" -> reboot(new NodeName(words[1]));
+      case "holding" -> names.forEach(n -> say(n + ": " + cluster.node(n).holding()));
       case "lead" -> lead(names(words, 1));
       case "alone" -> step(words[1], new AgreementEffect.Suspended("the others are not heard"));
       case "promised" -> cluster.pledged = rest.equals("yes");
       case "disowned" -> disowned(words[1]);
-      case "reborn" -> step(words[1], new AgreementEffect.Reborn(new Incarnation(1), "lost"));
+      case "reborn" ->
+          step(
+              words[1],
+              new AgreementEffect.Reborn(cluster.incarnation(new NodeName(words[1])), "lost"));
       case "leave" -> leave(words[1]);
       case "run" -> cluster.pass(time(rest));
       case "order" -> order(words);
@@ -97,6 +106,37 @@ final class Scenario {
         constraints.isEmpty() ? "" : "constraints:\n" + String.join("\n", constraints) + "\n";
     return Samples.yaml(names, "resources:\n" + String.join("\n", resources) + "\n" + ordered)
         .replace("{name: test}", "{name: test" + settings + "}");
+  }
+
+  /** {@code rename web www}: applies that change as the API does. */
+  private void rename(String from, String to) {
+    resources.replaceAll(line -> line.replace("  " + from + ":", "  " + to + ":"));
+    Removal removal = new Removal(List.of(new ResourceId(from)), List.of(new ResourceId(to)));
+    commit(new LedgerEntry.DefinitionsApplied(wall(), yaml(), "root", "", List.of(removal)));
+  }
+
+  /**
+   * {@code restart bob}: a new daemon there. With {@code during start web}, the old one died in
+   * that operation.
+   */
+  private void restart(String[] words) {
+    NodeName node = new NodeName(words[1]);
+    AgentRef agent = AgentRef.builtIn("dummy");
+    List<Interrupted> interrupted =
+        words.length > 2
+            ? List.of(new Interrupted(new ResourceId(words[4]), agent, words[3]))
+            : List.of();
+    cluster.restart(node);
+    step(
+        words[1],
+        new CoreEvent.Inherited(
+            interrupted, cluster.on(node).stream().map(id -> new Leftover(id, agent)).toList()));
+  }
+
+  /** {@code reboot bob}: a new daemon, and nothing runs there. */
+  private void reboot(NodeName node) {
+    cluster.on(node).clear();
+    cluster.restart(node);
   }
 
   private void lead(List<NodeName> members) {
@@ -197,7 +237,7 @@ final class Scenario {
 
   /** {@code left bob}, {@code off bob}: that is on record now. */
   private void gone(NodeName node, boolean off) {
-    Incarnation life = new Incarnation(1);
+    Incarnation life = cluster.incarnation(node);
     commit(
         off
             ? new LedgerEntry.FenceConfirmed(wall(), node, life, "pdu", "cluster", "read back")

@@ -58,6 +58,7 @@ final class Together {
   boolean pledged;
   private final TreeMap<NodeName, Controller> nodes = new TreeMap<>();
   private final TreeMap<NodeName, TreeSet<ResourceId>> running = new TreeMap<>();
+  private final TreeMap<NodeName, Incarnation> incarnations = new TreeMap<>();
   private final Set<String> promoted = new HashSet<>();
   private final Deque<Runnable> waiting = new ArrayDeque<>();
   private final TreeMap<NodeName, Instant> wakes = new TreeMap<>();
@@ -101,6 +102,19 @@ final class Together {
     return nodes.firstEntry().getValue().record();
   }
 
+  Incarnation incarnation(NodeName name) {
+    return incarnations.getOrDefault(name, new Incarnation(1));
+  }
+
+  /** Replaces the daemon of a node; the new one has the record and no results. */
+  void restart(NodeName name) {
+    Incarnation next = new Incarnation(incarnation(name).number() + 1);
+    incarnations.put(name, next);
+    // Through the form in which it is stored.
+    ClusterRecord stored = Json.read(Json.text(node(name).record()), ClusterRecord.class);
+    nodes.put(name, new Controller(name, next, stored, Samples::read, now()));
+  }
+
   /** A term of these, led by the first. */
   void lead(NodeName leader, NodeName... others) {
     term = term.next();
@@ -109,10 +123,10 @@ final class Together {
     List<NodeName> all = new ArrayList<>(List.of(others));
     all.add(leader);
     all.forEach(n -> {
-      lives.put(n, new Incarnation(1));
+      lives.put(n, incarnation(n));
       // Through the form in which it travels.
       JsonText report = JsonText.written(Json.text(node(n).report()));
-      members.put(n, new AgreementEffect.Member(new Incarnation(1), report));
+      members.put(n, new AgreementEffect.Member(incarnation(n), report));
     });
     commit(new LedgerEntry.TermBegan(wall, term, leader, lives));
     for (NodeName other : others) {
@@ -224,7 +238,11 @@ final class Together {
       story.add(new Happening(nanos(), what));
     }
     Instant at = wall.plus(ahead.getOrDefault(name, Duration.ZERO));
+    Incarnation before = incarnation(name);
     Optional.ofNullable(during.remove(what)).ifPresent(Runnable::run);
+    if (!incarnation(name).equals(before)) {
+      return; // The daemon died in this operation.
+    }
     int code =
         exits.containsKey(what) ? Objects.requireNonNull(exits.get(what)) : perform(name, action);
     step(

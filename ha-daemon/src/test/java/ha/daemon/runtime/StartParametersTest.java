@@ -3,6 +3,7 @@ package ha.daemon.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.AgentResult;
+import ha.daemon.controller.Leftover;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
@@ -25,7 +26,7 @@ final class StartParametersTest {
 
   @TempDir Path directory;
 
-  private static PlannedAction.Operation action(
+  static PlannedAction.Operation action(
       String operation, Map<String, String> parameters, Map<String, String> own) {
     SortedMap<String, String> all = new TreeMap<>(parameters);
     all.putAll(own);
@@ -47,6 +48,16 @@ final class StartParametersTest {
         0,
         true,
         Reason.of("test", ""));
+  }
+
+  @Test
+  void nextDaemonFindsAStartedResourceUntilAProbeShowsThatItIsGone() throws Exception {
+    var _ = given("start", Map.of());
+    StartParameters next = new StartParameters(directory);
+    assertThat(next.leftovers()).containsExactly(new Leftover(ADDRESS, AgentRef.builtIn("ip")));
+
+    next.ended(action("monitor", Map.of(), Map.of()), new AgentResult.NotRunning(""));
+    assertThat(next.leftovers()).isEmpty();
   }
 
   /** A daemon of its own each time: what runs outlives it. */

@@ -27,6 +27,7 @@ import java.util.TreeMap;
  * @param fences newest last
  * @param history newest last
  * @param experience of silences; empty until one mattered or the detection fell
+ * @param removals as of the newest revision
  */
 public record ClusterRecord(
     Position position,
@@ -41,7 +42,8 @@ public record ClusterRecord(
     List<OverrideFact> overrides,
     List<FenceFact> fences,
     List<HistoryEvent> history,
-    Optional<Experience> experience) {
+    Optional<Experience> experience,
+    List<Removal> removals) {
   static final int REVISIONS_KEPT = 50;
 
   public static final ClusterRecord EMPTY =
@@ -58,7 +60,8 @@ public record ClusterRecord(
           List.of(),
           List.of(),
           List.of(),
-          Optional.empty());
+          Optional.empty(),
+          List.of());
 
   public ClusterRecord {
     members = FixedMap.copyOf(members);
@@ -70,6 +73,7 @@ public record ClusterRecord(
     overrides = List.copyOf(overrides);
     fences = List.copyOf(fences);
     history = List.copyOf(history);
+    removals = List.copyOf(removals);
   }
 
   /** The definitions in force. */

@@ -9,6 +9,7 @@ import ha.model.detection.Experience;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -29,9 +30,23 @@ public sealed interface LedgerEntry {
     }
   }
 
-  /** New definitions, as the YAML text that was applied. */
-  record DefinitionsApplied(Instant at, String yaml, String author, String reason)
-      implements LedgerEntry {}
+  /**
+   * New definitions, as the YAML text that was applied.
+   *
+   * @param removals replace those of the record
+   */
+  record DefinitionsApplied(
+      Instant at, String yaml, String author, String reason, List<Removal> removals)
+      implements LedgerEntry {
+    public DefinitionsApplied {
+      removals = List.copyOf(removals);
+    }
+
+    /** With no removed resource that may still be active. */
+    public DefinitionsApplied(Instant at, String yaml, String author, String reason) {
+      this(at, yaml, author, reason, List.of());
+    }
+  }
 
   /**
    * A node said goodbye; nothing runs there any more but what it {@link NodeKeeps}. Of the life

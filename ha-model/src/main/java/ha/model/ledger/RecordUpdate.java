@@ -43,6 +43,7 @@ final class RecordUpdate {
   private List<FenceFact> fences;
   private List<HistoryEvent> history;
   private Optional<Experience> experience;
+  private List<Removal> removals;
 
   RecordUpdate(ClusterRecord before) {
     former = before;
@@ -58,6 +59,7 @@ final class RecordUpdate {
     fences = before.fences();
     history = before.history();
     experience = before.experience();
+    removals = before.removals();
   }
 
   ClusterRecord apply(Position at, LedgerEntry entry) {
@@ -103,7 +105,8 @@ final class RecordUpdate {
         overrides,
         fences,
         history,
-        experience);
+        experience,
+        removals);
   }
 
   private void termBegan(LedgerEntry.TermBegan e) {
@@ -148,6 +151,7 @@ final class RecordUpdate {
     long number = revisions.isEmpty() ? 1 : revisions.getLast().number() + 1;
     Revision next = new Revision(number, e.at(), e.yaml(), e.author(), e.reason());
     revisions = shortened(appended(revisions, next, ClusterRecord.REVISIONS_KEPT));
+    removals = e.removals();
   }
 
   /** The oldest go while all together are too long; the newest and the one before it stay. */

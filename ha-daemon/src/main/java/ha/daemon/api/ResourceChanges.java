@@ -1,0 +1,141 @@
+package ha.daemon.api;
+
+import ha.api.ApiError.Kind;
+import ha.api.Refusal;
+import ha.daemon.controller.DaemonAbsence;
+import ha.daemon.controller.NodeReport;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.Definitions;
+import ha.model.definition.ResourceDefinition;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.NodeFact;
+import ha.model.ledger.Removal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The consequences of a configuration that adds, removes or redefines resources. */
+final class ResourceChanges {
+  /** A primitive, and whether it runs as copies. */
+  private record Defined(Primitive primitive, boolean cloned) {}
+
+  private final ApiView situation;
+  private final SortedMap<ResourceId, Defined> before;
+  private final SortedMap<ResourceId, Defined> after;
+
+  ResourceChanges(ApiView situation, Definitions now, Definitions next) {
+    this.situation = situation;
+    this.before = primitives(now);
+    this.after = primitives(next);
+  }
+
+  private static SortedMap<ResourceId, Defined> primitives(Definitions definitions) {
+    SortedMap<ResourceId, Defined> all = new TreeMap<>();
+    for (ResourceDefinition resource : definitions.resources().values()) {
+      boolean cloned = resource instanceof ResourceDefinition.Clone;
+      resource.primitives().forEach(p -> all.put(p.id(), new Defined(p, cloned)));
+    }
+    return all;
+  }
+
+  /**
+   * Refuses to change the identity of a resource that runs on a node without a daemon. No daemon
+   * can stop it, and a probe with the new definition might not find it.
+   */
+  void requireKeptResourcesUnchanged() throws Refusal {
+    for (Map.Entry<NodeName, NodeFact> node : situation.record().nodes().entrySet()) {
+      if (!DaemonAbsence.is(node.getValue())) {
+        continue;
+      }
+      for (ResourceId kept : node.getValue().keeps()) {
+        Optional<String> change = change(kept);
+        if (change.isPresent()) {
+          throw new Refusal(
+              Kind.REFUSED,
+              "this configuration "
+                  + change.get()
+                  + ", but "
+                  + kept
+                  + " still runs on "
+                  + node.getKey()
+                  + ", where had is stopped: a second copy could start",
+              "start had on "
+                  + node.getKey()
+                  + ", or power the node off and run hactl fence confirm "
+                  + node.getKey()
+                  + "; then apply again");
+        }
+      }
+    }
+  }
+
+  private Optional<String> change(ResourceId id) {
+    Defined old = before.get(id);
+    Defined next = after.get(id);
+    if (old == null) {
+      return Optional.empty();
+    } else if (next == null) {
+      return Optional.of("removes or renames " + id);
+    } else if (old.cloned() != next.cloned()) {
+      return Optional.of("moves " + id + (next.cloned() ? " into" : " out of") + " a clone");
+    }
+    boolean same =
+        old.primitive().agent().equals(next.primitive().agent())
+            && parameters(old).equals(parameters(next));
+    return same ? Optional.empty() : Optional.of("changes the agent or the parameters of " + id);
+  }
+
+  /** Without the ids of the sets, which depend on the place in the file. */
+  private static List<SortedMap<String, String>> parameters(Defined defined) {
+    return defined.primitive().parameters().stream().map(set -> set.values()).toList();
+  }
+
+  /** The removals to record with the new configuration: its own, and earlier unfinished ones. */
+  List<Removal> removals() {
+    List<ResourceId> added = after.keySet().stream().filter(id -> !before.containsKey(id)).toList();
+    List<Removal> all = new ArrayList<>();
+    Set<String> known = knownToNodes();
+    for (Removal earlier : situation.record().removals()) {
+      List<ResourceId> removed =
+          earlier.removed().stream()
+              .filter(id -> !after.containsKey(id))
+              .filter(id -> known.contains(id.value()) || hasUnaccountedNode())
+              .toList();
+      List<ResourceId> since =
+          Stream.concat(earlier.added().stream().filter(after::containsKey), added.stream())
+              .toList();
+      all.add(new Removal(removed, since));
+    }
+    all.add(
+        new Removal(before.keySet().stream().filter(id -> !after.containsKey(id)).toList(), added));
+    all.removeIf(removal -> removal.removed().isEmpty());
+    return all;
+  }
+
+  /** The names that nodes still report. A node forgets a removed resource once it has stopped. */
+  private Set<String> knownToNodes() {
+    Set<String> names = new TreeSet<>();
+    for (NodeReport report : situation.reports().values()) {
+      report.history().forEach(op -> names.add(op.resource().base()));
+      report.inFlight().forEach(op -> names.add(op.resource().base()));
+      report.arrivals().forEach(arrival -> names.add(arrival.resource().base()));
+      report.leftovers().forEach(leftover -> names.add(leftover.resource().base()));
+    }
+    return names;
+  }
+
+  /** Whether a node that is not a member may hold resources. */
+  private boolean hasUnaccountedNode() {
+    return situation.record().nodes().entrySet().stream()
+        .anyMatch(node ->
+            !situation.reports().containsKey(node.getKey())
+                && NodeChanges.mayHold(node.getValue()));
+  }
+}

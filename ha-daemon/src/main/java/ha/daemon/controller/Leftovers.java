@@ -1,0 +1,45 @@
+package ha.daemon.controller;
+
+import ha.model.ResourceId;
+import ha.model.snapshot.OperationRecord;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeMap;
+
+/** The {@link Leftover}s of one node. */
+final class Leftovers {
+  private final TreeMap<ResourceId, Leftover> all = new TreeMap<>();
+
+  Leftovers(Collection<Leftover> reported) {
+    reported.forEach(this::add);
+  }
+
+  void add(Leftover leftover) {
+    all.put(leftover.resource(), leftover);
+  }
+
+  /** A result replaces the assumption. */
+  void ended(OperationRecord result) {
+    all.remove(result.resource());
+    all.remove(new ResourceId(result.resource().base()));
+  }
+
+  boolean isEmpty() {
+    return all.isEmpty();
+  }
+
+  List<Leftover> list() {
+    return List.copyOf(all.values());
+  }
+
+  /** Removes and returns those that no probe can find: they are undefined, or have a new agent. */
+  List<Leftover> takeUndefined(IndexedDefinitions indexed) {
+    List<Leftover> undefined =
+        all.values().stream()
+            .filter(l ->
+                indexed.primitive(l.resource()).filter(p -> p.agent().equals(l.agent())).isEmpty())
+            .toList();
+    undefined.forEach(leftover -> all.remove(leftover.resource()));
+    return undefined;
+  }
+}

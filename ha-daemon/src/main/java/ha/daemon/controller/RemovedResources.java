@@ -1,0 +1,113 @@
+package ha.daemon.controller;
+
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.OptionNames;
+import ha.model.ledger.NodeFact;
+import ha.model.ledger.Removal;
+import ha.model.plan.PlannedAction;
+import ha.model.snapshot.Fingerprint;
+import ha.model.snapshot.OperationRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+
+/**
+ * Holds back a new resource while a removed one may still be active, because the new one may be the
+ * same service under another name (safety rule S1). Valid for one step.
+ */
+final class RemovedResources {
+  /** A removed resource that may be active on a node, with that node's results. */
+  private record Orphan(ResourceId resource, NodeName node, List<OperationRecord> history) {}
+
+  private final View view;
+  private final SortedMap<NodeName, MemberState> members;
+  private final Map<String, List<Orphan>> orphansByAdded = new HashMap<>();
+  private boolean searched;
+
+  RemovedResources(View view, SortedMap<NodeName, MemberState> members) {
+    this.view = view;
+    this.members = members;
+  }
+
+  /** Why the operation must wait; empty if it may begin. */
+  Optional<HeldBack> objection(PlannedAction.Operation action) {
+    if (!action.operation().equals("start") && !action.operation().equals("promote")) {
+      return Optional.empty();
+    }
+    if (!searched) {
+      searched = true;
+      view.record().removals().forEach(this::search);
+    }
+    return orphansByAdded.getOrDefault(action.resource().base(), List.of()).stream()
+        .filter(orphan -> stopsOrphans() || isSameService(orphan, action))
+        .findFirst()
+        .map(orphan ->
+            new HeldBack(
+                action,
+                "it may be a new name for "
+                    + orphan.resource()
+                    + ", which was removed from the configuration and may still run on "
+                    + orphan.node(),
+                remedy(orphan)));
+  }
+
+  private void search(Removal removal) {
+    Set<String> names = new TreeSet<>();
+    removal.removed().forEach(id -> names.add(id.value()));
+    List<Orphan> orphans = new ArrayList<>();
+    members.forEach((node, member) -> {
+      for (ResourceId id : member.mayBeActive()) {
+        if (names.contains(id.base())) {
+          orphans.add(new Orphan(id, node, member.history().latest(id)));
+        }
+      }
+    });
+    view.record().nodes().forEach((node, fact) -> orphans.addAll(kept(node, fact, names)));
+    if (!orphans.isEmpty()) {
+      removal
+          .added()
+          .forEach(id ->
+              orphansByAdded.computeIfAbsent(id.value(), _ -> new ArrayList<>()).addAll(orphans));
+    }
+  }
+
+  private static List<Orphan> kept(NodeName node, NodeFact fact, Set<String> names) {
+    return fact.keeps().stream()
+        .filter(id -> DaemonAbsence.is(fact) && names.contains(id.base()))
+        .map(id -> new Orphan(id, node, List.of()))
+        .toList();
+  }
+
+  private boolean stopsOrphans() {
+    return !view.definitions()
+        .clusterOption(OptionNames.Cluster.STOP_ORPHAN_RESOURCES)
+        .equals(Optional.of("false"));
+  }
+
+  /** Orphans that are meant to keep running must not hold back every new resource forever. */
+  private static boolean isSameService(Orphan orphan, PlannedAction.Operation action) {
+    String digest = Fingerprint.of(action.parameters());
+    return orphan.history().stream()
+        .anyMatch(op ->
+            op.agent().equals(action.agent()) && op.given().parametersDigest().equals(digest));
+  }
+
+  private String remedy(Orphan orphan) {
+    if (!members.containsKey(orphan.node())) {
+      return "start had on "
+          + orphan.node()
+          + "; if the node is off: hactl fence confirm "
+          + orphan.node();
+    }
+    return (stopsOrphans() ? "end the maintenance" : "set stop-orphan-resources: true")
+        + " so that "
+        + orphan.resource()
+        + " is stopped, or restore its name: hactl config rollback";
+  }
+}
