@@ -2,6 +2,7 @@ package ha.cli;
 
 import static ha.cli.Samples.ago;
 
+import ha.api.FenceIdentity;
 import ha.api.NodeStatus;
 import ha.api.NodeStatus.CheckState;
 import ha.api.NodeStatus.FenceDeviceStatus;
@@ -75,7 +76,10 @@ final class SampleNodes {
     Optional<Instant> checked =
         state == CheckState.UNCHECKED ? Optional.empty() : Optional.of(ago(Duration.ofMinutes(2)));
     String detail = state == CheckState.FAILED ? "no answer" : "";
+    Optional<FenceIdentity> proven =
+        Optional.of(
+            new FenceIdentity(FenceIdentity.Proof.REAL_FENCE, Optional.empty(), Optional.empty()));
     return List.of(
-        new FenceDeviceStatus(new DeviceId(node + "-bmc"), "ipmi", state, checked, detail));
+        new FenceDeviceStatus(new DeviceId(node + "-bmc"), "ipmi", state, checked, detail, proven));
   }
 }
