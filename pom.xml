@@ -33,6 +33,7 @@
     <module>ha-manual</module>
     <module>ha-simulation</module>
     <module>ha-e2e</module>
+    <module>ha-specs</module>
     <module>packaging</module>
     <module>ha-checks</module>
   </modules>
@@ -64,6 +65,7 @@
     <selenium.version>4.55.0</selenium.version>
     <axe.version>4.11.1</axe.version>
     <archunit.version>1.5.0</archunit.version>
+    <tlatools.version>1.1.0</tlatools.version>
     <jmh.version>1.37</jmh.version>
 
     <!-- What the tests of one JVM need; modules add to it, never replace it. -->
@@ -110,6 +112,7 @@
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
+      <dependency><groupId>de.hhu.stups</groupId><artifactId>tlatools</artifactId><version>${tlatools.version}</version></dependency>
       <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><version>${google-java-format.version}</version></dependency>
     </dependencies>
   </dependencyManagement>

@@ -32,7 +32,7 @@ class ModuleTableTest {
 
   /** Modules without classes of the product, which the table does not rule. */
   private static final List<String> OTHERS =
-      List.of("ha-benchmarks", "ha-checks", "ha-picocli", "packaging");
+      List.of("ha-benchmarks", "ha-checks", "ha-picocli", "ha-specs", "packaging");
 
   @Test
   void importsAreAllowed() {
