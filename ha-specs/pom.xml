@@ -34,7 +34,7 @@
             TLC unpacks its standard modules into the temporary directory. It sends usage statistics if a file in the home
             directory permits that, so it gets a home directory without that file.
           -->
-          <argLine>${test.jvm.args} -Xmx512m -Djava.io.tmpdir=target -Duser.home=target</argLine>
+          <argLine>${test.jvm.args} -Xmx512m -XX:-UsePerfData -Djava.io.tmpdir=target -Duser.home=target</argLine>
         </configuration>
       </plugin>
       <plugin>

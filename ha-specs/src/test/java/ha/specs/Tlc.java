@@ -21,6 +21,10 @@ final class Tlc {
   static final Path MODELS = Path.of("src/test/tla");
   private static final Path OUTPUT = Path.of("target/tlc");
 
+  static {
+    NoSockets.install();
+  }
+
   private Tlc() {}
 
   enum Verdict {
