@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +67,7 @@ record PlanProblems(Plan plan, ClusterRecord record, Instant at) {
         Optional.of(f.node()),
         name + " fails again and again on " + f.node() + ", " + f.count() + " times: " + said(f),
         Optional.of(f.last()),
-        "the cluster goes on trying",
+        "it is restarted there; set a lower migration-threshold to have it moved",
         Optional.empty(),
         "mend the cause, then: hactl cleanup " + name);
   }
@@ -136,11 +137,11 @@ record PlanProblems(Plan plan, ClusterRecord record, Instant at) {
 
   /** {@code web failed on alice, bob: port 80 is taken}. */
   private String how(List<Problem> failed) {
-    Map<String, List<String>> nodes = new LinkedHashMap<>();
+    Map<String, Set<String>> nodes = new LinkedHashMap<>();
     for (Problem p : failed) {
       NodeName node = p.node().orElseThrow();
       String sentence = p.text().replace(" on " + node, " on " + NODE) + cause(name(p), node);
-      nodes.computeIfAbsent(sentence, s -> new ArrayList<>()).add(node.value());
+      nodes.computeIfAbsent(sentence, s -> new LinkedHashSet<>()).add(node.value());
     }
     return nodes.entrySet().stream()
         .map(e -> e.getKey().replaceFirst(NODE, String.join(", ", e.getValue())))

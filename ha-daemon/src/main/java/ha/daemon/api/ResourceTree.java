@@ -25,7 +25,6 @@ import ha.model.ledger.ClusterRecord.TimeoutFact;
 import ha.model.plan.Problem;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -217,7 +216,11 @@ final class ResourceTree {
             .flatMap(Durations::read)
             .filter(d -> !d.isZero())
             .map(fact.last()::plus)
-            .or(() -> fact.count().compareTo(limit) < 0 ? Optional.empty() : forgottenAt(fact));
+            .or(() ->
+                fact.count().compareTo(limit) < 0 && !fact.isCrashLoop()
+                    ? Optional.empty()
+                    : forgottenAt(fact))
+            .filter(_ -> fact.fenced().isEmpty());
     return new Failure(
         fact.resource(),
         fact.node(),
@@ -237,8 +240,7 @@ final class ResourceTree {
             .computeIfAbsent(fact.node(), this::history)
             .getOrDefault(fact.resource().base(), List.of());
     return switch (InstanceStates.of(history)) {
-      case STARTED, UNPROMOTED, PROMOTED ->
-          fact.retryAt().map(at -> at.plus(Duration.between(fact.last(), at)));
+      case STARTED, UNPROMOTED, PROMOTED -> situation.record().count(fact).forgottenAt();
       case STOPPED, FAILED, UNKNOWN -> Optional.empty();
     };
   }

@@ -33,12 +33,13 @@ import java.util.TreeSet;
  */
 final class Execution {
   /** Who writes into the record what the plan wants there. */
-  static final String AUTHOR = "cluster";
+  static final String AUTHOR = LedgerEntry.CLUSTER;
 
   private final NodeName self;
   private final SortedMap<NodeName, MemberState> members;
   private final Term term;
   private final boolean withdraws;
+  private final boolean recordsCauses;
   private final SortedMap<NodeName, MonoTime> released = new TreeMap<>();
   private final LeaderFencings fences;
   private final PendingEntries entries;
@@ -58,6 +59,7 @@ final class Execution {
     this.members = members;
     this.term = leading.term();
     this.withdraws = leading.format() >= Build.WITHDRAWN_ORDERS;
+    this.recordsCauses = leading.format() >= Build.FAILURE_LIMITS;
     this.fences = fences;
     this.entries = entries;
   }
@@ -368,6 +370,9 @@ final class Execution {
 
   private boolean fence(int index, PlannedAction.Fence fence, View view, Step step) {
     NodeName node = fence.node();
+    if (!areCausesRecorded(node, view, step)) {
+      return false;
+    }
     String reason =
         LossCause.explained(fence.reason().text(), node, view.record(), step.wall()) + price(fence);
     if (node.equals(self)) {
@@ -395,6 +400,22 @@ final class Execution {
       entries.append(order, step);
     }
     return true;
+  }
+
+  /**
+   * The failures that get a member fenced are committed first. Otherwise the node would try the
+   * same resource after its reboot, and be fenced again (safety rule S8).
+   */
+  private boolean areCausesRecorded(NodeName node, View view, Step step) {
+    List<LedgerEntry> causes =
+        member(node)
+            .filter(_ -> recordsCauses && members.size() > 1) // A lone leader is not fenced.
+            .map(member -> FenceCauses.unrecorded(node, member, view, step.wall()))
+            .orElse(List.of());
+    if (!causes.isEmpty() && entries.isEmpty()) {
+      entries.append(causes, step);
+    }
+    return causes.isEmpty();
   }
 
   /** What goes down with a node that is alive, so that people see what the fencing costs. */

@@ -9,6 +9,7 @@ import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.history.OperationOutcome;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import ha.model.snapshot.FailureBan;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.OperationRecord.Status;
 import ha.policy.options.AttributeSets;
@@ -28,8 +29,8 @@ import java.util.TreeMap;
  * Cluster Framework failed, it waits for cleanup or {@code failure-timeout}, as with Pacemaker.
  */
 final class FailureRules {
-  private static final Duration FIRST_RETRY = Duration.ofSeconds(10);
-  private static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
+  static final Duration FIRST_RETRY = Duration.ofSeconds(10);
+  static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
 
   /** Reactions that hold until a person has looked. */
   private static final Set<String> LASTING = Set.of("stop", "standby", "block");
@@ -44,9 +45,15 @@ final class FailureRules {
    *
    * @param asked whether somebody ordered the operation; an agent that notices the end of what it
    *     watches says so unasked, as if a probe had found it
+   * @param streak see {@link CrashLoops#streak}
    */
   static Optional<LedgerEntry> failure(
-      OperationRecord result, boolean asked, NodeName node, View view, Instant at) {
+      OperationRecord result,
+      boolean asked,
+      NodeName node,
+      Optional<Integer> streak,
+      View view,
+      Instant at) {
     IndexedDefinitions indexed = view.indexed().orElseThrow();
     boolean probe = result.key().probes();
     boolean neverRan = result.status() == Status.CANCELLED || result.status() == Status.PENDING;
@@ -60,6 +67,13 @@ final class FailureRules {
     boolean fatal =
         result.operation().equals("stop")
             || (result.operation().equals("start") && startFailureIsFatal(indexed.definitions()));
+    boolean lasts = reaction.filter(LASTING::contains).isPresent();
+    Optional<Integer> counted = streak.filter(_ -> !fatal && !lasts);
+    Optional<Instant> retryAt =
+        counted
+            .filter(n -> n >= FailureBan.CRASH_LOOP_FAILURES)
+            .map(n -> at.plus(CrashLoops.pause(n)))
+            .or(() -> lasts ? Optional.empty() : retryAt(result, node, view.record(), at));
     return Optional.of(
         new LedgerEntry.OperationFailed(
             at,
@@ -68,13 +82,17 @@ final class FailureRules {
             result.operation(),
             result.interval(),
             result.exitCode(),
-            result.status() == Status.DONE && !result.exitReason().isBlank()
-                ? result.exitReason()
-                : ResultWords.describe(result),
+            cause(result),
             fatal,
-            reaction.filter(LASTING::contains).isPresent()
-                ? Optional.empty()
-                : retryAt(result, node, view.record(), at)));
+            retryAt,
+            counted));
+  }
+
+  /** The agent's reason for a failure, or a description if it gave none. */
+  static String cause(OperationRecord result) {
+    return result.status() == Status.DONE && !result.exitReason().isBlank()
+        ? result.exitReason()
+        : ResultWords.describe(result);
   }
 
   /**
@@ -96,8 +114,7 @@ final class FailureRules {
   }
 
   /** What {@code on-fail} says, with rules as of a time; empty if it is written nowhere. */
-  private static Optional<String> reaction(
-      OperationRecord result, IndexedDefinitions indexed, Instant at) {
+  static Optional<String> reaction(OperationRecord result, IndexedDefinitions indexed, Instant at) {
     Primitive primitive = indexed.primitive(result.resource()).orElse(null);
     if (primitive == null) {
       return Optional.empty();

@@ -7,6 +7,10 @@ import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.policy.options.AttributeSets;
+import ha.policy.options.RuleContext;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -26,17 +30,43 @@ final class IndexedDefinitions {
   private final Map<String, Integer> promotedMax = new HashMap<>();
   private final Priorities priorities;
 
+  /** By primitive: the options of itself, its group and its clone that set migration-threshold. */
+  private final Map<String, List<AttributeSet>> thresholds = new HashMap<>();
+
   IndexedDefinitions(Definitions definitions) {
     this.definitions = definitions;
     this.priorities = Priorities.in(definitions);
     definitions.primitives().forEach(p -> primitives.putIfAbsent(p.id().value(), p));
     for (ResourceDefinition resource : definitions.resources().values()) {
       resource.withParts().forEach(part -> primitivesOf.put(part.id(), part.primitives()));
+      resource.withParts().forEach(this::indexThresholds);
       if (resource instanceof Clone clone) {
         int most = promotedMax(clone);
         clone.child().primitives().forEach(p -> promotedMax.merge(p.id().base(), most, Math::max));
       }
     }
+  }
+
+  private void indexThresholds(ResourceDefinition part) {
+    for (AttributeSet set : part.options()) {
+      if (set.values().containsKey(OptionNames.Resource.MIGRATION_THRESHOLD)) {
+        part.primitives()
+            .forEach(
+                p -> thresholds.computeIfAbsent(p.id().value(), _ -> new ArrayList<>()).add(set));
+      }
+    }
+  }
+
+  /** Whether the configuration sets {@code migration-threshold} for the resource at that time. */
+  boolean hasMigrationThreshold(ResourceId instance, Instant at) {
+    RuleContext context =
+        primitive(instance)
+            .map(p -> RuleContext.at(at).forAgent(p.agent()))
+            .orElseGet(() -> RuleContext.at(at));
+    Map<String, String> options = new TreeMap<>();
+    AttributeSets.addMissing(options, thresholds.getOrDefault(instance.base(), List.of()), context);
+    AttributeSets.addMissing(options, definitions.resourceDefaults(), context);
+    return options.containsKey(OptionNames.Resource.MIGRATION_THRESHOLD);
   }
 
   Definitions definitions() {

@@ -2,6 +2,7 @@ package ha.daemon.controller;
 
 import ha.daemon.controller.ControllerMessage.Change;
 import ha.membership.agreement.AgreementEffect;
+import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
@@ -31,6 +32,7 @@ import java.util.function.Supplier;
  */
 final class Leadership {
   private final Term term;
+  private final boolean limitsCrashLoops;
   private final PendingPlans pendingPlans;
   private final SortedMap<NodeName, MemberState> members = new TreeMap<>();
   private final PendingEntries entries;
@@ -56,6 +58,7 @@ final class Leadership {
     this.term = leading.term();
     this.pendingPlans = pendingPlans;
     this.hold = hold;
+    this.limitsCrashLoops = leading.format() >= Build.FAILURE_LIMITS;
 
     leading
         .members()
@@ -100,7 +103,7 @@ final class Leadership {
         operation
             .action()
             .migrationTarget()
-            .map(members::get)
+            .map(target -> members.get(target))
             .ifPresent(target -> target.expectAgain(arrival, step));
       }
     }
@@ -247,6 +250,7 @@ final class Leadership {
     OperationRecord result = ended.result();
     Optional<InFlight> commanded = ended.operationId().flatMap(member::inFlight);
     ended.operationId().ifPresent(member::ended);
+    List<OperationRecord> before = member.history().latest(result.resource());
     if (result.status() != Status.CANCELLED) {
       member.add(result);
     }
@@ -264,7 +268,11 @@ final class Leadership {
     }
     dirty = true;
     if (view.isDefined()) {
-      FailureRules.failure(result, ended.operationId().isPresent(), from, view, step.wall())
+      Optional<Integer> streak =
+          limitsCrashLoops
+              ? CrashLoops.streak(result, before, from, view, step.wall())
+              : Optional.empty();
+      FailureRules.failure(result, ended.operationId().isPresent(), from, streak, view, step.wall())
           .ifPresent(entry -> entries.append(entry, step));
     }
   }
@@ -292,7 +300,7 @@ final class Leadership {
    * because it could not be moved, nothing is.
    */
   void failuresCleared(LedgerEntry.FailuresCleared cleared, Step step) {
-    if (cleared.author().equals(Execution.AUTHOR)) {
+    if (cleared.automatic()) {
       return; // they have expired, which the engine sees by itself
     }
     members.forEach((node, member) -> {

@@ -41,7 +41,7 @@ public final class RedefinedFailures {
   static List<LedgerEntry> forgets(
       IndexedDefinitions before, IndexedDefinitions now, ClusterRecord record, Instant at) {
     return record.failures().stream()
-        .filter(f -> isAnother(f, before, now) && !hasFailedStop(f, record))
+        .filter(f -> f.fenced().isEmpty() && isAnother(f, before, now) && !hasFailedStop(f, record))
         .<LedgerEntry>map(f ->
             new LedgerEntry.FailuresCleared(
                 at,

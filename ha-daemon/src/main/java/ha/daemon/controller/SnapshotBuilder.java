@@ -116,13 +116,17 @@ final class SnapshotBuilder {
   private List<FailureCount> failures(NodeName name) {
     return record.failures().stream()
         .filter(f -> f.node().equals(name))
-        .map(SnapshotBuilder::failureCount)
+        .map(this::failureCount)
         .toList();
   }
 
-  private static FailureCount failureCount(FailureFact f) {
-    return new FailureCount(
-        f.resource(), f.operation(), f.interval(), f.count(), f.last(), f.retryAt());
+  /** A threshold that was set after a crash loop replaces the default immediately. */
+  private FailureCount failureCount(FailureFact f) {
+    FailureCount count = record.count(f);
+    return count.isCrashLoop() && indexed.hasMigrationThreshold(f.resource(), at)
+        ? new FailureCount(
+            f.resource(), f.operation(), f.interval(), f.count(), f.last(), f.retryAt())
+        : count;
   }
 
   private List<OperationRecord> history(NodeName name, MemberFacts member) {

@@ -11,6 +11,8 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.Removal;
 import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.snapshot.OcfExitCode;
+import ha.model.snapshot.OperationRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,6 +58,9 @@ final class Scenario {
       case "cluster" -> settings = ", " + rest;
       case "nodes" -> nodes(names(words, 1));
       case "apply" -> commit(new LedgerEntry.DefinitionsApplied(wall(), yaml(), "root", ""));
+      case "format" -> cluster.format = Integer.parseInt(rest);
+      case "dies" -> dies(new ResourceId(words[1]), new NodeName(words[3]));
+      case "problems" -> problems();
       case "rename" -> rename(words[1], words[2]);
       case "restart" -> restart(words);
       case "reboot" -> reboot(new NodeName(words[1]));
@@ -137,6 +142,28 @@ final class Scenario {
   private void reboot(NodeName node) {
     cluster.on(node).clear();
     cluster.restart(node);
+  }
+
+  /** {@code dies web on alice}: its monitor reports that, if the resource runs there. */
+  private void dies(ResourceId resource, NodeName node) {
+    if (!cluster.on(node).remove(resource)) {
+      say(resource + " does not run on " + node);
+      return;
+    }
+    OperationRecord monitor =
+        cluster.node(node).report().history().stream()
+            .filter(op -> op.resource().equals(resource) && op.key().recurs())
+            .findFirst()
+            .orElseThrow();
+    OperationRecord.Answer gone =
+        new OperationRecord.Answer(
+            OperationRecord.Status.DONE, OcfExitCode.NOT_RUNNING, OcfExitCode.OK, "it has died");
+    cluster.step(node, new CoreEvent.OperationEnded(Optional.empty(), monitor.answered(gone)));
+  }
+
+  /** {@code problems}: those of the leader's plan. */
+  private void problems() {
+    cluster.problems().forEach(p -> say(p.text() + " | " + p.next() + " | " + p.remedy()));
   }
 
   private void lead(List<NodeName> members) {

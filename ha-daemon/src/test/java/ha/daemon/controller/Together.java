@@ -15,6 +15,7 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
 import ha.model.plan.PlannedAction;
+import ha.model.plan.Problem;
 import ha.model.snapshot.OcfExitCode;
 import ha.policy.Scheduler;
 import java.time.Duration;
@@ -56,6 +57,7 @@ final class Together {
   final TreeMap<NodeName, Duration> ahead = new TreeMap<>();
   final TreeMap<String, Runnable> during = new TreeMap<>();
   boolean pledged;
+  int format = Build.NEWEST;
   private final TreeMap<NodeName, Controller> nodes = new TreeMap<>();
   private final TreeMap<NodeName, TreeSet<ResourceId>> running = new TreeMap<>();
   private final TreeMap<NodeName, Incarnation> incarnations = new TreeMap<>();
@@ -91,6 +93,13 @@ final class Together {
         .flatMap(node -> node.leaderView(now()).stream())
         .flatMap(view -> view.heldBack().stream())
         .map(HeldBack::toString)
+        .toList();
+  }
+
+  List<Problem> problems() {
+    return nodes.values().stream()
+        .flatMap(node -> node.leaderView(now()).stream())
+        .flatMap(view -> view.plan().problems().stream())
         .toList();
   }
 
@@ -132,7 +141,7 @@ final class Together {
     for (NodeName other : others) {
       step(other, new AgreementEffect.Following(term, leader, Collections.emptySortedMap()));
     }
-    step(leader, new AgreementEffect.Leading(term, members, Build.NEWEST));
+    step(leader, new AgreementEffect.Leading(term, members, format));
     settle();
   }
 
@@ -223,6 +232,8 @@ final class Together {
     switch (entry) {
       case LedgerEntry.OperationFailed e ->
           told(leader, "[records that " + e.operation() + " of " + e.resource() + " failed]");
+      case LedgerEntry.FailureCausedFence e ->
+          told(leader, "[bans " + e.resource() + " from " + e.node() + "]");
       case LedgerEntry.FailuresCleared e ->
           told(leader, "[forgets failures of " + e.resource() + "]");
       case LedgerEntry.OverrideLifted e -> told(leader, "[lifts " + e.key() + "]");

@@ -61,6 +61,7 @@ public record MembershipRecord(
       case LedgerEntry.FenceFailed ignored -> this;
       case LedgerEntry.AttributeChanged ignored -> this;
       case LedgerEntry.OperationFailed ignored -> this;
+      case LedgerEntry.FailureCausedFence ignored -> this;
       case LedgerEntry.MonitorTimedOut ignored -> this;
       case LedgerEntry.FailuresCleared ignored -> this;
       case LedgerEntry.OverrideSet ignored -> this;

@@ -7,6 +7,9 @@ import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.Term;
 import ha.model.detection.Experience;
+import ha.model.snapshot.FailureBan;
+import ha.model.snapshot.NodeState.FailureCount;
+import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -103,6 +106,20 @@ public record ClusterRecord(
     return failures.stream().filter(f -> f.isOf(resource, node, operation, interval)).findFirst();
   }
 
+  /** The failure as the policy engine sees it. */
+  public FailureCount count(FailureFact f) {
+    NodeFact node = node(f.node());
+    Optional<FailureBan> ban =
+        f.fenced()
+            .map(life ->
+                node.incarnation().equals(life) && node.standing() != Standing.FENCED
+                    ? FailureBan.FENCE_PENDING
+                    : FailureBan.FENCED)
+            .or(() -> f.isCrashLoop() ? Optional.of(FailureBan.CRASH_LOOP) : Optional.empty());
+    return new FailureCount(
+        f.resource(), f.operation(), f.interval(), f.count(), f.last(), f.retryAt(), ban);
+  }
+
   /** The record after {@code entry}, which stands at {@code at} in the ledger. */
   public ClusterRecord apply(Position at, LedgerEntry entry) {
     return new RecordUpdate(this).apply(at, entry);
@@ -112,6 +129,8 @@ public record ClusterRecord(
    * How often an operation failed on a node, and how last.
    *
    * @param retryAt when the resource may be tried there again in spite of it; absent: after cleanup
+   * @param streak failures in quick succession up to the last; absent if they are not limited
+   * @param fenced the incarnation of the node that had to be fenced because of this failure
    */
   public record FailureFact(
       ResourceId resource,
@@ -122,7 +141,13 @@ public record ClusterRecord(
       Instant last,
       int exitCode,
       String exitReason,
-      Optional<Instant> retryAt) {
+      Optional<Instant> retryAt,
+      Optional<Integer> streak,
+      Optional<Incarnation> fenced) {
+    public boolean isCrashLoop() {
+      return streak.orElse(0) >= FailureBan.CRASH_LOOP_FAILURES;
+    }
+
     boolean isOf(ResourceId resource, NodeName node, String operation, Duration interval) {
       return this.resource.equals(resource)
           && this.node.equals(node)

@@ -8,7 +8,6 @@ import java.util.Optional;
 
 /** What a ledger entry says to people. */
 final class HistoryText {
-  private static final String CLUSTER = "cluster";
 
   private HistoryText() {}
 
@@ -38,6 +37,7 @@ final class HistoryText {
       case LedgerEntry.NodeLost _,
           LedgerEntry.FenceFailed _,
           LedgerEntry.OperationFailed _,
+          LedgerEntry.FailureCausedFence _,
           LedgerEntry.MonitorTimedOut _ ->
           HistoryEvent.Gravity.TROUBLE;
       case LedgerEntry.Noted _, LedgerEntry.FormatRaised _, LedgerEntry.NodeWatched _ ->
@@ -117,6 +117,9 @@ final class HistoryText {
           "fencing " + e.node() + " failed: " + e.cause() + by(e.device());
       case LedgerEntry.AttributeChanged e -> e.attribute() + " of " + e.node() + " changed";
       case LedgerEntry.OperationFailed e -> failure(e);
+      case LedgerEntry.FailureCausedFence e ->
+          "%s is banned from %s until a cleanup: its failed %s requires fencing the node"
+              .formatted(e.resource(), e.node(), e.operation());
       case LedgerEntry.MonitorTimedOut e ->
           "monitor of %s on %s timed out, asked again%s"
               .formatted(e.resource(), e.node(), because(e.reason()));
@@ -158,6 +161,7 @@ final class HistoryText {
       case LedgerEntry.FenceFailed e -> Optional.of(e.node());
       case LedgerEntry.AttributeChanged e -> Optional.of(e.node());
       case LedgerEntry.OperationFailed e -> Optional.of(e.node());
+      case LedgerEntry.FailureCausedFence e -> Optional.of(e.node());
       case LedgerEntry.MonitorTimedOut e -> Optional.of(e.node());
       case LedgerEntry.FailuresCleared e -> e.node();
       case LedgerEntry.Noted e -> e.node();
@@ -174,6 +178,7 @@ final class HistoryText {
   private static Optional<ResourceId> resource(LedgerEntry entry) {
     return switch (entry) {
       case LedgerEntry.OperationFailed e -> Optional.of(e.resource());
+      case LedgerEntry.FailureCausedFence e -> Optional.of(e.resource());
       case LedgerEntry.MonitorTimedOut e -> Optional.of(e.resource());
       case LedgerEntry.FailuresCleared e -> Optional.of(e.resource());
       case LedgerEntry.Noted e -> e.resource();
@@ -189,7 +194,7 @@ final class HistoryText {
       case LedgerEntry.FailuresCleared e -> e.author();
       case LedgerEntry.OverrideSet e -> e.author();
       case LedgerEntry.OverrideLifted e -> e.author();
-      case LedgerEntry _ -> CLUSTER;
+      case LedgerEntry _ -> LedgerEntry.CLUSTER;
     };
   }
 

@@ -20,6 +20,9 @@ import java.util.TreeSet;
  * {@code author} is who asked ({@code user@node}, or {@code cluster}).
  */
 public sealed interface LedgerEntry {
+  /** The author of entries that no person asked for. */
+  String CLUSTER = "cluster";
+
   Instant at();
 
   /** First entry of a term: who leads and who takes part, each with its incarnation. */
@@ -99,6 +102,7 @@ public sealed interface LedgerEntry {
    * One more failure of an operation.
    *
    * @param retryAt when the resource may be tried there again in spite of it; absent: after cleanup
+   * @param streak failures in quick succession, including this one; absent if they are not limited
    */
   record OperationFailed(
       Instant at,
@@ -109,7 +113,8 @@ public sealed interface LedgerEntry {
       int exitCode,
       String exitReason,
       boolean fatal,
-      Optional<Instant> retryAt)
+      Optional<Instant> retryAt,
+      Optional<Integer> streak)
       implements LedgerEntry {
     /** One that waits for a person, if it bars the resource from the node. */
     public OperationFailed(
@@ -123,7 +128,46 @@ public sealed interface LedgerEntry {
         boolean fatal) {
       this(at, resource, node, operation, interval, exitCode, exitReason, fatal, Optional.empty());
     }
+
+    /** One that is not part of a streak. */
+    public OperationFailed(
+        Instant at,
+        ResourceId resource,
+        NodeName node,
+        String operation,
+        Duration interval,
+        int exitCode,
+        String exitReason,
+        boolean fatal,
+        Optional<Instant> retryAt) {
+      this(
+          at,
+          resource,
+          node,
+          operation,
+          interval,
+          exitCode,
+          exitReason,
+          fatal,
+          retryAt,
+          Optional.empty());
+    }
   }
+
+  /**
+   * A failure requires fencing that incarnation of the node. It stays in the record until a cleanup
+   * or the removal of the resource. From format 5 on.
+   */
+  record FailureCausedFence(
+      Instant at,
+      ResourceId resource,
+      NodeName node,
+      Incarnation incarnation,
+      String operation,
+      Duration interval,
+      int exitCode,
+      String exitReason)
+      implements LedgerEntry {}
 
   /**
    * A monitor timed out and was asked again: no failure yet, see {@code timeouts-allowed}.
@@ -137,6 +181,11 @@ public sealed interface LedgerEntry {
   record FailuresCleared(
       Instant at, ResourceId resource, Optional<NodeName> node, String author, String reason)
       implements LedgerEntry {
+    /** Whether the cluster itself cleared them, and not a person. */
+    public boolean automatic() {
+      return author.equals(CLUSTER);
+    }
+
     /** Whether failures of this resource, or instance, on this node are meant. */
     public boolean concerns(ResourceId failed, NodeName on) {
       boolean same = failed.equals(resource) || failed.base().equals(resource.value());

@@ -3,6 +3,7 @@ package ha.model.ledger;
 import ha.model.FixedMap;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.Term;
 import ha.model.detection.Experience;
@@ -78,6 +79,7 @@ final class RecordUpdate {
       case LedgerEntry.FenceFailed e -> fenceFailed(e);
       case LedgerEntry.AttributeChanged e -> attributeChanged(e);
       case LedgerEntry.OperationFailed e -> operationFailed(e);
+      case LedgerEntry.FailureCausedFence e -> failureCausedFence(e);
       case LedgerEntry.MonitorTimedOut e -> monitorTimedOut(e);
       case LedgerEntry.FailuresCleared e -> failuresCleared(e);
       case LedgerEntry.OverrideSet e -> overrideSet(e);
@@ -152,6 +154,14 @@ final class RecordUpdate {
     Revision next = new Revision(number, e.at(), e.yaml(), e.author(), e.reason());
     revisions = shortened(appended(revisions, next, ClusterRecord.REVISIONS_KEPT));
     removals = e.removals();
+    for (Removal removal : removals) {
+      failures =
+          without(
+              failures,
+              f ->
+                  f.fenced().isPresent()
+                      && removal.removed().contains(new ResourceId(f.resource().base())));
+    }
   }
 
   /** The oldest go while all together are too long; the newest and the one before it stay. */
@@ -183,7 +193,7 @@ final class RecordUpdate {
     nodes = with(nodes, node, fact);
     keepLasting(node);
     if (standing != Standing.LOST) {
-      failures = without(failures, f -> f.node().equals(node));
+      failures = without(failures, f -> f.node().equals(node) && f.fenced().isEmpty());
       timeouts = without(timeouts, t -> t.node().equals(node));
     }
   }
@@ -261,8 +271,9 @@ final class RecordUpdate {
 
   private void operationFailed(LedgerEntry.OperationFailed e) {
     Predicate<FailureFact> same = f -> f.isOf(e.resource(), e.node(), e.operation(), e.interval());
-    Score before =
-        failures.stream().filter(same).findFirst().map(FailureFact::count).orElse(Score.ZERO);
+    Optional<FailureFact> known = failures.stream().filter(same).findFirst();
+    Score before = known.map(FailureFact::count).orElse(Score.ZERO);
+    Optional<Incarnation> fenced = known.flatMap(FailureFact::fenced);
     Score one = e.fatal() ? Score.INFINITY : new Score(1);
     FailureFact fact =
         new FailureFact(
@@ -274,7 +285,27 @@ final class RecordUpdate {
             e.at(),
             e.exitCode(),
             e.exitReason(),
-            e.retryAt());
+            e.retryAt().filter(_ -> fenced.isEmpty()),
+            e.streak(),
+            fenced);
+    failures = replaced(failures, same, fact);
+  }
+
+  private void failureCausedFence(LedgerEntry.FailureCausedFence e) {
+    Predicate<FailureFact> same = f -> f.isOf(e.resource(), e.node(), e.operation(), e.interval());
+    FailureFact fact =
+        new FailureFact(
+            e.resource(),
+            e.node(),
+            e.operation(),
+            e.interval(),
+            Score.INFINITY,
+            e.at(),
+            e.exitCode(),
+            e.exitReason(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(e.incarnation()));
     failures = replaced(failures, same, fact);
   }
 
@@ -287,7 +318,10 @@ final class RecordUpdate {
   }
 
   private void failuresCleared(LedgerEntry.FailuresCleared e) {
-    failures = without(failures, f -> e.concerns(f.resource(), f.node()));
+    failures =
+        without(
+            failures,
+            f -> e.concerns(f.resource(), f.node()) && (f.fenced().isEmpty() || !e.automatic()));
     timeouts = without(timeouts, t -> e.concerns(t.resource(), t.node()));
   }
 

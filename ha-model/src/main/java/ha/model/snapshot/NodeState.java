@@ -42,16 +42,39 @@ public record NodeState(
       Duration interval,
       Score count,
       Instant last,
-      Optional<Instant> retryAt) {
+      Optional<Instant> retryAt,
+      Optional<FailureBan> ban) {
     /** One that waits for a person. */
     public FailureCount(
         ResourceId resource, String operation, Duration interval, Score count, Instant last) {
       this(resource, operation, interval, count, last, Optional.empty());
     }
 
+    /** One that the resource's options alone decide on. */
+    public FailureCount(
+        ResourceId resource,
+        String operation,
+        Duration interval,
+        Score count,
+        Instant last,
+        Optional<Instant> retryAt) {
+      this(resource, operation, interval, count, last, retryAt, Optional.empty());
+    }
+
+    public boolean isCrashLoop() {
+      return ban.equals(Optional.of(FailureBan.CRASH_LOOP));
+    }
+
+    /** Whether the failure got the node fenced, or is about to. */
+    public boolean causedFence() {
+      return ban.isPresent() && !isCrashLoop();
+    }
+
     /** When it is forgotten, if the resource was tried again then and still runs there. */
     public Optional<Instant> forgottenAt() {
-      return retryAt.map(at -> at.plus(Duration.between(last, at)));
+      return retryAt.map(at ->
+          at.plus(
+              isCrashLoop() ? FailureBan.STABLE_AFTER.plus(interval) : Duration.between(last, at)));
     }
   }
 }

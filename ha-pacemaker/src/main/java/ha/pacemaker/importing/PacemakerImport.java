@@ -6,6 +6,7 @@ import ha.model.Score;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
+import ha.model.definition.OptionNames;
 import ha.model.definition.SourcePosition;
 import ha.pacemaker.cib.CibDocument;
 import ha.pacemaker.cib.CorosyncConf;
@@ -95,11 +96,7 @@ public final class PacemakerImport {
             constraints.take(ManualMoves.told(written.constraints(), now, notes)),
             fence.devices(),
             new ImportedLevels(notes, fence).of(document.topology(), nodes.keySet()),
-            sets.alone(
-                written.resourceDefaults(),
-                "resource-defaults",
-                start,
-                options.ofResource("the defaults", false, true)),
+            resourceDefaults(),
             sets.alone(
                 written.operationDefaults(),
                 "operation-defaults",
@@ -167,6 +164,41 @@ public final class PacemakerImport {
         start,
         "where Pacemaker's defaults are others than ours, they are written under cluster",
         "remove them if you like ours");
+    return all;
+  }
+
+  /** Pacemaker never moves a resource for its failures unless a threshold is set. */
+  private List<AttributeSet> resourceDefaults() {
+    List<AttributeSet> all =
+        new ArrayList<>(
+            sets.alone(
+                written.resourceDefaults(),
+                "resource-defaults",
+                start,
+                options.ofResource("the defaults", false, true)));
+    String key = OptionNames.Resource.MIGRATION_THRESHOLD;
+    if (resources.taken().isEmpty()
+        || all.stream().anyMatch(set -> set.rule().isEmpty() && set.values().containsKey(key))) {
+      return all;
+    }
+    SortedMap<String, String> values = new TreeMap<>(Map.of(key, "INFINITY"));
+    if (!all.isEmpty() && all.getLast().rule().isEmpty()) {
+      AttributeSet last = all.removeLast();
+      values.putAll(last.values());
+      all.add(new AttributeSet(last.id(), last.priority(), last.rule(), values));
+    } else {
+      Score lowest = all.isEmpty() ? Score.ZERO : all.getLast().priority();
+      all.add(
+          new AttributeSet(
+              "resource-defaults" + (all.isEmpty() ? "" : "-pacemaker"),
+              lowest,
+              Optional.empty(),
+              values));
+    }
+    notes.changed(
+        start,
+        "migration-threshold: INFINITY is written under defaults, as it is Pacemaker's default",
+        "remove it to have a resource moved when it keeps failing shortly after its start");
     return all;
   }
 

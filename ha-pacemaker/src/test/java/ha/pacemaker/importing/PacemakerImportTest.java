@@ -132,7 +132,8 @@ class PacemakerImportTest {
         .contains("x-resource-stickines: 5")
         .contains("{attribute: \"#uname\", is: bob}")
         .contains("{calendar: {hours: 9-17, zone: Europe/Berlin}}")
-        .doesNotContain("hunter2", "defaults:");
+        .doesNotContain("hunter2")
+        .contains("defaults:\n  resources: {migration-threshold: INFINITY}\n\n");
   }
 
   @Test

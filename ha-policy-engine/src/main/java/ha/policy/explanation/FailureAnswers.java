@@ -36,8 +36,19 @@ final class FailureAnswers {
     boolean forGood = sum >= Score.INFINITY.value();
     String last = lastFailure(resource, node).map(words -> ": " + words).orElse("");
     String text;
+    Optional<FailureCount> fenced = counts.stream().filter(FailureCount::causedFence).findFirst();
     if (counts.isEmpty()) {
       text = reason.text();
+    } else if (fenced.isPresent()) {
+      text =
+          "its "
+              + fenced.get().operation()
+              + " failed there and required fencing the node, so it waits for a cleanup";
+    } else if (counts.stream().anyMatch(FailureCount::isCrashLoop) && !forGood) {
+      text =
+          "it failed there repeatedly shortly after its start (default limit; migration-threshold"
+              + " is not set)"
+              + last;
     } else if (forGood) {
       text = "it failed there, which bars it from the node" + last;
     } else {
@@ -51,6 +62,9 @@ final class FailureAnswers {
     List<Remedy> remedies = new ArrayList<>();
     remedies.add(Remedy.act("find and mend the cause: hactl history " + resource.base()));
     remedies.add(Remedy.command("hactl cleanup " + resource.base() + " --node " + node));
+    if (fenced.isPresent()) {
+      return new Cause(text, known.position(resource), remedies);
+    }
     counts.stream()
         .flatMap(c -> c.retryAt().stream())
         .max(Comparator.naturalOrder())

@@ -202,7 +202,9 @@ public final class DefinedResources {
   private void settings(Resource r) {
     Map<String, String> o = r.options;
     r.priority = OptionValues.score(o.get(OptionNames.Resource.PRIORITY), 0);
-    r.critical = OptionValues.agrees(o, OptionNames.Resource.CRITICAL, true);
+    r.critical =
+        OptionValues.agrees(o, OptionNames.Resource.CRITICAL, true)
+            && !FailCounts.movingDidNotHelp(facts, r);
     r.managed = OptionValues.agrees(o, OptionNames.Resource.MANAGED, true);
     r.maintenance =
         facts.options.maintenance()

@@ -9,6 +9,7 @@ import ha.model.snapshot.OperationRecord;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** How often a resource failed on a node. */
 public final class FailCounts {
@@ -81,10 +82,39 @@ public final class FailCounts {
     int sum = 0;
     for (FailureCount failure : failures) {
       boolean fatal =
-          failure.operation().equals("start") && startsCount && failure.count().value() > 0;
+          failure.isCrashLoop()
+              || (failure.operation().equals("start")
+                  && startsCount
+                  && failure.count().value() > 0);
       sum = Scores.sum(sum, fatal ? Scores.INFINITY : failure.count().value());
     }
     return sum;
+  }
+
+  /**
+   * Whether the resource is in a crash loop on more than one node. Its retries must not move the
+   * healthy resources that it depends on back and forth.
+   */
+  static boolean movingDidNotHelp(DecisionFacts facts, Resource r) {
+    int nodes = 0;
+    for (Node node : facts.nodes) {
+      List<FailureCount> failures = node.failuresOf(r.plainId.value());
+      nodes += !failures.isEmpty() && failures.stream().anyMatch(FailureCount::isCrashLoop) ? 1 : 0;
+    }
+    return nodes > 1;
+  }
+
+  /**
+   * The failure of the resource, or of another instance of it, that got the node fenced. It is not
+   * among {@link #failures}, because no option and no timeout applies to it.
+   */
+  public static Optional<FailureCount> causedFence(Resource r, Node node) {
+    for (FailureCount failure : node.failuresOf(r.plainId.value())) {
+      if (failure.causedFence()) {
+        return Optional.of(failure);
+      }
+    }
+    return Optional.empty();
   }
 
   /** What is recorded of the resource's failures on the node. */
@@ -93,7 +123,9 @@ public final class FailCounts {
     if (alike.isEmpty()) {
       return alike;
     }
-    return alike.stream().filter(f -> means(f.resource(), r) && f.count().value() > 0).toList();
+    return alike.stream()
+        .filter(f -> means(f.resource(), r) && f.count().value() > 0 && !f.causedFence())
+        .toList();
   }
 
   private static boolean means(ResourceId id, Resource r) {

@@ -4,6 +4,8 @@ import ha.model.Role;
 import ha.model.history.InstanceState;
 import ha.model.history.OperationOutcome;
 import ha.model.plan.Reason;
+import ha.model.snapshot.FailureBan;
+import ha.model.snapshot.NodeState.FailureCount;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.OperationRecord.Answer;
@@ -149,9 +151,16 @@ final class OperationResults {
         && !facts.canFence(node);
   }
 
+  /** A failure that a reboot did not cure, such as a failing probe, must not fence again. */
+  private boolean wasFencedFor() {
+    return FailCounts.causedFence(r, node)
+        .flatMap(FailureCount::ban)
+        .equals(Optional.of(FailureBan.FENCED));
+  }
+
   private OnFail reaction(OperationRecord op, OperationOutcome outcome) {
     OnFail asked = OperationOptions.onFail(facts, r, op.operation(), op.interval());
-    if (hopeless(op, outcome)) {
+    if (hopeless(op, outcome) || (asked == OnFail.FENCE && wasFencedFor())) {
       return OnFail.BLOCK;
     }
     boolean nothingThere = OperationOutcome.isImpossible(op);

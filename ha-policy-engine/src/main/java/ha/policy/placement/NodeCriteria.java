@@ -6,12 +6,14 @@ import ha.model.definition.Constraint.Discovery;
 import ha.model.definition.OptionNames;
 import ha.model.plan.Problem;
 import ha.model.plan.Reason;
+import ha.model.snapshot.NodeState.FailureCount;
 import ha.policy.facts.FailCounts;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import ha.policy.facts.Retries;
 import ha.policy.facts.Scores;
 import ha.policy.options.OptionValues;
+import java.util.Optional;
 
 /**
  * Phase: what follows for each node from where resources are, how often they failed, its health.
@@ -22,6 +24,7 @@ public final class NodeCriteria {
   public static void apply(Placements places) {
     for (Resource r : places.facts.primitives) {
       stickiness(places, r);
+      fences(places, r);
       failures(places, r);
       exclusiveDiscovery(places, r);
     }
@@ -80,6 +83,31 @@ public final class NodeCriteria {
     }
   }
 
+  /** A resource does not return to a node that was fenced because of it (safety rule S8). */
+  private static void fences(Placements places, Resource r) {
+    for (Node node : places.facts.nodes) {
+      Optional<FailureCount> cause = FailCounts.causedFence(r, node);
+      if (cause.isPresent()) {
+        String text =
+            r.base()
+                + " failed on "
+                + node
+                + ", and its failed "
+                + cause.get().operation()
+                + " required fencing";
+        places.banWhole(r.orAnonymousClone(), node, Reason.of("failures", text));
+        places.facts.problem(
+            Problem.Severity.WARNING,
+            r,
+            node,
+            text,
+            "it is not started there again before a cleanup, to avoid another fence",
+            Optional.empty(),
+            "hactl cleanup " + r.base() + " --node " + node);
+      }
+    }
+  }
+
   private static void failures(Placements places, Resource r) {
     if (r.migrationThreshold == 0 || r.failureIgnored || (!r.managed && !r.blocked)) {
       return;
@@ -92,21 +120,7 @@ public final class NodeCriteria {
           || Retries.mayRun(places.facts, r, node)) {
         continue;
       }
-      String text =
-          count >= Scores.INFINITY
-              ? r.base()
-                  + (Retries.at(places.facts, r, node).isPresent()
-                      ? " failed on "
-                      : " failed for good on ")
-                  + node
-              : r.base()
-                  + " failed "
-                  + count
-                  + " times on "
-                  + node
-                  + " (threshold "
-                  + Score.of(r.migrationThreshold)
-                  + ")";
+      String text = text(places, r, node, count);
       places.banWhole(r.orAnonymousClone(), node, Reason.of("failures", text));
       places.facts.problem(
           Problem.Severity.WARNING,
@@ -117,6 +131,26 @@ public final class NodeCriteria {
           Retries.next(places.facts, r, node),
           "hactl cleanup " + r.base() + " --node " + node);
     }
+  }
+
+  private static String text(Placements places, Resource r, Node node, int count) {
+    if (FailCounts.failures(r, node).stream().anyMatch(FailureCount::isCrashLoop)) {
+      return r.base()
+          + " failed repeatedly on "
+          + node
+          + " shortly after its start (default limit; migration-threshold is not set)";
+    } else if (count < Scores.INFINITY) {
+      return r.base()
+          + " failed "
+          + count
+          + " times on "
+          + node
+          + " (threshold "
+          + Score.of(r.migrationThreshold)
+          + ")";
+    }
+    boolean retried = Retries.at(places.facts, r, node).isPresent();
+    return r.base() + (retried ? " failed on " : " failed for good on ") + node;
   }
 
   private static String next(Placements places, Resource r, Node node) {
