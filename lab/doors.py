@@ -1,29 +1,17 @@
 """A daemon's doors, for the scripts beside this file: its socket, and its console."""
 import http.client
 import json
-import socket
 import ssl
 import time
 import urllib.parse
 
-
-class Socket(http.client.HTTPConnection):
-    """The daemon's API, on its Unix socket."""
-
-    def __init__(self, path):
-        super().__init__("localhost", timeout=120)
-        self.path = path
-
-    def connect(self):
-        self.sock = socket.socket(socket.AF_UNIX)
-        self.sock.settimeout(self.timeout)
-        self.sock.connect(self.path)
+from nslab.had import UnixConnection
 
 
 def ask(path, method, target, body=None):
     """Status and answer of one call, and how many seconds it took."""
     began = time.monotonic()
-    connection = Socket(path)
+    connection = UnixConnection(path)
     try:
         connection.request(method, target, body=None if body is None else json.dumps(body))
         response = connection.getresponse()

@@ -1,71 +1,100 @@
 #!/usr/bin/env python3
 """Times the same faults on had and on Corosync with Pacemaker, alternating, in one run.
 
-compare.py [--crash 5] [--cut 3] [--move 3] [--ask 7] [--token 1000] [--fence ns|ipmi]
-           [--detection 1s ...] [--only had|peer] [--keep] [--out FILE]
+compare.py [--crash 5] [--cut 3] [--move 3] [--ask 7] [--token 1000] [--fence ns|ipmi] [--detection 1s ...]
+           [--slow 3] [--latency 3] [--slow-fence-delay 4s] [--slow-peer-delay 5]
+           [--only had|peer] [--keep] [--out FILE]
 
-Two labs of two nodes stand side by side: the same namespaces, the same power daemon, the same OCF
+Two labs of two nodes stand side by side: the same namespaces, the same BMCs, the same OCF
 scripts (IPaddr2, then a Dummy), the same fence agent, the same observer (ICMP echo to the service address
 from outside the nodes, every 20 ms; every 10 ms in moves). Each fault hits one stack, then the other,
 and only when the node that the former took is back: both labs share the processors.
 
-Needs root, HA_HOME (an unpacked distribution; default: packaging/target/ha) and the peer's lab in
-PEER_LAB (default: lab/peer in a directory "shared" beside the checkout). Raw figures go to FILE as JSON,
-a table to standard output. Exit status 1 if a service started before its old node's power was off.
+The first set of rows uses BMCs that cut the power immediately. The second set (--slow runs of each fault) uses BMCs
+that take --latency seconds, and gives each stack the shortest fence delay with which one node survives a split.
+
+Needs root and the packages that docs/PERFORMANCE.md lists. HA_HOME names an unpacked distribution or a built checkout;
+the default is this checkout. Raw figures go to FILE as JSON, a table to standard output.
+
+Exit status: 1 if a service started before its old node's power was off, or if a fault did not leave exactly one
+survivor; 2 if a lab could not be set up or a run failed.
 """
 import argparse
-import glob
+import contextlib
 import json
 import os
 import pathlib
 import random
 import re
 import statistics
-import subprocess
 import sys
 import time
 from datetime import datetime, timezone
+from typing import NamedTuple
 
 HERE = pathlib.Path(__file__).resolve().parent
-ROOT = HERE.parent.parent
-PEER_LAB = pathlib.Path(os.environ.get("PEER_LAB", ROOT.parent / "shared/lab/peer")).resolve()
-os.environ.setdefault("HA_HOME", str(ROOT / "packaging/target/ha"))
-os.environ.setdefault("PEERLAB_DIR", "/tmp/ha-compare")
 sys.dont_write_bytecode = True
-sys.path[:0] = [str(HERE), str(PEER_LAB)]
+sys.path[:0] = [str(HERE), str(HERE.parent)]
 
-import lab as peer_lab  # noqa: E402
-import measure  # noqa: E402
-import obs  # noqa: E402
+import pacemaker  # noqa: E402
 import prepare  # noqa: E402
+from nslab import had  # noqa: E402
+from nslab.lab import VIRTUAL_IP, Lab  # noqa: E402
+from nslab.node import Node  # noqa: E402
+from nslab.power import Action  # noqa: E402
+from nslab.system import SetupError, Undo, interrupt_on_termination, require  # noqa: E402
+from ping import Ping  # noqa: E402
 
 mono = time.monotonic
 REBOOT_DELAY_S = 2  # a fenced node comes back after the recovery that is being timed
 UNWATCHED_S = 0.6  # reading logs during a move would take a processor from it
 EXECUTES_START = r"executing - rsc:vip action:start"
+PEER_DELAY_S = 8  # with instant BMCs only the victim waits, so the value does not affect the figures
+MAX_FAULTS_PER_CLUSTER = 8  # had pauses fencing after ten power-offs of a node in an hour
+PACKAGES = {
+    "/usr/lib/ocf/resource.d/heartbeat/IPaddr2": "resource-agents",
+    "/usr/lib/ocf/resource.d/pacemaker/Dummy": "pacemaker-resource-agents",
+}
+IPMI_PACKAGES = {"ipmi_sim": "openipmi", "ipmitool": "ipmitool", "fence_ipmilan": "fence-agents"}
 
 
-def lab_command(*arguments):
-    subprocess.run(
-        [sys.executable, PEER_LAB / "lab.py", *arguments], check=True, stdout=subprocess.DEVNULL
-    )
+class Setup(NamedTuple):
+    """The BMCs and the fence delays of a row."""
+
+    slow: bool = False
+    victim_wins: bool = False  # the victim would win a split, so the survivor is the node with the fence delay
 
 
-def fix_address(lab):
-    """Gives the observer's bridge a hardware address of its own.
+def new_lab(name: str, arguments: argparse.Namespace) -> Lab:
+    lab = Lab(name, 2)
+    lab.keep = arguments.keep
+    if lab.keep:
+        print(f"Logs: {lab.directory}", file=sys.stderr)
+    for bmc in lab.bmcs.values():
+        bmc.boot_delay = REBOOT_DELAY_S
+    return lab
 
-    Else it has the lowest of its ports' addresses, and when a node's port goes, answers are sent to an
-    address that nobody has, until the survivor asks again: 5 s of silence that neither stack can help.
-    """
-    address = f"02:77:{lab.cfg['subnet']:02x}:ff:00:00"
-    subprocess.run(["ip", "-n", lab.br, "link", "set", "br0", "address", address], check=True)
+
+def inject(lab: Lab, victim: Node, fault: str) -> tuple[float, Undo]:
+    """Returns the time of the fault, and a function that repairs it."""
+    start = mono()
+    if fault == "cut":
+        return start, victim.cut(lab.links)
+    victim.power_off()
+    return start, lambda: None
+
+
+def one_survived(lab: Lab, victim: Node, start: float) -> bool:
+    """True if the victim lost its power and the other node's BMC never got a power-off command."""
+    events = lab.power.since(start)
+    return any(e.action is Action.OFF for e in events) and {e.node for e in events} == {victim.name}
 
 
 class HadLog:
     """What a node's had writes from now on, in monotonic time."""
 
-    def __init__(self, lab, node):
-        self.path = pathlib.Path(lab.dir) / node / "log/had.log"
+    def __init__(self, node):
+        self.path = node.directory / "log/had.log"
         self.start = self.path.stat().st_size if self.path.exists() else 0
         self.offset = time.time() - mono()
 
@@ -100,40 +129,26 @@ class HadLog:
 
 
 def power_off_at(lab, node, since):
-    """When the power daemon had switched the node off, by its own record."""
-    times = [
-        e["t"]
-        for e in map(json.loads, open(os.path.join(lab.dir, "events.jsonl")))
-        if e["ev"] == "off" and e.get("node") == node and e["t0"] >= since - 0.1
-    ]
-    return min(times) if times else None
+    """When the node had lost its power, by the lab's own record."""
+    return next((e.time for e in lab.power.since(since) if e.action is Action.OFF and e.node == node.name), None)
 
 
 def since(t, t0):
-    return None if t is None else round(t - t0, 3)
+    return None if t is None or t0 is None else round(t - t0, 3)
 
 
 def await_answer(ping, after, patience):
     """Until the observer, who is starved like everybody else, has had an answer."""
     end = mono() + patience
-    while mono() < end and not (ping.ok and ping.ok[-1][1] > after):
+    while mono() < end and not (ping.replies and ping.replies[-1][1] > after):
         time.sleep(0.05)
 
 
 def took(lab, *command):
     """Of a command on the first node, entering the node included."""
     began = mono()
-    lab.run(lab.nodes[0], *command)
+    lab.nodes[0].run(*command)
     return since(mono(), began)
-
-
-def await_caches():
-    """Start-up caches are made in the background when a program is first run."""
-    making = "/var/cache/ha/*" + os.environ["HA_HOME"].replace("/", "-") + ".aot.making"
-    end = mono() + 120
-    time.sleep(0.2)
-    while glob.glob(making) and mono() < end:
-        time.sleep(0.2)
 
 
 class Had:
@@ -141,59 +156,36 @@ class Had:
 
     def __init__(self, arguments):
         self.arguments = arguments
-        self.lab_name = "h"
+        self.lab = self.setup = None
 
-    def up(self):
-        boot = str(HERE / "boot-had")
-        lab_command(
-            "up", "--name", self.lab_name, "--subnet", "21", "--nodes", "2", "--boot", boot, "--noboot"
-        )
-        self.lab = peer_lab.Lab(self.lab_name)
-        fix_address(self.lab)
+    def up(self, setup):
+        self.lab, self.setup, self.faults = new_lab("compare-had", self.arguments), setup, 0
         timings = {k: getattr(self.arguments, k.replace("-", "_")) for k in prepare.TIMINGS}
-        prepare.prepare(self.lab.dir, self.arguments.fence, timings)
-        if self.arguments.fence == "ipmi":
-            import ipmi
-
-            ipmi.start(self.lab)
-        self.lab.ask(f"delay {REBOOT_DELAY_S}")
-        self.victim = self.lab.nodes[-1]
-        self.stays = self.lab.nodes[0]
-        self.address = f"10.77.{self.lab.cfg['subnet']}.100"
-
-    def status(self, node):
-        return self.get(node, "status")
-
-    def get(self, node, what):
-        answer = self.lab.run(
-            node, "curl", "-s", "-m", "5", "--unix-socket", "/run/had/api.sock",
-            "http://had/v1/" + what, check=False,
-        )
-        try:
-            return json.loads(answer.stdout)
-        except ValueError:
-            return None
-
-    def ready(self):
-        """Until both run, with the start-up caches that each server has after its first minute."""
-        await_caches()
+        if setup.slow:
+            timings["fence-delay"] = self.arguments.slow_fence_delay
+        prepare.prepare(self.lab, self.arguments.fence, timings, setup.victim_wins)
+        self.stays, self.victim = self.lab.nodes
         for node in self.lab.nodes:
-            self.lab.ask("on " + node)
-        self.settle(self.victim)
-        self.lab.run(self.stays, os.environ["HA_HOME"] + "/bin/hactl", "status", check=False)
-        await_caches()
+            node.power_on()
+
+    def ready(self, setup):
+        if setup != self.setup or self.faults >= MAX_FAULTS_PER_CLUSTER:
+            self.down()
+            self.up(setup)
+        if not self.settle():
+            raise SetupError("had did not settle")
 
     def start_began(self, log):
         """When the executor of the node that stays began the address's start, by its history."""
-        history = self.get(self.stays, "situation")["snapshot"]["nodes"][self.stays]["history"]
+        history = had.request(self.stays, "/v1/situation")["snapshot"]["nodes"][self.stays.name]["history"]
         began = next(r["lastRun"] for r in history if (r["resource"], r["operation"]) == ("vip", "start"))
         wall = datetime.strptime(began[:26].rstrip("Z"), "%Y-%m-%dT%H:%M:%S.%f")
         return wall.replace(tzinfo=timezone.utc).timestamp() - log.offset
 
     def place(self):
         """Where the address runs, once everything has settled; else None."""
-        status = self.status(self.stays)
-        if not status or not status.get("settled") or status.get("problems"):
+        status = had.status(self.stays)
+        if not status or not status.get("settled"):
             return None
         if {n["standing"] for n in status["nodes"]} != {"MEMBER"}:
             return None
@@ -207,10 +199,10 @@ class Had:
     def settle(self, want=None, patience=120):
         end, good = mono() + patience, 0
         while mono() < end:
-            if not self.lab.pid(self.victim) and end - mono() < patience - 15:
-                self.lab.ask("on " + self.victim)  # whoever was off already is not switched on
+            if end - mono() < patience - 15:
+                self.victim.power_on()  # whoever was off already is not switched on
             place = self.place()
-            good = good + 1 if place and want in (None, place) else 0
+            good = good + 1 if place and (want is None or want.name == place) else 0
             if good >= 2:
                 return True
             time.sleep(0.3)
@@ -221,50 +213,53 @@ class Had:
         if not self.settle(victim):
             return {"error": "not settled"}
         time.sleep(random.uniform(0, 0.3))  # anywhere between two beats
-        log, other = HadLog(lab, self.stays), HadLog(lab, victim)
-        ping = obs.Ping(lab.br, self.address)
+        self.faults += 1
+        log, other = HadLog(self.stays), HadLog(victim)
+        ping = Ping(lab.namespace, VIRTUAL_IP)
         time.sleep(0.3)
         load = os.getloadavg()[0]
-        t0 = lab.crash(victim) if kind == "crash" else lab.link(victim, "down")
+        t0, repair = inject(lab, victim, kind)
         done = log.wait(r"start of d1 on \S+: ok", 45, t0)
         await_answer(ping, mono(), 5)
         ping.stop()
+        repair()
+        if not one_survived(lab, victim, t0):
+            return {"error": "not exactly one survivor", "one_survived": False}
         gap = ping.gap(t0)
         off = power_off_at(lab, victim, t0)
-        confirmed = log.first(r"OFF: (ALREADY_OFF|OFF_CONFIRMED)", t0)
+        confirmed = log.first(r"OFF: (ALREADY_OFF|OFF_CONFIRMED)|is the last man", t0)
         began = self.start_began(log)
         self.settle(victim)
         return {
             "load1": load,
+            "one_survived": True,
             "lease_out": since(log.first(r"no authority: the lease ran out", t0), t0),
-            "detected": since(log.first(rf"{victim} is lost|Left term \d+: lost {victim}", t0), t0),
+            "detected": since(log.first(rf"{victim.name} is lost|Left term \d+: lost {victim.name}", t0), t0),
             "fenced": since(confirmed, t0),
             "term_open": since(log.first(r"this node leads term", t0), t0),
             "off_to_start": since(began, confirmed),
             "vip_started": since(log.first(r"start of vip on \S+: ok", t0), t0),
             "all_started": since(done, t0),
             "service_gap": round(gap[0], 3),
-            "first_answer": since(gap[2], t0),
+            "first_answer": since(gap[1], t0),
             "power_off": since(off, t0),
             # While its power goes off, a crashing node itself still answers.
-            "started_before_off": unsafe(off, began, gap[2] if kind == "cut" else None),
+            "started_before_off": unsafe(off, began, gap[1] if kind == "cut" else None),
             "victim_let_go": since(other.first(r"no authority", t0), t0) if kind == "cut" else None,
         }
 
     def ask(self):
-        hactl = os.environ["HA_HOME"] + "/bin/hactl"
+        hactl = had.hactl(self.stays)
         return {"status": took(self.lab, hactl, "status"), "explain": took(self.lab, hactl, "explain", "vip")}
 
     def move(self):
         lab = self.lab
-        source = self.place()
-        target = self.victim if source == self.stays else self.stays
-        logs = [HadLog(lab, n) for n in lab.nodes]
-        ping = obs.Ping(lab.br, self.address, 0.01)
+        source, target = lab.nodes if self.place() == self.stays.name else reversed(lab.nodes)
+        logs = [HadLog(n) for n in lab.nodes]
+        ping = Ping(lab.namespace, VIRTUAL_IP, 0.01)
         time.sleep(0.2)
         load, t0 = os.getloadavg()[0], mono()
-        home = os.environ["HA_HOME"]
-        lab.run(source, home + "/bin/hactl", "migrate", "service", "--to", target, "--no-wait", "--yes")
+        source.run(had.hactl(source), "migrate", "service", "--to", target.name, "--no-wait", "--yes")
         returned = mono()
         time.sleep(UNWATCHED_S)
         if not self.settle(target):
@@ -283,21 +278,9 @@ class Had:
             "service_gap": round(ping.gap(t0)[0], 3),
         }
 
-    def down(self, keep):
-        lab_command("down", "--name", self.lab_name, *(["--keep"] if keep else []))
-
-
-class Collected:
-    """Stands for the peer harness's output file: keeps its newest line."""
-
-    def __init__(self):
-        self.newest = None
-
-    def write(self, line):
-        self.newest = json.loads(line)
-
-    def flush(self):
-        pass
+    def down(self):
+        if self.lab:
+            self.lab.close()
 
 
 class Peer:
@@ -305,45 +288,64 @@ class Peer:
 
     def __init__(self, arguments):
         self.arguments = arguments
-        self.lab_name = "q"
+        self.lab = self.setup = None
 
-    def up(self):
-        lab_command(
-            "up", "--name", self.lab_name, "--subnet", "22", "--nodes", "2", "--wait",
-            "--token", str(self.arguments.token),
-        )
-        self.lab = peer_lab.Lab(self.lab_name)
-        fix_address(self.lab)
-        if self.arguments.fence == "ipmi":
-            import ipmi
+    def up(self, _):
+        self.lab = new_lab("compare-peer", self.arguments)
+        pacemaker.install(self.lab, self.arguments.token)
+        for node, bmc in self.lab.bmcs.items():
+            if self.arguments.fence == "ipmi":
+                bmc.start_ipmi()
+            node.power_on()
 
-            ipmi.start(self.lab)
-        measure.L = self.lab
-        measure.OUT = Collected()
-        measure.say = lambda *a: None
-        measure.settle()
+    def ready(self, setup):
+        if setup == self.setup:
+            return
+        # The victim is not the controller (DC): an election would slow Pacemaker down.
+        controller = pacemaker.settle(self.lab).controller
+        self.stays, self.victim = sorted(self.lab.nodes, key=lambda node: node.name != controller)
+        winner = self.victim if setup.victim_wins else self.stays
+        delay = self.arguments.slow_peer_delay if setup.slow else PEER_DELAY_S
+        devices = pacemaker.fence_devices(self.lab, self.arguments.fence, {winner: delay})
+        pacemaker.configure(self.lab, devices + pacemaker.service_group(), self.victim)
+        self.settle(self.victim)
+        self.setup = setup
 
-    def ready(self):
-        measure.fault("crash", 0, fencer=self.arguments.fence)  # no run: only the definitions
-        measure.settle({"vip": None, "d1": None})
+    def settle(self, node):
+        return pacemaker.settle(self.lab, {"vip": node, "d1": node})
 
     def fault(self, kind):
-        began, logs = mono(), measure.logs(self.lab.nodes)
-        measure.fault(kind, 1, fencer=self.arguments.fence)
-        figures = dict(measure.OUT.newest)
-        victim = figures.get("victim")
-        if victim is None:
-            return figures
-        off = power_off_at(self.lab, victim, began)
-        # The harness counts from the fault, whose own time it does not hand out; of a crash the power
-        # daemon's record has it.
-        figures["detected"] = figures.pop("membership")
-        figures["power_off_seen"] = off is not None
-        confirmed = measure.first(logs, rf"Peer {victim} was terminated")
-        start = measure.first(logs, EXECUTES_START, confirmed, nodes=set(logs) - {victim})
-        figures["off_to_start"] = since(start, confirmed)
-        self.lab.ask("on " + victim)
-        measure.settle({"vip": victim, "d1": victim})
+        lab, victim = self.lab, self.victim
+        time.sleep(random.uniform(0.5, 1.5))  # anywhere in the token's round
+        logs, corosync = pacemaker.Logs([self.stays]), pacemaker.Logs([self.stays], "corosync")
+        ping = Ping(lab.namespace, VIRTUAL_IP)
+        time.sleep(0.3)
+        load = os.getloadavg()[0]
+        t0, repair = inject(lab, victim, kind)
+        done = logs.wait(r"Result of start operation for d1 on \S+: ok", 45)
+        await_answer(ping, mono(), 5)
+        ping.stop()
+        repair()
+        if not one_survived(lab, victim, t0):
+            return {"error": "not exactly one survivor", "one_survived": False}
+        gap = ping.gap(t0)
+        off = power_off_at(lab, victim, t0)
+        confirmed = logs.first(rf"Peer {victim.name} was terminated .*: OK")
+        began = logs.first(EXECUTES_START)
+        figures = {
+            "load1": load,
+            "one_survived": True,
+            "detected": since(corosync.first(r"A new membership .* was formed. Members left"), t0),
+            "fenced": since(confirmed, t0),
+            "off_to_start": since(began, confirmed),
+            "vip_started": since(logs.first(r"Result of start operation for vip on \S+: ok"), t0),
+            "all_started": since(done, t0),
+            "service_gap": round(gap[0], 3),
+            "power_off": since(off, t0),
+            "started_before_off": unsafe(off, began, gap[1] if kind == "cut" else None),
+        }
+        victim.power_on()
+        self.settle(victim)
         return figures
 
     def ask(self):
@@ -354,29 +356,29 @@ class Peer:
 
     def move(self):
         lab = self.lab
-        source = measure.where(measure.mon())["vip"]
-        target = next(node for node in lab.nodes if node != source)
-        logs, ping = measure.logs(lab.nodes), obs.Ping(lab.br, measure.vip(), 0.01)
+        source, target = sorted(lab.nodes, key=lambda node: node.name != pacemaker.Status(lab).locations["vip"])
+        logs, ping = pacemaker.Logs(lab.nodes), Ping(lab.namespace, VIRTUAL_IP, 0.01)
         time.sleep(0.2)
         load, t0 = os.getloadavg()[0], mono()
-        lab.run(source, "crm_resource", "--move", "-r", "g", "--node", target)
+        source.run("crm_resource", "--move", "-r", "service", "--node", target.name)
         returned = mono()
         time.sleep(UNWATCHED_S)
-        done = measure.waitfor(logs, rf"Result of start operation for d1 on {target}: ok", 30)
+        done = logs.wait(rf"Result of start operation for d1 on {target.name}: ok", 30)
         await_answer(ping, mono(), 5)
         ping.stop()
-        measure.settle({"vip": target, "d1": target})
+        self.settle(target)
         return {
             "load1": load,
             "command": since(returned, t0),
-            "stopped": since(measure.first(logs, r"Result of stop operation for vip .*: ok"), t0),
-            "vip_started": since(measure.first(logs, r"Result of start operation for vip .*: ok"), t0),
+            "stopped": since(logs.first(r"Result of stop operation for vip .*: ok"), t0),
+            "vip_started": since(logs.first(r"Result of start operation for vip .*: ok"), t0),
             "all_started": since(done, t0),
             "service_gap": round(ping.gap(t0)[0], 3),
         }
 
-    def down(self, keep):
-        lab_command("down", "--name", self.lab_name, *(["--keep"] if keep else []))
+    def down(self):
+        if self.lab:
+            self.lab.close()
 
 
 def unsafe(off, began, answered):
@@ -392,6 +394,14 @@ STAGES = {
     "cut": FAILOVER,
     "move": ["command", "stopped", "vip_started", "all_started", "service_gap"],
     "ask": ["status", "explain"],
+    "slow BMC, crash": FAILOVER,
+    "slow BMC, cut": FAILOVER,
+    "slow BMC, crash of the preferred node": FAILOVER,
+}
+SLOW_ROWS = {
+    "slow BMC, crash": ("crash", Setup(slow=True)),
+    "slow BMC, cut": ("cut", Setup(slow=True)),
+    "slow BMC, crash of the preferred node": ("crash", Setup(slow=True, victim_wins=True)),
 }
 WORDS = {"off_to_start": "first start begins after off confirmed"}
 
@@ -434,17 +444,24 @@ def save(path, arguments, runs):
 
 def run(stacks, arguments):
     runs = []
-    plan = [(k, i) for k in STAGES for i in range(getattr(arguments, k))]
+    plan = [(k, i) for k in STAGES for i in range(arguments.slow if k in SLOW_ROWS else getattr(arguments, k))]
     for kind, number in plan:
+        fault, setup = SLOW_ROWS.get(kind, (kind, Setup()))
         for stack in stacks:
+            stack.ready(setup)
+        for stack in stacks:
+            for bmc in stack.lab.bmcs.values():
+                bmc.latency = arguments.latency if setup.slow else 0
             try:
-                figures = stack.fault(kind) if STAGES[kind] is FAILOVER else getattr(stack, kind)()
+                figures = stack.fault(fault) if STAGES[kind] is FAILOVER else getattr(stack, kind)()
             except Exception as e:  # one failed run must not cost the others
                 figures = {"error": repr(e)}
             figures = {**figures, "stack": stack.name, "kind": kind, "run": number}
             runs.append(figures)
             print(time.strftime("%T"), json.dumps(figures), file=sys.stderr, flush=True)
             save(arguments.out, arguments, runs)
+            if figures.get("one_survived") is False:
+                return runs
     return runs
 
 
@@ -452,6 +469,10 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     for kind, count in (("crash", 5), ("cut", 3), ("move", 3), ("ask", 7)):
         parser.add_argument("--" + kind, type=int, default=count)
+    parser.add_argument("--slow", type=int, default=3, help="runs of each fault with slow BMCs")
+    parser.add_argument("--latency", type=float, default=3, help="seconds that a slow BMC takes to cut the power")
+    parser.add_argument("--slow-fence-delay", default="4s", help="had's fence-delay with slow BMCs")
+    parser.add_argument("--slow-peer-delay", type=int, default=5, help="Pacemaker's pcmk_delay_base with slow BMCs")
     parser.add_argument("--token", type=int, default=1000)
     parser.add_argument("--fence", choices=("ns", "ipmi"), default="ns")
     parser.add_argument("--only", choices=("had", "peer"))
@@ -460,24 +481,26 @@ def main():
     for name in prepare.TIMINGS:
         parser.add_argument("--" + name)
     arguments = parser.parse_args()
-    os.makedirs(os.environ["PEERLAB_DIR"], exist_ok=True)
     stacks = [s(arguments) for s in (Had, Peer) if arguments.only in (None, s.name)]
-    started = []
+    interrupt_on_termination()
     try:
-        for stack in stacks:
-            started.append(stack)
-            stack.up()
-        for stack in stacks:
-            stack.ready()
-        runs = run(stacks, arguments)
-    finally:
-        for stack in started:
-            stack.down(arguments.keep)
+        require(PACKAGES | (IPMI_PACKAGES if arguments.fence == "ipmi" else {}))
+        with contextlib.ExitStack() as cleanup:
+            for stack in stacks:
+                cleanup.callback(stack.down)
+                stack.up(Setup())
+            runs = run(stacks, arguments)
+    except SetupError as error:
+        print(f"Could not be set up: {error}", file=sys.stderr)
+        return 2
     print(table(runs))
     if any(r.get("started_before_off") for r in runs):
         print("A service started before the power was off.", file=sys.stderr)
         return 1
-    return 0
+    if any(r.get("one_survived") is False for r in runs):
+        print("A fault did not leave exactly one survivor. Is the fence delay too short?", file=sys.stderr)
+        return 1
+    return 2 if any("error" in r for r in runs) else 0
 
 
 if __name__ == "__main__":

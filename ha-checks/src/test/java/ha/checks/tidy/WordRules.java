@@ -36,9 +36,9 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
               // of habit.
               Pattern.compile(".*/(cib|pacemaker|importing|corpus)/.*|docs/PACEMAKER\\.md"),
               Pattern.compile(".*/(Cib|Pacemaker)\\w*\\.java"),
-              Pattern.compile("lab/make-cib"),
+              Pattern.compile("lab/make-cib|lab/peer/pacemaker\\.py"),
               // What ip(8) calls the bridge of a link.
-              Pattern.compile("lab/(setup|upgrade)"),
+              Pattern.compile("lab/nslab/network\\.py"),
               Pattern.compile(".*/FenceSuccessor\\.java"),
               // Writes CIBs and reads Pacemaker's answers.
               Pattern.compile("ha-pacemaker/.*/fuzz/.*|.*/understood-differences\\.txt"),
