@@ -21,9 +21,11 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -111,6 +113,8 @@ record DemoPlan(
 
   private ClusterSettings settings() {
     ClusterSettings from = example.cluster();
+    // The simulated BMCs cut the power immediately.
+    Duration fenceDelay = Duration.ofSeconds(1);
     return new ClusterSettings(
         from.name(),
         from.heartbeat(),
@@ -118,7 +122,8 @@ record DemoPlan(
         from.lease(),
         linkPort,
         from.startupWait(),
-        from.fenceDelay(),
+        fenceDelay,
+        Optional.of(fenceDelay),
         from.lastMan(),
         from.bounds());
   }

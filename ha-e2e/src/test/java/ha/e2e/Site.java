@@ -44,7 +44,7 @@ record Site(
           + HEARTBEAT.toMillis()
           + "ms, lease: 3200ms, detection: "
           + DETECTION.toSeconds()
-          + "s, fence-timeout: ";
+          + "s, fence-delay: 2s, fence-timeout: ";
 
   private static final List<String> NAMES =
       List.of("alice", "bob", "carol", "dave", "erin", "frank", "grace", "heidi");

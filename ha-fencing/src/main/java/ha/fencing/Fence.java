@@ -8,7 +8,6 @@ import ha.fencing.device.FenceDevice;
 import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
-import ha.model.Turns;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import java.util.List;
@@ -34,9 +33,11 @@ final class Fence {
   private final Consumer<FenceEffect> effects;
   private final PowerOffOrders orders;
   private final FenceReport report;
+  private final FenceLevels levels;
+  private final PowerWatch watch;
+  private final OffReadings verifications = new OffReadings();
   private FenceStage stage = FenceStage.BEHIND;
   private Optional<FenceOutcome> confirmed = Optional.empty();
-  private List<FenceDevice> confirmedBy = List.of();
 
   /** The life that is ended, or a later one that certainly ends with it. */
   private Incarnation life;
@@ -49,13 +50,13 @@ final class Fence {
 
   private MonoTime notBefore;
 
-  /** Until then a device is only slow, and waits for no turn. */
-  private MonoTime prompt;
+  /** After a failed pass over the levels, the power is only read until then. */
+  private MonoTime resumeAt;
 
-  private List<List<FenceDevice>> levels;
-  private int level = 1;
-  private boolean lasting = true;
-  private Duration backOff;
+  /** Until then a power-off does not wait for a turn. */
+  private MonoTime graceEnd;
+
+  private Optional<PowerOnPhase> powerOn = Optional.empty();
 
   Fence(
       FenceEvent.Requested first,
@@ -75,11 +76,12 @@ final class Fence {
     this.orders = new PowerOffOrders(now);
     this.report = new FenceReport(request, requests, orders, now);
     this.life = request.incarnation();
-    this.levels = request.levels();
-    this.backOff = settings.firstBackOff();
+    this.levels = new FenceLevels(request.levels(), settings);
+    this.watch = new PowerWatch(settings);
     this.now = now;
     this.notBefore = now;
-    this.prompt = now;
+    this.resumeAt = now;
+    this.graceEnd = now;
   }
 
   // ---- requests --------------------------------------------------------------------------------
@@ -131,9 +133,7 @@ final class Fence {
       requests.withdraw(number, heard);
     } else if (requests.numbers().size() > 1) {
       requests.remove(number);
-      FenceOutcome alone =
-          outcome(
-              Ending.CANCELLED, OnPhase.NOT_ASKED, "was not fenced for this request: withdrawn");
+      FenceOutcome alone = report.withdrawn(life, now);
       effects.accept(new FenceEffect.Finished(List.of(number), alone));
     } else {
       requests.withdraw(number, Incarnation.UNKNOWN);
@@ -152,8 +152,18 @@ final class Fence {
     return requests.stop().isPresent();
   }
 
-  private boolean isOnOnly() {
+  boolean isOnOnly() {
     return request.mode() == FenceMode.ON;
+  }
+
+  /** The incarnation that this fence is for. */
+  Incarnation life() {
+    return life;
+  }
+
+  /** Whether the node was confirmed off. */
+  boolean isConfirmed() {
+    return confirmed.isPresent();
   }
 
   boolean isOver() {
@@ -197,16 +207,17 @@ final class Fence {
 
   /** Moments at which there may be something to do. */
   Stream<MonoTime> moments() {
-    return Stream.of(notBefore, requests.inTurn(now), requests.delayEnd(), requests.deadline());
+    return Stream.of(
+        powerOn.map(PowerOnPhase::notBefore).orElse(notBefore),
+        requests.inTurn(now),
+        watchEnd(),
+        requests.deadline());
   }
 
-  /**
-   * The last question before each order to switch off: whether somebody still wants that. Where the
-   * device did not answer at once, the answer comes in a turn of this node.
-   */
+  /** The last check before each power-off: it must still be wanted, and in this node's turn. */
   private void answerThoseAboutToOrder() {
     boolean wanted = !isStopped();
-    if (wanted && !now.before(prompt) && now.before(requests.inTurn(now))) {
+    if (wanted && !watch.saysOff() && !now.before(graceEnd) && now.before(requests.inTurn(now))) {
       return;
     }
     for (FenceDevice device : calls.mayOrder(wanted)) {
@@ -222,28 +233,20 @@ final class Fence {
       case BEHIND -> begin();
       case DELAYED -> watch();
       case SWITCHING_OFF -> switchOff();
-      case LATE -> readLate();
-      case SWITCHING_ON -> switchOn();
-      case VERIFYING, OVER -> false;
+      case LATE -> awaitLate();
+      case SWITCHING_ON -> switchOn(powerOn.orElseThrow());
+      case VERIFYING -> verifyAgain();
+      case OVER -> false;
     };
   }
 
   /** All devices that were called have answered. */
   private void conclude(List<FenceDevice> devices) {
     switch (stage) {
-      case DELAYED -> {
-        notBefore = now.plus(settings.watchInterval());
-        if (calls.areOff(devices)) {
-          off(devices);
-        }
-      }
+      case DELAYED -> watched(devices);
       case SWITCHING_OFF -> orderedOff(devices);
       case VERIFYING -> verified(devices);
-      case LATE ->
-          levels.stream()
-              .filter(calls::areOff)
-              .findFirst()
-              .ifPresentOrElse(this::off, this::awaitOrders);
+      case LATE -> readLate();
       case SWITCHING_ON -> orderedOn(devices);
       case BEHIND, OVER -> throw new IllegalStateException("no device was called: " + stage);
     }
@@ -251,7 +254,7 @@ final class Fence {
 
   private void call(Step step, List<FenceDevice> devices, Duration longest) {
     heardBefore = requests.heard();
-    calls.begin(level, step, devices, longest);
+    calls.begin(powerOn.map(PowerOnPhase::level).orElse(levels.number()), step, devices, longest);
   }
 
   // ---- off -------------------------------------------------------------------------------------
@@ -263,54 +266,64 @@ final class Fence {
     former.ifPresent(f ->
         orders.takeOver(f.orders, f.confirmed.isPresent(), f.requests.mode() == FenceMode.REBOOT));
     if (isOnOnly()) {
-      beginSwitchingOn(levels);
-    } else if (levels.isEmpty()) {
-      finishInVain("the node has no fence device");
+      beginSwitchingOn(request.levels());
+    } else if (request.levels().isEmpty()) {
+      finish(report.inVain(life, "the node has no fence device", now));
     } else {
       stage = FenceStage.DELAYED;
     }
     return true;
   }
 
+  private MonoTime watchEnd() {
+    return requests.delayEnd().max(resumeAt);
+  }
+
+  /** Reads the power while no power-off may be sent: the node may be off already. */
   private boolean watch() {
-    if (isStopped()) {
-      notOff();
-    } else if (!now.before(requests.delayEnd())) {
+    boolean waits = now.before(watchEnd());
+    if (isStopped() || (!waits && !now.before(requests.deadline()))) {
+      awaitOrders();
+    } else if (watch.saysOff() || !(waits || (watch.isUndecided() && isLimited()))) {
       stage = FenceStage.SWITCHING_OFF;
-      notBefore = now;
-      prompt = now.plus(Turns.PROMPT);
+      graceEnd = requests.delayEnd().plus(requests.grace());
     } else if (now.before(notBefore)) {
       return false;
     } else {
-      Duration left = requests.delayEnd().since(now);
-      call(Step.WATCH, levels.getFirst(), Durations.min(left, settings.readTimeout()));
+      Duration limit = settings.readTimeout();
+      call(
+          Step.WATCH,
+          levels.devices(),
+          waits ? Durations.min(watchEnd().since(now), limit) : limit);
     }
     return true;
   }
 
+  private void watched(List<FenceDevice> devices) {
+    notBefore = now.plus(watch.add(calls, devices, now));
+    if (watch.saysOff() && orders.open().containsAll(devices)) {
+      off(devices);
+    }
+  }
+
   private boolean switchOff() {
-    if (isStopped() || !now.before(requests.deadline())) {
-      awaitOrders();
-      return true;
-    }
-    if (now.before(notBefore)) {
-      return false;
-    }
-    if (isLimited()) {
+    if (isStopped() || !now.before(requests.deadline()) || (!watch.saysOff() && isLimited())) {
       awaitOrders();
     } else {
-      // No level may use up the time of those after it.
-      Duration left = requests.deadline().since(now);
-      call(Step.OFF, levels.get(level - 1), left.dividedBy(levels.size() - level + 1));
+      call(Step.OFF, levels.devices(), levels.share(requests.deadline().since(now)));
     }
     return true;
   }
 
   private boolean isLimited() {
-    return report.limited(budget.objection(life, level == 1, now));
+    return report.limited(budget.objection(life, levels.number() == 1, now));
   }
 
   private void orderedOff(List<FenceDevice> devices) {
+    watch.clear();
+    if (calls.any(cause -> cause == Cause.ALREADY_OFF)) {
+      orders.effectWasNotSeen();
+    }
     orders.owePower(devices.stream().filter(d -> calls.has(d, Cause.OFF_CONFIRMED)).toList());
     if (!orders.areNone() && calls.any(Cause::mayHaveActed)) {
       orders.leaveOpen(devices);
@@ -329,11 +342,27 @@ final class Fence {
   private void verify(List<FenceDevice> devices) {
     orders.owePower(devices);
     stage = FenceStage.VERIFYING;
+    verifications.clear();
     call(Step.VERIFY, devices, settings.readTimeout());
+  }
+
+  private boolean verifyAgain() {
+    boolean due = !now.before(notBefore);
+    if (due) {
+      call(Step.VERIFY, calls.devices(), settings.readTimeout());
+    }
+    return due;
   }
 
   private void verified(List<FenceDevice> devices) {
     boolean off = calls.areOff(devices);
+    verifications.add(off, now);
+    if (off && !verifications.areSustained(Duration.ZERO, devices)) {
+      // Quick readings in a row suffice unless the device has a settle time.
+      boolean settles = devices.stream().anyMatch(device -> !device.settle().isZero());
+      notBefore = settles ? now.plus(settings.watchInterval()) : now;
+      return;
+    }
     life = off && heardBefore.newerThan(life) ? heardBefore : life;
     if (off || devices.size() == 1) {
       confirm(devices);
@@ -344,15 +373,13 @@ final class Fence {
   }
 
   private void nextLevel() {
-    lasting &= !calls.any(cause -> !cause.off() && !cause.lasting());
-    if (level < levels.size()) {
-      level++;
-      return;
-    }
-    notBefore = requests.inTurn(now.plus(lasting ? settings.lastingBackOff() : backOff));
-    backOff = Durations.min(backOff.multipliedBy(2), settings.lastBackOff());
-    level = 1;
-    lasting = true;
+    levels
+        .next(!calls.any(cause -> !cause.off() && !cause.lasting()))
+        .ifPresent(pause -> {
+          notBefore = now.plus(pause);
+          resumeAt = requests.inTurn(notBefore).min(requests.deadline());
+          stage = FenceStage.DELAYED;
+        });
   }
 
   /**
@@ -362,17 +389,27 @@ final class Fence {
   private void awaitOrders() {
     stage = FenceStage.LATE;
     notBefore = now.plus(settings.watchInterval()).min(orders.end());
+    watch.clear();
     if (orders.open().isEmpty() || !now.before(orders.end())) {
       notOff();
     }
   }
 
-  private boolean readLate() {
+  private void readLate() {
+    Optional<List<FenceDevice>> level = request.levels().stream().filter(calls::areOff).findFirst();
+    if (level.isPresent()) {
+      watched(level.get());
+    } else {
+      awaitOrders();
+    }
+  }
+
+  private boolean awaitLate() {
     if (requests.areOverruled()) {
       notOff();
     } else if (!isStopped() && now.before(requests.deadline()) && !isLimited()) {
-      stage = FenceStage.SWITCHING_OFF;
-      notBefore = requests.inTurn(now);
+      stage = FenceStage.DELAYED;
+      resumeAt = requests.inTurn(now).min(requests.deadline());
     } else if (now.before(notBefore)) {
       return false;
     } else {
@@ -393,108 +430,66 @@ final class Fence {
   private void confirm(List<FenceDevice> devices) {
     orders.owePower(devices);
     budget.confirmed();
-    confirmedBy = devices;
+    report.confirmedBy(devices);
     requests.settleMode();
     boolean returns = !requests.areOverruled() && requests.mode() == FenceMode.REBOOT;
-    FenceOutcome soFar =
-        outcome(Ending.CONFIRMED, returns ? OnPhase.PENDING : OnPhase.NOT_ASKED, report.off());
+    FenceOutcome soFar = report.off(life, returns ? OnPhase.PENDING : OnPhase.NOT_ASKED, "", now);
     confirmed = Optional.of(soFar);
     effects.accept(new FenceEffect.OffConfirmed(requests.numbers(), soFar));
     if (returns) {
       beginSwitchingOn(List.of(orders.toSwitchOn()));
     } else {
-      finish(Ending.CONFIRMED, OnPhase.NOT_ASKED, report.off() + "; it stays off");
+      finish(report.off(life, OnPhase.NOT_ASKED, "; it stays off", now));
     }
   }
 
   /** Nobody waits any more. Who may be off although nobody wants it is switched on. */
   private void notOff() {
     orders.owePower(orders.open());
-    if (report.endingInVain() == Ending.CANCELLED && !orders.toSwitchOn().isEmpty()) {
-      requests.settleMode();
+    requests.settleMode();
+    boolean returns = report.endingInVain() == Ending.CANCELLED && requests.mode() != FenceMode.OFF;
+    if (returns && !orders.toSwitchOn().isEmpty()) {
       beginSwitchingOn(List.of(orders.toSwitchOn()));
     } else {
-      finishInVain(report.whyInVain());
+      finish(report.inVain(life, report.whyInVain(), now));
     }
   }
 
   // ---- on --------------------------------------------------------------------------------------
 
-  /** What cut the node off from its disks is left to the node itself, once it has joined. */
   private void beginSwitchingOn(List<List<FenceDevice>> devices) {
     stage = FenceStage.SWITCHING_ON;
-    level = 1;
-    notBefore = now;
-    levels =
-        devices.stream()
-            .map(all -> all.stream().filter(d -> !d.unfences()).toList())
-            .filter(all -> !all.isEmpty())
-            .toList();
+    powerOn = Optional.of(new PowerOnPhase(devices, orders, orders.earliestPowerOn(now)));
   }
 
-  private boolean switchOn() {
-    if (levels.isEmpty()) {
+  private boolean switchOn(PowerOnPhase phase) {
+    if (phase.isEmpty()) {
       finishOn(true);
     } else if (requests.areOverruled() || (isOnOnly() && isStopped())) {
       finishOn(false);
-    } else if (now.before(notBefore)) {
+    } else if (now.before(phase.notBefore())) {
       return false;
     } else {
-      call(Step.ON, levels.get(level - 1), ITS_OWN);
+      call(Step.ON, phase.devices(), ITS_OWN);
     }
     return true;
   }
 
-  /**
-   * Tried for as long as the fence may last: nobody else would switch the node on again. And again
-   * where a device may come to a second order only now.
-   */
   private void orderedOn(List<FenceDevice> devices) {
     boolean on = devices.stream().allMatch(d -> calls.has(d, Cause.ON_CONFIRMED));
-    MonoTime next = now.plus(settings.lastBackOff());
-    if (on && orders.mayRepeat(now) && !requests.areOverruled()) {
-      notBefore = next.min(orders.end());
-    } else if (on) {
-      finishOn(true);
-    } else if (level < levels.size()) {
-      level++;
-    } else if (next.before(requests.deadline())) {
-      level = 1;
-      notBefore = next;
-    } else {
-      finishOn(false);
+    MonoTime retryAt = now.plus(settings.lastBackOff());
+    PowerOnPhase.Next next = powerOn.orElseThrow().answered(on, now, retryAt, requests.deadline());
+    if (next != PowerOnPhase.Next.RETRY || (on && requests.areOverruled())) {
+      finishOn(on);
     }
   }
 
   private void finishOn(boolean on) {
-    if (confirmed.isPresent()) {
-      String how = on ? "switched on again" : "switching on again failed: " + report.failures();
-      finish(Ending.CONFIRMED, on ? OnPhase.DONE : OnPhase.FAILED, report.off() + "; " + how);
-    } else if (!isOnOnly()) {
-      finishInVain(report.whyInVain() + "; " + report.failures());
-    } else if (!on) {
-      finishInVain(report.whyInVain());
-    } else if (levels.isEmpty()) {
-      finish(Ending.CONFIRMED, OnPhase.DONE, "was cut off, not switched off");
-    } else {
-      confirmedBy = levels.get(level - 1);
-      finish(Ending.CONFIRMED, OnPhase.DONE, "is on, read back by " + FenceReport.BY);
-    }
+    finish(report.afterPowerOn(life, powerOn.orElseThrow(), on, now));
   }
 
-  // ---- the end ---------------------------------------------------------------------------------
-
-  private void finishInVain(String why) {
-    String what = isOnOnly() ? "was not switched on: " : "was not fenced: ";
-    finish(report.endingInVain(), OnPhase.NOT_ASKED, what + why);
-  }
-
-  private void finish(Ending ending, OnPhase on, String text) {
+  private void finish(FenceOutcome outcome) {
     stage = FenceStage.OVER;
-    effects.accept(new FenceEffect.Finished(requests.numbers(), outcome(ending, on, text)));
-  }
-
-  private FenceOutcome outcome(Ending ending, OnPhase on, String text) {
-    return report.outcome(life, ending, confirmedBy, on, text, now);
+    effects.accept(new FenceEffect.Finished(requests.numbers(), outcome));
   }
 }

@@ -18,8 +18,8 @@ import java.util.Optional;
  * their order. Not thread-safe.
  *
  * <p>Of one node one request is executed at a time. A request for the incarnation that is being
- * fenced already is merged with it; one for a later incarnation takes over; one for an earlier
- * incarnation is refused, since it would shoot the wrong life.
+ * fenced already is merged with it; one for a later incarnation takes over. One for an earlier
+ * incarnation is refused while a later one is being fenced, or once that was confirmed off.
  */
 public final class FenceMachine {
   private final FencerSettings settings;
@@ -35,7 +35,7 @@ public final class FenceMachine {
   /** What is remembered of a node. */
   private static final class Node {
     final PowerOffLimit budget;
-    Incarnation newest = Incarnation.UNKNOWN;
+    Incarnation confirmedOff = Incarnation.UNKNOWN;
     Optional<Fence> latest = Optional.empty();
 
     Node(PowerOffLimit budget) {
@@ -73,16 +73,18 @@ public final class FenceMachine {
     FenceRequest request = requested.request();
     Node node =
         nodes.computeIfAbsent(request.node(), name -> new Node(new PowerOffLimit(settings)));
-    if (node.newest.newerThan(request.incarnation())) {
-      refuse(requested, node.newest);
+    node.latest.filter(Fence::isConfirmed).ifPresent(fence -> node.confirmedOff = fence.life());
+    Optional<Fence> latest = node.latest.filter(fence -> !fence.isOver());
+    Incarnation newest =
+        latest.filter(fence -> !fence.isOnOnly()).map(Fence::life).orElse(node.confirmedOff);
+    if (newest.newerThan(request.incarnation())) {
+      refuse(requested, newest);
       return;
     }
-    Optional<Fence> latest = node.latest.filter(fence -> !fence.isOver());
     if (latest.isPresent() && latest.get().joins(requested, now)) {
       return;
     }
     latest.ifPresent(Fence::supersede);
-    node.newest = request.incarnation();
     Fence fence =
         new Fence(requested, settings, node.budget, latest, () -> ++calls, effects::add, now);
     node.latest = Optional.of(fence);

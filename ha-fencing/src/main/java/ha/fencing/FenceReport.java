@@ -7,6 +7,7 @@ import ha.fencing.device.FenceDevice;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.ledger.ClusterRecord.FenceFact;
+import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
 /** What a fence has tried, kept to a bounded length, and what is to be said of it. */
 final class FenceReport {
   /** Stands in a text for the names of devices. */
-  static final String BY = "{by}";
+  private static final String BY = "{by}";
 
   private static final int LONGEST = 200;
 
@@ -27,6 +28,7 @@ final class FenceReport {
   private final PowerOffOrders orders;
   private final MonoTime began;
   private final List<FenceAttempt> attempts = new ArrayList<>();
+  private List<FenceDevice> by = List.of();
   private Optional<String> limit = Optional.empty();
 
   FenceReport(
@@ -56,7 +58,7 @@ final class FenceReport {
   }
 
   /** That the node is off, and whether this fence may have brought that about. */
-  String off() {
+  private String offText() {
     boolean switched =
         orders.areTakenOver()
             || attempts.stream()
@@ -86,16 +88,49 @@ final class FenceReport {
     };
   }
 
-  /**
-   * @param by devices that have read back what was asked for; {@link #BY} in the text names them
-   */
-  FenceOutcome outcome(
-      Incarnation life,
-      Ending ending,
-      List<FenceDevice> by,
-      OnPhase on,
-      String text,
-      MonoTime now) {
+  /** These devices have confirmed the node off. */
+  void confirmedBy(List<FenceDevice> devices) {
+    by = devices;
+  }
+
+  /** The node is off; {@code more} is added to the text. */
+  FenceOutcome off(Incarnation life, OnPhase on, String more, MonoTime now) {
+    return outcome(life, Ending.CONFIRMED, on, offText() + more, now);
+  }
+
+  /** For one of several merged requests, which was withdrawn in time. */
+  FenceOutcome withdrawn(Incarnation life, MonoTime now) {
+    String text = "was not fenced for this request: withdrawn";
+    return outcome(life, Ending.CANCELLED, OnPhase.NOT_ASKED, text, now);
+  }
+
+  FenceOutcome inVain(Incarnation life, String why, MonoTime now) {
+    String what = request.mode() == FenceMode.ON ? "was not switched on: " : "was not fenced: ";
+    return outcome(life, endingInVain(), OnPhase.NOT_ASKED, what + why, now);
+  }
+
+  FenceOutcome afterPowerOn(Incarnation life, PowerOnPhase phase, boolean on, MonoTime now) {
+    if (!by.isEmpty()) {
+      String failure =
+          requests.areOverruled()
+              ? "; it stays off: " + requests.whyStopped()
+              : "; switching on again failed: " + failures();
+      return off(
+          life, on ? OnPhase.DONE : OnPhase.FAILED, on ? "; switched on again" : failure, now);
+    }
+    if (request.mode() != FenceMode.ON) {
+      return inVain(life, whyInVain() + "; " + failures(), now);
+    }
+    if (!on) {
+      return inVain(life, whyInVain(), now);
+    }
+    by = phase.isEmpty() ? by : phase.devices();
+    String text = phase.isEmpty() ? "was cut off, not switched off" : "is on, read back by " + BY;
+    return outcome(life, Ending.CONFIRMED, OnPhase.DONE, text, now);
+  }
+
+  private FenceOutcome outcome(
+      Incarnation life, Ending ending, OnPhase on, String text, MonoTime now) {
     Duration took = now.since(began);
     String names = by.stream().map(d -> d.id().value()).collect(Collectors.joining(" and "));
     String summary =

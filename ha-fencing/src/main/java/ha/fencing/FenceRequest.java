@@ -15,9 +15,9 @@ import java.util.List;
  * @param incarnation which life of the node is to end; the answer counts for no later one
  * @param levels the node's devices: every device of a level must succeed, else the next level is
  *     tried
- * @param delay before anything is switched off; during it the power state is only read, and off
- *     ends the matter at once
- * @param turns when a device that did not answer at once may be told to switch off
+ * @param delay before the power-off; the power is read meanwhile, and sustained readings of off end
+ *     the delay
+ * @param turns when a power-off may be sent
  * @param timeout from now, delay included, until off must be confirmed; switching on again follows
  *     and has the devices' own timeouts
  * @param reason for people

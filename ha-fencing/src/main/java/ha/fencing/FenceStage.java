@@ -7,16 +7,17 @@ package ha.fencing;
  * stage          meanwhile                         until                          then
  * BEHIND         an earlier fence of the node      that is over                   DELAYED; mode ON: SWITCHING_ON;
  *                                                                                 without a device: OVER
- * DELAYED        power is read                     off                            SWITCHING_ON, OVER
- *                                                  the delay is over              SWITCHING_OFF
- *                                                  stopped                        OVER
- * SWITCHING_OFF  level after level is ordered off, off, by the one device         SWITCHING_ON, OVER
- *                with a pause after the last       off, by each of several        VERIFYING
+ * DELAYED        power is read                     sustained off                  SWITCHING_OFF
+ *                                                  the delay or pause is over     SWITCHING_OFF
+ *                                                  stopped, deadline              LATE
+ * SWITCHING_OFF  level after level is ordered off  off, by the one device         SWITCHING_ON, OVER
+ *                                                  off, by each of several        VERIFYING
+ *                                                  the last level has failed      DELAYED
  *                                                  stopped, deadline, too often   LATE
- * VERIFYING      power is read once more           all off at one time            SWITCHING_ON, OVER
+ * VERIFYING      power is read again               all off at one time            SWITCHING_ON, OVER
  *                                                  not all                        SWITCHING_OFF
- * LATE           power is read: an order may yet   off                            SWITCHING_ON, OVER
- *                be carried out                    wanted, and not too often      SWITCHING_OFF, in its turn
+ * LATE           power is read: an order may yet   sustained off                  SWITCHING_ON, OVER
+ *                be carried out                    wanted, and not too often      DELAYED
  *                                                  no order is open               OVER; withdrawn: SWITCHING_ON
  * SWITCHING_ON   the node is ordered on            on, the deadline, overruled    OVER
  * </pre>

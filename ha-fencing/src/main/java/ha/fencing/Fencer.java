@@ -6,11 +6,14 @@ import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceDevice;
 import ha.fencing.device.FenceResult;
+import ha.fencing.device.PowerState;
 import ha.fencing.device.Target;
 import ha.model.DeviceId;
+import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -215,6 +219,32 @@ public final class Fencer implements AutoCloseable {
       }
     }
     return new NodeCheck(node, checks.stream().map(Supplier::get).toList());
+  }
+
+  /**
+   * The power state of a node by one level of devices: on if any device says so, off only if all
+   * say so in several readings over the given time and their settle time. Blocks.
+   */
+  public static PowerState readSustained(
+      Target target, List<FenceDevice> devices, Duration time, Deadline deadline) {
+    OffReadings readings = new OffReadings();
+    Duration pause = devices.stream().map(FenceDevice::settle).reduce(time, Durations::max);
+    while (true) {
+      List<FenceResult> results = read(target, devices, deadline);
+      if (!results.stream().allMatch(FenceResult::off)) {
+        boolean on = results.stream().anyMatch(result -> result.power() == PowerState.ON);
+        return on ? PowerState.ON : PowerState.UNKNOWN;
+      }
+      readings.add(true, new MonoTime(System.nanoTime()));
+      if (readings.areSustained(time, devices)) {
+        return PowerState.OFF;
+      }
+      if (deadline.passed()) {
+        return PowerState.UNKNOWN;
+      }
+      LockSupport.parkNanos(
+          Durations.min(pause.dividedBy(2), FencerSettings.DEFAULT.watchInterval()).toNanos());
+    }
   }
 
   /** What each of these devices reads of a node's power; all are asked at the same time. */

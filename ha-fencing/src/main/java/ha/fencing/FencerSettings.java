@@ -12,6 +12,7 @@ import java.time.Duration;
  *     mend, so that no account is locked by repeated logins
  * @param watchInterval between two readings during a delay
  * @param readTimeout of one reading during a delay or for verification
+ * @param sustained how long readings must say off before a fence acts on them
  * @param lateness how long after an order a device may still carry it out
  */
 public record FencerSettings(
@@ -22,8 +23,9 @@ public record FencerSettings(
     Duration lastingBackOff,
     Duration watchInterval,
     Duration readTimeout,
+    Duration sustained,
     Duration lateness) {
-  /** 10 per hour, back-off 0.5 s to 5 s (15 s), a reading each 0.5 s of at most 2 s, 10 s late. */
+  /** The limits that the manual states. */
   public static final FencerSettings DEFAULT =
       new FencerSettings(
           10,
@@ -32,6 +34,7 @@ public record FencerSettings(
           Duration.ofSeconds(5),
           Duration.ofSeconds(15),
           Duration.ofMillis(500),
+          Duration.ofSeconds(2),
           Duration.ofSeconds(2),
           Turns.LATENESS);
 }

@@ -5,6 +5,7 @@ import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.Turns;
 import ha.model.plan.PlannedAction.FenceMode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -86,9 +87,10 @@ final class MergedRequests {
     return whyStopped;
   }
 
-  /** Who is off although nobody wants it does not stay so. */
+  /** A node that came back during its fence is powered on again, whatever the mode was. */
   void settleMode() {
-    mode = withdrawn.containsAll(all) ? FenceMode.REBOOT : mode;
+    boolean back = withdrawn.containsAll(all) && !heard.equals(Incarnation.UNKNOWN);
+    mode = back ? FenceMode.REBOOT : mode;
   }
 
   boolean have(long number) {
@@ -109,6 +111,10 @@ final class MergedRequests {
 
   MonoTime deadline() {
     return deadline;
+  }
+
+  Duration grace() {
+    return turns.grace();
   }
 
   MonoTime delayEnd() {

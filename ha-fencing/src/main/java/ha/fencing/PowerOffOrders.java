@@ -17,6 +17,7 @@ final class PowerOffOrders {
   private final Set<FenceDevice> toSwitchOn = new LinkedHashSet<>();
   private boolean mayRepeat;
   private boolean takenOver;
+  private boolean effectUnseen;
   private MonoTime end;
 
   PowerOffOrders(MonoTime now) {
@@ -34,6 +35,16 @@ final class PowerOffOrders {
     open.addAll(devices);
   }
 
+  /** A device read off before the power-off, so nothing shows when it has executed that. */
+  void effectWasNotSeen() {
+    effectUnseen = true;
+  }
+
+  /** A power-on before this could be undone by a power-off that is still pending. */
+  MonoTime earliestPowerOn(MonoTime now) {
+    return effectUnseen ? end.max(now) : now;
+  }
+
   /** The node is to have its power back from these. */
   void owePower(List<FenceDevice> devices) {
     toSwitchOn.addAll(devices);
@@ -48,6 +59,7 @@ final class PowerOffOrders {
   void takeOver(PowerOffOrders earlier, boolean isDone, boolean returns) {
     takenOver = true;
     mayRepeat = earlier.mayRepeat || (!isDone && !earlier.open.isEmpty());
+    effectUnseen = earlier.effectUnseen;
     end = earlier.end;
     if (returns) {
       toSwitchOn.addAll(earlier.toSwitchOn);

@@ -49,9 +49,9 @@ class FenceMachineTest {
         .containsExactly(
             "0.1 order one",
             "0.2 one off",
-            "0.3 off [1] life 8",
-            "0.4 one on",
-            "0.4 end [1] CONFIRMED DONE");
+            "0.5 off [1] life 8",
+            "0.6 one on",
+            "0.6 end [1] CONFIRMED DONE");
   }
 
   /** Who was let in before would lose its power as a member. */
@@ -66,9 +66,9 @@ class FenceMachineTest {
         .containsExactly(
             "0.1 order one",
             "4.1 one off",
-            "4.6 off [1] life 8",
-            "4.7 one on",
-            "4.7 end [1] CONFIRMED DONE");
+            "7.2 off [1] life 8",
+            "7.3 one on",
+            "7.3 end [1] CONFIRMED DONE");
   }
 
   @Test
@@ -117,7 +117,7 @@ class FenceMachineTest {
             "2.1 end [1] SUPERSEDED NOT_ASKED",
             "4.1 one off",
             "7.3 one on",
-            "10.2 end [2] CANCELLED NOT_ASKED");
+            "12.2 end [2] CANCELLED NOT_ASKED");
   }
 
   @Test
@@ -158,8 +158,8 @@ class FenceMachineTest {
             "5.1 order three",
             "5.2 two off",
             "5.2 three off",
-            "5.3 off [1] life 7",
-            "5.3 end [1] CONFIRMED NOT_ASKED");
+            "5.5 off [1] life 7",
+            "5.5 end [1] CONFIRMED NOT_ASKED");
   }
 
   @Test
@@ -214,7 +214,7 @@ class FenceMachineTest {
   @Test
   void anOrderThatHadToPauseWaitsForItsTurn() {
     fencer.mood("one", Mood.FAILING);
-    fencer.request(1, 7, FenceMode.OFF, NONE, new Turns(NONE, Duration.ofSeconds(2)), "one");
+    fencer.request(1, 7, FenceMode.OFF, NONE, Turns.of(0, Duration.ofSeconds(2), NONE), "one");
     fencer.pass(Duration.ofSeconds(7));
     assertThat(fencer.news()).containsExactly("0.1 order one", "6.1 order one");
   }
@@ -240,7 +240,7 @@ class FenceMachineTest {
   /** The other one's device may have come back at the same moment. */
   @Test
   void whoseDeviceWasSilentWaitsForItsTurn() {
-    Turns turns = new Turns(Duration.ofSeconds(9), Duration.ofSeconds(3));
+    Turns turns = Turns.of(0, Duration.ofSeconds(3), NONE);
     fencer.mood("one", Mood.SILENT);
     fencer.request(1, 7, FenceMode.OFF, NONE, turns, "one");
     fencer.pass(Duration.ofSeconds(6));

@@ -53,6 +53,7 @@ class FencerTest {
               Duration.ofMillis(300),
               Duration.ofMillis(50),
               Duration.ofSeconds(1),
+              Duration.ofMillis(100),
               Duration.ofSeconds(2)),
           (node, attempt) -> {});
 
@@ -248,7 +249,7 @@ class FencerTest {
     assertThat(end.confirmed()).isTrue();
     assertThat(end.took()).isLessThan(Duration.ofSeconds(10));
     assertThat(end.summary()).contains(FenceFact.OFF_BEFORE);
-    assertThat(first.bmc.powerCommands()).isZero();
+    assertThat(first.bmc.powerCommands()).as("the readings may be false").isEqualTo(1);
   }
 
   @Test
@@ -440,7 +441,7 @@ class FencerTest {
                 FenceMode.REBOOT,
                 List.of(List.of(new IpmiDevice(new DeviceId("patient"), first.settings("admin")))),
                 NONE,
-                new Turns(hour, hour),
+                new Turns(hour, hour, hour, Turns.PROMPT),
                 LONG,
                 "a test"),
             story);

@@ -54,11 +54,26 @@ final class VirtualFencer {
   private final List<String> diary = new ArrayList<>();
   private MonoTime now = new MonoTime(0);
   private long sequence;
+  private Duration settle = Duration.ZERO;
+  private MonoTime misreadsUntil = now;
 
   // ---- what tests do ---------------------------------------------------------------------------
 
   void mood(String device, Mood mood) {
     moods.put(new DeviceId(device), mood);
+  }
+
+  void settle(Duration time) {
+    settle = time;
+  }
+
+  /** Readings say off for so long, whatever the power is. */
+  void misread(Duration time) {
+    misreadsUntil = now.plus(time);
+  }
+
+  void losePower(String device) {
+    on.put(new DeviceId(device), false);
   }
 
   /** Lets so much time pass. */
@@ -140,6 +155,7 @@ final class VirtualFencer {
                 switch (method.getName()) {
                   case "id" -> id;
                   case "timeout" -> Duration.ofSeconds(20);
+                  case "settle" -> settle;
                   case "unfences" -> name.startsWith("fabric");
                   case "equals" -> id.equals(((FenceDevice) arguments[0]).id());
                   case "hashCode" -> id.hashCode();
@@ -196,7 +212,7 @@ final class VirtualFencer {
       later(silence, () -> answer(number, FenceResult.failed(Cause.UNREACHABLE, "silent")));
     } else if (mood(number) == Mood.REFUSING) {
       later(WORK, () -> answer(number, FenceResult.failed(Cause.BAD_PASSWORD, "refused")));
-    } else if (call.step() == FenceAttempt.Step.OFF && isOn(call.device().id().value())) {
+    } else if (call.step() == FenceAttempt.Step.OFF) {
       later(WORK, () -> step(new AboutToOrder(number)));
     } else {
       later(
@@ -211,12 +227,17 @@ final class VirtualFencer {
   }
 
   private Cause read(FenceEffect.Call call) {
-    return isOn(call.device().id().value()) ? Cause.ON_CONFIRMED : Cause.ALREADY_OFF;
+    boolean misreads = now.before(misreadsUntil) && call.step() != FenceAttempt.Step.ON;
+    return isOn(call.device().id().value()) && !misreads ? Cause.ON_CONFIRMED : Cause.ALREADY_OFF;
   }
 
   private void switchOff(long number) {
     FenceEffect.Call call = call(number);
     note("order " + call.device().id());
+    if (!isOn(call.device().id().value())) {
+      later(WORK, () -> answer(number, FenceResult.failed(Cause.ALREADY_OFF, "")));
+      return;
+    }
     switch (mood(number)) {
       case WELL ->
           later(

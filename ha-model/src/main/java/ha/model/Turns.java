@@ -3,50 +3,71 @@ package ha.model;
 import java.time.Duration;
 
 /**
- * When one of two nodes that have lost each other may order the other off, if it did not get
- * through at once. Delays alone tell apart only who begins at a known moment: where both devices
- * are out of reach at first, both may come back at one moment, and each node would switch the other
- * off. So each has turns, which come again and again and never meet those of the other.
+ * When one of two nodes that have lost each other may send a power-off. Each node has recurring
+ * turns, and may send only at the start of a turn. The rest of the turn gives the BMC time to cut
+ * the power before the other node's turn starts. A single delay would not be enough: two BMCs that
+ * were unreachable may come back at the same moment.
  *
- * @param first from the request until one of the node's turns begins; negative if it began before
+ * @param first from the request until one of the node's turns starts; negative if that is past
  * @param length of a turn; zero means at any time
+ * @param window the part of a turn in which a power-off may be sent
+ * @param grace for this long after the request's delay, a power-off does not wait for a turn
  */
-public record Turns(Duration first, Duration length) {
-  /** Nobody else may be about to fence the one that fences. */
-  public static final Turns ANY_TIME = new Turns(Duration.ZERO, Duration.ZERO);
+public record Turns(Duration first, Duration length, Duration window, Duration grace) {
+  /** No other node may be about to fence this one. */
+  public static final Turns ANY_TIME =
+      new Turns(Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO);
 
-  /**
-   * A device that answers within this is only slow, and those of both nodes equally: the delay has
-   * told them apart already, and nobody should wait for a turn.
-   */
+  /** Time for a reachable device to complete a login. */
   public static final Duration PROMPT = Duration.ofSeconds(2);
 
-  /** A device may carry out an order so much later, whatever it answered. */
-  public static final Duration LATENESS = Duration.ofSeconds(10);
-
-  /** A whole round must fit into the timeout of a device. */
-  private static final Duration LONGEST = Duration.ofSeconds(3);
+  /** A device may execute a command this much later: 10 s of BMC latency, and a margin. */
+  public static final Duration LATENESS = Duration.ofSeconds(12);
 
   /** A node's rank is 0, 1 or 2, and the ranks of two nodes differ. */
   private static final int RANKS = 3;
 
-  /** Those of a rank, some time after the two have lost each other. */
+  private static final Duration LOGIN = Duration.ofSeconds(1);
+  private static final Duration MAX_LENGTH_IN_FORMAT_4 = Duration.ofSeconds(3);
+
+  /** The turns of a rank, some time after the two nodes have lost each other. */
   public static Turns of(int rank, Duration fenceDelay, Duration sinceLost) {
-    Duration length = Durations.min(fenceDelay, LONGEST);
-    return new Turns(length.multipliedBy(rank).minus(sinceLost), length);
+    Duration first = fenceDelay.multipliedBy(rank).minus(sinceLost);
+    return new Turns(first, fenceDelay, window(fenceDelay), Duration.ZERO);
+  }
+
+  /** The same while the peer may run a release of format 4 or older, which uses shorter turns. */
+  public static Turns ofFormat4(int rank, Duration fenceDelay, Duration sinceLost) {
+    Duration length = Durations.min(fenceDelay, MAX_LENGTH_IN_FORMAT_4);
+    Duration first = length.multipliedBy(rank).minus(sinceLost);
+    return new Turns(first, length, length.dividedBy(2), PROMPT);
+  }
+
+  private static Duration window(Duration fenceDelay) {
+    return Durations.max(fenceDelay.dividedBy(5), Durations.min(fenceDelay.dividedBy(2), LOGIN));
   }
 
   /**
-   * How long to wait, some time after the request; zero in the first half of a turn. In the second
-   * half it is too late: an order takes its time, and the two did not lose each other in the same
-   * instant.
+   * The longest BMC latency with which one of two nodes is certain to survive a split. The nodes
+   * detect the split up to two heartbeats apart.
    */
+  public static Duration toleratedLatency(Duration fenceDelay, Duration heartbeat) {
+    Duration rest = fenceDelay.minus(window(fenceDelay)).minus(heartbeat.multipliedBy(2));
+    return Durations.max(rest, Duration.ZERO);
+  }
+
+  /** The same turns, but the first attempt need not wait for one: the peer is known to be off. */
+  public Turns withGrace() {
+    return new Turns(first, length, window, PROMPT);
+  }
+
+  /** How long a power-off has to wait, some time after the request; zero within a window. */
   public Duration until(Duration sinceRequest) {
     if (length.isZero()) {
       return Duration.ZERO;
     }
     long round = length.toNanos() * RANKS;
     long into = Math.floorMod(sinceRequest.minus(first).toNanos(), round);
-    return into < length.toNanos() / 2 ? Duration.ZERO : Duration.ofNanos(round - into);
+    return into < window.toNanos() ? Duration.ZERO : Duration.ofNanos(round - into);
   }
 }

@@ -2,7 +2,10 @@ package ha.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.model.definition.ClusterSettings;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -10,16 +13,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class TurnsTest {
   private static final Duration STEP = Duration.ofMillis(50);
 
-  /** Whenever they asked: what comes between is half a turn, for the time that an order takes. */
+  /** Whenever they asked: what comes between is the time that a BMC may take. */
   @ParameterizedTest(name = "fence-delay {0} ms")
   @ValueSource(longs = {400, 1000, 2500, 20_000})
   void twoRanksNeverMeet(long fenceDelayMillis) {
     Duration fenceDelay = Duration.ofMillis(fenceDelayMillis);
     Turns lower = Turns.of(0, fenceDelay, Duration.ofSeconds(7));
     Turns higher = Turns.of(2, fenceDelay, Duration.ofSeconds(11));
-    Duration apart = lower.length().dividedBy(2).minus(STEP);
+    Duration apart = Turns.toleratedLatency(fenceDelay, Duration.ZERO).minus(STEP);
     int open = 0;
-    for (Duration at = Duration.ofSeconds(11); at.toSeconds() < 60; at = at.plus(STEP)) {
+    for (Duration at = Duration.ofSeconds(11); at.toSeconds() < 120; at = at.plus(STEP)) {
       if (lower.until(at.minusSeconds(7)).isZero()) {
         open++;
         for (Duration near = apart.negated(); near.compareTo(apart) < 0; near = near.plus(STEP)) {
@@ -28,6 +31,17 @@ final class TurnsTest {
       }
     }
     assertThat(open).isPositive();
+  }
+
+  @Test
+  void theDefaultToleratesBmcsThatTakeTenSeconds() {
+    for (String heartbeat : List.of("100ms", "1s", "4s")) {
+      ClusterSettings settings =
+          ClusterSettings.of(
+              "a", key -> Optional.of(heartbeat).filter(_ -> key.equals("heartbeat")));
+      assertThat(Turns.toleratedLatency(settings.fenceDelay(), settings.heartbeat()))
+          .isGreaterThanOrEqualTo(Duration.ofSeconds(10));
+    }
   }
 
   @Test

@@ -8,6 +8,7 @@ import ha.daemon.call.Considered.ToRecord;
 import ha.daemon.controller.DaemonAbsence;
 import ha.daemon.controller.NodeReport;
 import ha.model.Durations;
+import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
@@ -19,6 +20,9 @@ import ha.model.definition.ResourceDefinition;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.OwedPower;
+import ha.model.ledger.StaysOff;
+import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.time.Instant;
@@ -260,7 +264,22 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
           node + " is a witness: it holds nothing and is never fenced",
           "stop had there");
     }
+    if (o.mode() == FenceMode.OFF && situation.record().node(node).standing() == Standing.FENCED) {
+      return keepOff(node, o.reason());
+    }
     return set(situation.fence(node, o.mode()), o.reason(), node + " will be fenced");
+  }
+
+  /** The node is fenced already, but the cluster may be about to power it on again. */
+  private ToRecord keepOff(NodeName node, String reason) {
+    Incarnation life = situation.record().node(node).incarnation();
+    return accepted(
+        StaysOff.byAdministrator(situation.record(), node)
+            ? List.of()
+            : List.of(
+                new LedgerEntry.FenceConfirmed(situation.at(), node, life, "", author, reason),
+                OwedPower.ended(situation.at(), node, Optional.of(author + " wants it off"))),
+        node + " is known to be off already; the cluster will not power it on");
   }
 
   private ToRecord confirm(Order.FenceConfirmOrder o) throws Refusal {
@@ -273,7 +292,10 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
     }
     LeaderlessOrders.requireSilent(o.node(), situation);
     boolean left = fact.standing() == Standing.LEFT && fact.keeps().isEmpty();
-    if (fact.standing() == Standing.FENCED || left) {
+    if (fact.standing() == Standing.FENCED) {
+      return keepOff(o.node(), o.reason());
+    }
+    if (left) {
       return accepted(List.of(), o.node() + " is known to be off already");
     }
     return accepted(

@@ -1,10 +1,11 @@
 package ha.daemon.api;
 
 import ha.membership.ledger.LogEntry;
+import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames;
 import ha.model.ledger.ClusterRecord;
-import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.ledger.StaysOff;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,9 +21,11 @@ public record PeerFencing(Optional<Definitions> definitions, ClusterRecord recor
    * whoever ordered that was not told yet that it holds.
    */
   public PeerFencing unlessEnded(List<LogEntry> pending) {
-    if (refusal().isEmpty()) {
-      return this;
-    }
+    return refusal().isEmpty() ? this : withPending(pending);
+  }
+
+  /** The same with entries that this node has, but does not know to be committed. */
+  public PeerFencing withPending(List<LogEntry> pending) {
     ClusterRecord whole = record;
     for (LogEntry entry : pending) {
       whole = whole.apply(entry.position(), entry.entry());
@@ -42,10 +45,10 @@ public record PeerFencing(Optional<Definitions> definitions, ClusterRecord recor
         : Optional.empty();
   }
 
-  public FenceMode mode() {
+  /** Whether an administrator or the configuration wants the node left off after a fence. */
+  public boolean staysOff(NodeName node) {
     return option(OptionNames.Cluster.FENCE_ACTION).equals("off")
-        ? FenceMode.OFF
-        : FenceMode.REBOOT;
+        || StaysOff.byAdministrator(record, node);
   }
 
   private String option(String name) {

@@ -11,6 +11,7 @@ import ha.model.definition.OptionNames;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OwedPower;
+import ha.model.ledger.StaysOff;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,6 +110,7 @@ final class LeaderFencings {
           OwedPower.isOwed(record, node) && !members.contains(node) && !restored.contains(node);
       if (owed
           && !open.containsKey(node)
+          && !StaysOff.byAdministrator(record, node)
           && !isHandsOff("maintenance", view, step.now())
           && !isHandsOff("maintenance/" + node, view, step.now())) {
         Incarnation life = record.node(node).incarnation();

@@ -10,9 +10,13 @@ import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.StaysOff;
 import ha.model.plan.PlannedAction.FenceMode;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -25,23 +29,27 @@ import java.util.TreeSet;
 final class Fencings {
   private final TreeMap<Long, Fenced> open = new TreeMap<>();
   private SortedSet<NodeName> told = new TreeSet<>();
+  private final Set<Long> keptOff = new HashSet<>();
   private long requests;
 
   /**
    * One request.
    *
-   * @param off read off, and not told to come on again yet
-   * @param wanted whether the agreement waits for what comes of it
-   * @param restores only switches on, for a daemon that may have no record to say that it failed
+   * @param off confirmed off, or to be powered on only
+   * @param wanted whether the agreement waits for the result
    */
   private record Fenced(
-      NodeName node, Incarnation incarnation, boolean off, boolean wanted, boolean restores) {
+      NodeName node, Incarnation incarnation, FenceMode mode, boolean off, boolean wanted) {
     Fenced isOff() {
-      return new Fenced(node, incarnation, true, wanted, restores);
+      return new Fenced(node, incarnation, mode, true, wanted);
     }
 
     Fenced unwanted() {
-      return new Fenced(node, incarnation, off, false, restores);
+      return new Fenced(node, incarnation, mode, off, false);
+    }
+
+    boolean isOnOnly() {
+      return mode == FenceMode.ON;
     }
   }
 
@@ -61,7 +69,8 @@ final class Fencings {
   Optional<AgreementEvent> changed() {
     TreeSet<NodeName> nodes = new TreeSet<>();
     for (Fenced fenced : open.values()) {
-      if (!fenced.off()) {
+      // Also after it reads off: a power-off may still be pending then.
+      if (!fenced.isOnOnly()) {
         nodes.add(fenced.node());
       }
     }
@@ -72,13 +81,43 @@ final class Fencings {
     return Optional.of(new AgreementEvent.FencesUnderWay(nodes));
   }
 
-  /** A node is back: nobody need fence it. */
-  void cancel(AgreementEffect.CancelFence e, List<CoreEffect> out) {
+  /** A node is back, so its fence is cancelled. */
+  void cancel(AgreementEffect.CancelFence e, ClusterRecord record, List<CoreEffect> out) {
+    // A node that is reported as back is powered on again if the power-off has left.
+    Incarnation back = StaysOff.byAdministrator(record, e.node()) ? Incarnation.UNKNOWN : e.back();
     open.forEach((request, fenced) -> {
       if (fenced.node().equals(e.node()) && !fenced.off()) {
-        out.add(new CoreEffect.CancelFence(request, e.back(), e.reason()));
+        out.add(new CoreEffect.CancelFence(request, back, e.reason()));
       }
     });
+  }
+
+  /** Stops the power-on of nodes that an administrator has meanwhile declared off. */
+  void keepOff(ClusterRecord record, List<CoreEffect> out) {
+    open.forEach((request, fenced) -> {
+      boolean returns = fenced.off() && fenced.mode() != FenceMode.OFF;
+      if (returns && StaysOff.byAdministrator(record, fenced.node()) && keptOff.add(request)) {
+        out.add(new CoreEffect.BreakOffFence(request, "an administrator wants it to stay off"));
+      }
+    });
+  }
+
+  /** Sends a fence out. At the limit, the node is not powered on again. */
+  private void start(CoreEffect.Fence e, PeerFencing rules, List<CoreEffect> out) {
+    FenceMode mode = e.mode();
+    if (mode == FenceMode.REBOOT && StaysOff.byLimit(rules.record(), e.node(), rules.at())) {
+      mode = FenceMode.OFF;
+      out.add(
+          new CoreEffect.Say(
+              "%s will stay off: it is fenced for the %dth time within an hour; fix the cause, then power it on"
+                  .formatted(e.node(), StaysOff.MAX_POWER_OFFS)));
+    }
+    boolean wanted = !isOfLeader(e.request());
+    open.put(
+        e.request(), new Fenced(e.node(), e.incarnation(), mode, mode == FenceMode.ON, wanted));
+    out.add(
+        new CoreEffect.Fence(
+            e.request(), e.node(), e.incarnation(), mode, e.delay(), e.turns(), e.reason()));
   }
 
   // ---- the agreement's -----------------------------------------------------------------------
@@ -94,34 +133,31 @@ final class Fencings {
     open.replaceAll((request, old) -> {
       boolean same = !isOfLeader(request) && old.wanted() && old.node().equals(e.node());
       if (same) {
-        out.add(new CoreEffect.CancelFence(request, e.incarnation(), "asked anew"));
+        out.add(new CoreEffect.CancelFence(request, Incarnation.UNKNOWN, "asked anew"));
       }
       return same ? old.unwanted() : old;
     });
-    long request = - ++requests;
-    open.put(request, new Fenced(e.node(), e.incarnation(), false, true, false));
-    out.add(
+    FenceMode mode = rules.staysOff(e.node()) ? FenceMode.OFF : FenceMode.REBOOT;
+    start(
         new CoreEffect.Fence(
-            request, e.node(), e.incarnation(), rules.mode(), e.delay(), e.turns(), e.reason()));
+            - ++requests, e.node(), e.incarnation(), mode, e.delay(), e.turns(), e.reason()),
+        rules,
+        out);
     return Optional.empty();
   }
 
   /** Switches on whom a former life of this daemon may have left off. */
   Optional<AgreementEvent> restore(
       AgreementEffect.RestorePeer e, PeerFencing rules, List<CoreEffect> out) {
-    boolean later = rules.refusal().isPresent();
-    if (later || rules.mode() == FenceMode.OFF) {
+    boolean later = rules.unlessEnded(e.pending()).refusal().isPresent();
+    if (later || rules.withPending(e.pending()).staysOff(e.node())) {
       return Optional.of(new AgreementEvent.PowerRestored(e.node(), later));
     }
-    long request = - ++requests;
-    open.put(request, new Fenced(e.node(), e.incarnation(), true, true, true));
-    out.add(
-        CoreEffect.Fence.now(
-            request,
-            e.node(),
-            e.incarnation(),
-            FenceMode.ON,
-            "this node may have switched it off before it ended itself"));
+    String reason = "this node may have switched it off before it ended itself";
+    start(
+        CoreEffect.Fence.now(- ++requests, e.node(), e.incarnation(), FenceMode.ON, reason),
+        rules,
+        out);
     return Optional.empty();
   }
 
@@ -142,7 +178,12 @@ final class Fencings {
         isOff
             ? open.computeIfPresent(e.request(), (request, known) -> known.isOff())
             : open.remove(e.request());
+    keptOff.retainAll(open.keySet());
     if (fenced != null && isOfLeader(e.request())) {
+      if (e.progress() instanceof FenceProgress.OffConfirmed off) {
+        // Otherwise the survivor of two nodes would fence its peer a second time.
+        return Optional.of(confirmation(fenced, off));
+      }
       boolean settled =
           e.progress() instanceof OnEnded || e.progress() instanceof FenceProgress.Withdrawn;
       return settled
@@ -153,10 +194,7 @@ final class Fencings {
       return Optional.empty();
     }
     return switch (e.progress()) {
-      case FenceProgress.OffConfirmed off ->
-          Optional.of(
-              new AgreementEvent.FenceConfirmed(
-                  fenced.node(), off.life(), off.device(), "cluster", off.how()));
+      case FenceProgress.OffConfirmed off -> Optional.of(confirmation(fenced, off));
       case FenceProgress.Failed failed ->
           Optional.of(
               new AgreementEvent.FenceFailed(
@@ -167,10 +205,15 @@ final class Fencings {
                   fenced.node(), fenced.incarnation(), "", withdrawn.why()));
       case OnEnded on -> {
         out.add(new CoreEffect.Say(on.sentence(fenced.node())));
-        boolean later = isOpen(fenced.node()) || (fenced.restores() && !on.on());
+        boolean later = isOpen(fenced.node()) || (fenced.isOnOnly() && !on.on());
         yield Optional.of(new AgreementEvent.PowerRestored(fenced.node(), later));
       }
     };
+  }
+
+  private static AgreementEvent confirmation(Fenced fenced, FenceProgress.OffConfirmed off) {
+    return new AgreementEvent.FenceConfirmed(
+        fenced.node(), off.life(), off.device(), "cluster", off.how());
   }
 
   /** Whether another fencing of the node may switch it off still. */
@@ -188,10 +231,19 @@ final class Fencings {
 
   // ---- the leader's --------------------------------------------------------------------------
 
-  void begin(CoreEffect.Fence e, List<CoreEffect> out) {
-    boolean on = e.mode() == FenceMode.ON;
-    open.put(e.request(), new Fenced(e.node(), e.incarnation(), on, false, false));
-    out.add(e);
+  void begin(CoreEffect.Fence e, PeerFencing rules, List<CoreEffect> out) {
+    start(e, rules, out);
+  }
+
+  /** The nodes that the leader is trying to power off. */
+  Set<NodeName> targetsOfLeader() {
+    Set<NodeName> nodes = new TreeSet<>();
+    for (Fenced fenced : open.tailMap(0L).values()) {
+      if (!fenced.off()) {
+        nodes.add(fenced.node());
+      }
+    }
+    return nodes;
   }
 
   /** Whether a node that is to be switched on is so already, for whomever. */
@@ -212,7 +264,7 @@ final class Fencings {
   void callOff(List<CoreEffect> out) {
     open.forEach((request, fenced) -> {
       if (isOfLeader(request) && !fenced.off()) {
-        out.add(new CoreEffect.CancelFence(request, fenced.incarnation(), "the term has ended"));
+        out.add(new CoreEffect.CancelFence(request, Incarnation.UNKNOWN, "the term has ended"));
       }
     });
   }

@@ -41,6 +41,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -55,6 +56,7 @@ public final class NodeCore {
   private final ApiHandler handler;
   private final Calls calls = new Calls();
   private final Fencings fencings = new Fencings();
+  private final FenceHandover handover;
   private final LedgerUpkeep ledgerUpkeep;
   private final DetectionReview detectionReview = new DetectionReview();
   private final RecordWatch recordWatch;
@@ -90,6 +92,7 @@ public final class NodeCore {
     this.self = config.self();
     this.life = incarnation;
     this.recordWatch = new RecordWatch(self);
+    this.handover = new FenceHandover(self);
     this.decider = decider;
     this.handler = handler;
     this.now = now;
@@ -149,6 +152,10 @@ public final class NodeCore {
     wall = wallClock;
     out.clear();
     WitnessRights.admitted(event, agreement).ifPresent(this::handle);
+    handover
+        .consider(fencings.targetsOfLeader(), false, controller, now)
+        .ifPresent(this::agreement);
+    fencings.keepOff(controller.record(), out);
     fencings.changed().ifPresent(this::agreement);
     keepUpLedger();
     recordWatch.tell(controller.record(), life, out);
@@ -207,10 +214,8 @@ public final class NodeCore {
       case AgreementEffect.FencePeer e ->
           fencings.begin(e, peerFencing(), out).ifPresent(this::agreement);
       case AgreementEffect.RestorePeer e ->
-          fencings
-              .restore(e, peerFencing().unlessEnded(e.pending()), out)
-              .ifPresent(this::agreement);
-      case AgreementEffect.CancelFence e -> fencings.cancel(e, out);
+          fencings.restore(e, peerFencing(), out).ifPresent(this::agreement);
+      case AgreementEffect.CancelFence e -> fencings.cancel(e, controller.record(), out);
       case AgreementEffect.BreakOffFence e -> fencings.breakOff(e, out);
       case AgreementEffect.News e -> {
         agreed(e);
@@ -304,9 +309,15 @@ public final class NodeCore {
 
   private void fenceProgressed(CoreEvent.FenceProgressed e) {
     fencings.powerEnded(e).ifPresent(this::controller);
-    fencings.progressed(e, out).ifPresent(this::agreement);
+    Set<NodeName> targets = fencings.targetsOfLeader();
+    Optional<AgreementEvent> news = fencings.progressed(e, out);
     if (Fencings.isOfLeader(e.request())) {
       controller(e);
+    }
+    news.ifPresent(this::agreement);
+    if (e.progress() instanceof FenceProgress.Failed) {
+      targets.removeAll(fencings.targetsOfLeader());
+      handover.consider(targets, true, controller, now).ifPresent(this::agreement);
     }
     leaveIfDone();
   }
@@ -362,7 +373,7 @@ public final class NodeCore {
       FenceProgress withdrawn = new FenceProgress.Withdrawn(needless.get());
       controller(new CoreEvent.FenceProgressed(e.request(), withdrawn));
     } else {
-      fencings.begin(e, out);
+      fencings.begin(e, peerFencing(), out);
     }
   }
 

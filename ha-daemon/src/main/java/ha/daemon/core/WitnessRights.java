@@ -76,6 +76,7 @@ final class WitnessRights {
           Optional.of(message);
       case PeerMessage.Propose _,
           PeerMessage.Noticed _,
+          PeerMessage.TakeOver _,
           PeerMessage.Fetch _,
           PeerMessage.Append _,
           PeerMessage.Install _ ->

@@ -19,6 +19,7 @@ import ha.daemon.selffence.WatchdogFacts;
 import ha.daemon.selffence.WatchdogPromise;
 import ha.fencing.watchdog.RealTimePriority;
 import ha.membership.agreement.AgreementEffect;
+import ha.membership.agreement.AgreementEvent;
 import ha.membership.ledger.DirectoryDisk;
 import ha.membership.ledger.LedgerStore;
 import ha.membership.links.KeyRing;
@@ -107,7 +108,12 @@ public final class Daemon implements AutoCloseable {
             InstantSource.system(),
             this::loopIsAlive,
             this::carryOut);
-    disk = new DiskEdge(store, loop::post, this::failed);
+    LastManMarker marker =
+        new LastManMarker(config.runDirectory(), store.durable().meta().lastMan());
+    if (marker.isCurrent()) {
+      loop.post(new CoreEvent.ForAgreement(new AgreementEvent.LastManIsCurrent()));
+    }
+    disk = new DiskEdge(store, marker, loop::post, this::failed);
     lanes = new LaneThreads(loop::post, this::failed);
     agents = new AgentEdge(config, loop, this::failed);
     fences = new FenceEdge(config.directory(), config.node(), store.incarnation(), loop::post);
@@ -359,6 +365,7 @@ public final class Daemon implements AutoCloseable {
           agents.tell(executor -> executor.cancelRecurring(e.operation()));
       case CoreEffect.CancelQueued ignored -> agents.cancelQueued();
       case CoreEffect.OfAgreement(AgreementEffect.ReadPower e) -> fences.read(e);
+      case CoreEffect.OfAgreement(AgreementEffect.CheckPeerPower e) -> fences.checkPeer(e);
       case CoreEffect.Fence e -> fences.fence(e);
       case CoreEffect.CancelFence e -> fences.cancel(e);
       case CoreEffect.BreakOffFence e -> fences.breakOff(e);

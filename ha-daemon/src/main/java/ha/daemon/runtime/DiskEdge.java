@@ -4,6 +4,7 @@ import ha.daemon.controller.CoreEvent;
 import ha.fencing.watchdog.RealTimePriority;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
+import ha.membership.ledger.DiskWrite;
 import ha.membership.ledger.LedgerStore;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,6 +18,7 @@ final class DiskEdge implements AutoCloseable {
   private static final Duration SLOW = Duration.ofMillis(500);
 
   private final LedgerStore store;
+  private final LastManMarker marker;
   private final Consumer<CoreEvent> loop;
   private final WorkThread thread;
 
@@ -26,8 +28,13 @@ final class DiskEdge implements AutoCloseable {
   /**
    * @param fatal told of what must not happen, such as a bug in the store
    */
-  DiskEdge(LedgerStore store, Consumer<CoreEvent> loop, Consumer<Throwable> fatal) {
+  DiskEdge(
+      LedgerStore store,
+      LastManMarker marker,
+      Consumer<CoreEvent> loop,
+      Consumer<Throwable> fatal) {
     this.store = store;
+    this.marker = marker;
     this.loop = loop;
     this.thread = new WorkThread(RealTimePriority.threads("disk"), fatal);
   }
@@ -38,6 +45,9 @@ final class DiskEdge implements AutoCloseable {
 
   private void write(AgreementEffect.Persist effect) {
     long began = System.nanoTime();
+    if (effect.write() instanceof DiskWrite.SaveMeta save) {
+      marker.update(save.meta().lastMan());
+    }
     try {
       store.perform(effect.write());
       Duration took = Duration.ofNanos(System.nanoTime() - began);

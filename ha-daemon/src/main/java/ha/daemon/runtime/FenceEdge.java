@@ -312,11 +312,24 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
         .start(() -> {
           List<List<FenceDevice>> levels = present.levels(asked.node());
           if (!levels.isEmpty()
-              && present.readings().isOff(target, levels.getFirst(), asked.within())) {
+              && present
+                  .readings()
+                  .isOff(target, levels.getFirst(), asked.sustained(), asked.within())) {
             loop.accept(
                 new CoreEvent.ForAgreement(
                     new AgreementEvent.PowerIsOff(asked.node(), asked.incarnation())));
           }
+        });
+  }
+
+  void checkPeer(AgreementEffect.CheckPeerPower asked) {
+    Devices present = devices;
+    NodeName node = asked.node();
+    Thread.ofVirtual()
+        .name("read-power")
+        .start(() -> {
+          var power = present.readings().power(node, present.levels(node));
+          loop.accept(new CoreEvent.ForAgreement(new AgreementEvent.PeerPowerChecked(node, power)));
         });
   }
 

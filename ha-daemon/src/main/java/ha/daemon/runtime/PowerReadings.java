@@ -3,6 +3,7 @@ package ha.daemon.runtime;
 import static java.util.Objects.requireNonNull;
 
 import ha.fencing.Fencer;
+import ha.fencing.FencerSettings;
 import ha.fencing.NodeCheck.DeviceCheck;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
@@ -10,8 +11,10 @@ import ha.fencing.device.FenceDevice;
 import ha.fencing.device.FenceResult;
 import ha.fencing.device.PowerState;
 import ha.fencing.device.Target;
+import ha.membership.agreement.AgreementEvent.PeerPowerChecked.Power;
 import ha.model.DeviceId;
 import ha.model.Durations;
+import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.UnreliableFenceAgent;
@@ -32,6 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PowerReadings {
   private static final Logger LOG = LoggerFactory.getLogger(PowerReadings.class);
+  private static final Duration SUSTAINED = FencerSettings.DEFAULT.sustained();
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(10);
 
   private final Fencer fencer;
@@ -153,16 +157,35 @@ final class PowerReadings {
   }
 
   /**
-   * Whether a level reads the node as off. It is asked only if it has read that node as on, in half
-   * this time: a login that is broken off may hold a session that the fence needs. Blocks.
+   * Whether a level reads the node as off for the sustained time. It is asked only if it has read
+   * that node as on in a quarter of the time limit: an interrupted login may hold a session that
+   * the fence needs. Blocks.
    */
-  boolean isOff(Target target, List<FenceDevice> devices, Duration within) {
+  boolean isOff(Target target, List<FenceDevice> devices, Duration sustained, Duration within) {
     Duration took = proven.get(level(target.node(), devices));
-    if (took == null || took.multipliedBy(2).compareTo(within) > 0) {
+    boolean settles = devices.stream().anyMatch(device -> device.settle().compareTo(within) >= 0);
+    if (took == null || took.multipliedBy(4).compareTo(within) > 0 || settles) {
       return false;
     }
-    List<FenceResult> read = Fencer.read(target, devices, Deadline.after(within));
-    LOG.info("{} is silent; its power was read: {}", target.node(), read);
-    return read.stream().allMatch(FenceResult::off);
+    PowerState power = Fencer.readSustained(target, devices, sustained, Deadline.after(within));
+    LOG.info("{} misses heartbeats; its power is {}", target.node(), power);
+    return power == PowerState.OFF;
+  }
+
+  /** The power of a node by the first level that switches power and answers. Blocks. */
+  Power power(NodeName node, List<List<FenceDevice>> levels) {
+    Target target = new Target(node, Incarnation.UNKNOWN);
+    for (List<FenceDevice> devices : levels) {
+      Duration limit =
+          devices.stream().map(FenceDevice::settle).reduce(CHECK_TIMEOUT, Duration::plus);
+      PowerState power =
+          devices.stream().allMatch(this::switchesPower)
+              ? Fencer.readSustained(target, devices, SUSTAINED, Deadline.after(limit))
+              : PowerState.UNKNOWN;
+      if (power != PowerState.UNKNOWN) {
+        return power == PowerState.ON ? Power.ON : Power.OFF;
+      }
+    }
+    return Power.UNKNOWN;
   }
 }

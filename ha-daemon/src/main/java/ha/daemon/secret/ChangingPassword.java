@@ -91,6 +91,11 @@ public final class ChangingPassword implements FenceDevice {
   }
 
   @Override
+  public Duration settle() {
+    return device.settle();
+  }
+
+  @Override
   public Duration timeout() {
     return device.timeout();
   }

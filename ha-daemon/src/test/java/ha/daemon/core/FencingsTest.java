@@ -47,7 +47,8 @@ final class FencingsTest {
   /** Of two nodes it was written down when the leader ordered it. */
   @Test
   void whatTheLeadersFenceOwesIsSettledWithItsEnd() {
-    fencings.begin(CoreEffect.Fence.now(3, BOB, LIFE, FenceMode.REBOOT, "a stop failed"), out);
+    fencings.begin(
+        CoreEffect.Fence.now(3, BOB, LIFE, FenceMode.REBOOT, "a stop failed"), rules, out);
     assertThat(staysOff()).contains(new AgreementEvent.PowerRestored(BOB, false));
   }
 

@@ -69,7 +69,7 @@ class FenceEdgeTest {
     checkUntil("ON_CONFIRMED");
     power.powerOff();
 
-    edge.read(new AgreementEffect.ReadPower(BOB, LIFE, AMPLE));
+    edge.read(new AgreementEffect.ReadPower(BOB, LIFE, Duration.ZERO, AMPLE));
 
     CoreEvent off = new CoreEvent.ForAgreement(new AgreementEvent.PowerIsOff(BOB, LIFE));
     await().atMost(AMPLE).until(() -> told.contains(off));

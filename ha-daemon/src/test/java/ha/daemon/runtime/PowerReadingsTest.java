@@ -104,7 +104,7 @@ class PowerReadingsTest {
   }
 
   private boolean isOff(Duration within) {
-    return readings.isOff(new Target(BOB, new Incarnation(1)), level, within);
+    return readings.isOff(new Target(BOB, new Incarnation(1)), level, Duration.ZERO, within);
   }
 
   private boolean isBelieved() {

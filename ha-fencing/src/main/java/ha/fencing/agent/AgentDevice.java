@@ -116,9 +116,6 @@ final class AgentDevice implements FenceDevice {
           : failed("off", run);
     }
     FenceResult before = read(target, deadline);
-    if (before.power() == PowerState.OFF) {
-      return FenceResult.read(PowerState.OFF, "off before anything was switched");
-    }
     if (before.power() == PowerState.UNKNOWN) {
       return unread(before);
     }
@@ -129,8 +126,13 @@ final class AgentDevice implements FenceDevice {
     // Whatever the agent said, only the power state counts.
     FenceResult read =
         run.exited(0) ? awaitPower(PowerState.OFF, target, deadline) : read(target, deadline);
+    // One reading may be false.
+    read = read.power() == PowerState.OFF ? read(target, deadline) : read;
     return switch (read.power()) {
-      case OFF -> new FenceResult(Cause.OFF_CONFIRMED, PowerState.OFF, "off read back");
+      case OFF ->
+          before.power() == PowerState.OFF
+              ? FenceResult.read(PowerState.OFF, "off before and after the power-off")
+              : new FenceResult(Cause.OFF_CONFIRMED, PowerState.OFF, "off read back");
       case ON ->
           run.exited(0)
               ? new FenceResult(

@@ -4,7 +4,7 @@ package ha.fencing.device;
 public enum Cause {
   /** Power was on, was switched off, and off was read back. */
   OFF_CONFIRMED(Kind.OFF),
-  /** Power was read as off before anything was switched. */
+  /** Power was read as off; in a fence, both before and after the power-off. */
   ALREADY_OFF(Kind.OFF),
   /** Power was read as on. */
   ON_CONFIRMED(Kind.DONE),

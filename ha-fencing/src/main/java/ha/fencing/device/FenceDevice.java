@@ -28,9 +28,15 @@ public interface FenceDevice {
   /** How long an {@link #off} of this device may take by its definition. */
   Duration timeout();
 
+  /** How long the device must report off before that is believed. */
+  default Duration settle() {
+    return Duration.ZERO;
+  }
+
   /**
-   * Switches off, unless nobody wants it any more, and returns success only after off was read
-   * back.
+   * Sends the power-off, unless nobody wants it any more, and returns success only after several
+   * readings of off in a row. It is sent also if the device reports off already, because that
+   * reading may be false.
    *
    * @param wanted asked last before each order to switch, which may be long after the call: a
    *     device that does not answer is asked until the deadline, and the node may be back by then

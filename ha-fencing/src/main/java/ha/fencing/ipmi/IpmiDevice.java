@@ -49,6 +49,11 @@ public final class IpmiDevice implements FenceDevice {
   }
 
   @Override
+  public Duration settle() {
+    return settings.settle();
+  }
+
+  @Override
   public FenceResult off(Target target, Deadline deadline, BooleanSupplier wanted) {
     return run(settings, deadline, operation -> operation.off(wanted));
   }

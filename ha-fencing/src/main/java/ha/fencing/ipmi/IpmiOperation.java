@@ -11,6 +11,7 @@ import ha.fencing.ipmi.wire.Frame;
 import ha.fencing.ipmi.wire.Message;
 import ha.fencing.ipmi.wire.Privilege;
 import ha.model.Durations;
+import ha.model.Turns;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,10 +24,12 @@ import java.util.function.BooleanSupplier;
  * {@link #SEND_AGAIN}: some BMCs start their own countdown anew with each command.
  */
 final class IpmiOperation implements AutoCloseable {
-  private static final Duration SEND_AGAIN = Duration.ofSeconds(10);
+  private static final Duration SEND_AGAIN = Turns.LATENESS;
   private static final Duration UP_AGAIN = Duration.ofSeconds(5);
   private static final Duration UP_AFTER_REFUSAL = Duration.ofSeconds(1);
   private static final Duration FIRST_POLL = Duration.ofMillis(50);
+  private static final Duration CONFIRM_POLL = Duration.ofMillis(20);
+  private static final Duration MIN_SETTLE = Duration.ofMillis(40);
   private static final Duration LAST_POLL = Duration.ofMillis(500);
 
   private final BmcLink link;
@@ -34,6 +37,7 @@ final class IpmiOperation implements AutoCloseable {
   private final Duration settle;
   private Optional<IpmiSession> session = Optional.empty();
   private boolean downSent;
+  private boolean seenOn;
   private String unread = "";
 
   IpmiOperation(BmcLink link, Login login, Duration settle) {
@@ -114,9 +118,8 @@ final class IpmiOperation implements AutoCloseable {
 
   FenceResult off(BooleanSupplier wanted) {
     try {
-      if (power() == PowerState.OFF) {
-        return FenceResult.read(PowerState.OFF, "off before anything was sent");
-      }
+      // Nothing is switched whose state cannot be read. One reading of off proves nothing.
+      power();
       return switchOff(wanted);
     } catch (IpmiFailure e) {
       // Anything that was tried would count as a power command that may have been carried out.
@@ -177,11 +180,11 @@ final class IpmiOperation implements AutoCloseable {
       boolean lost =
           sent == IpmiSession.Sent.UNANSWERED
               && !sentIn.equals(Optional.of(now))
-              && look() != PowerState.OFF;
+              && !isPoweredOff();
       boolean overdue = commands == 1 && System.nanoTime() - sentAt >= SEND_AGAIN.toNanos();
       boolean due = sent == IpmiSession.Sent.BUSY || lost || overdue;
       // The answer may take its time: by then the first order may have been carried out.
-      boolean still = due && wanted.getAsBoolean() && (commands == 0 || look() != PowerState.OFF);
+      boolean still = due && wanted.getAsBoolean() && (commands == 0 || !isPoweredOff());
       if (commands == 0 && !still) {
         return FenceResult.unwanted();
       }
@@ -194,40 +197,60 @@ final class IpmiOperation implements AutoCloseable {
         commands += sent == IpmiSession.Sent.BUSY ? 0 : 1;
       }
       PowerState seen = look();
-      if (seen == PowerState.OFF) {
+      // Without a change from on to off, only an answer shows that the BMC has the command.
+      if (seen == PowerState.OFF && (seenOn || sent == IpmiSession.Sent.ACCEPTED)) {
         Optional<FenceResult> confirmed = confirm(commands);
         if (confirmed.isPresent()) {
           return confirmed.get();
         }
       } else if (sent == IpmiSession.Sent.UNANSWERED && session.equals(sentIn)) {
         sent = now.repeatPowerDown();
+        // A BMC ignores a repeated packet whose answer was lost, so send a new command.
+        sentIn = seen == PowerState.OFF ? Optional.empty() : sentIn;
       }
       if (link.deadline().remaining().compareTo(poll) <= 0) {
-        if (seen == PowerState.UNKNOWN) {
-          return unreadable();
-        }
-        return commands > 0
-            ? stillOn()
-            : new FenceResult(
-                Cause.BUSY, PowerState.ON, "the BMC was busy until the deadline; power is on");
+        return unconfirmed(seen, commands);
       }
       link.pause(poll);
       poll = slower(poll);
     }
   }
 
+  private boolean isPoweredOff() throws IpmiFailure {
+    return look() == PowerState.OFF && seenOn;
+  }
+
+  /** Off must be read several times in a row, and throughout the settle time. */
   private Optional<FenceResult> confirm(int commands) throws IpmiFailure {
-    if (!settle.isZero()) {
-      link.pause(settle);
+    Deadline settled = Deadline.after(Durations.max(settle, MIN_SETTLE));
+    do {
+      link.pause(Durations.min(Durations.max(CONFIRM_POLL, settle.dividedBy(4)), LAST_POLL));
       if (look() != PowerState.OFF) {
         return Optional.empty();
       }
+    } while (!settled.passed());
+    if (!seenOn) {
+      return Optional.of(FenceResult.read(PowerState.OFF, "off before and after the power-off"));
     }
     return Optional.of(
         new FenceResult(
             Cause.OFF_CONFIRMED,
             PowerState.OFF,
             "off read back with " + suite() + (commands > 1 ? ", sent twice" : "")));
+  }
+
+  private FenceResult unconfirmed(PowerState seen, int commands) {
+    if (seen == PowerState.UNKNOWN) {
+      return unreadable();
+    }
+    if (commands == 0) {
+      String power = seen.name().toLowerCase(Locale.ROOT);
+      return new FenceResult(
+          Cause.BUSY, seen, "the BMC was busy until the deadline; power is " + power);
+    }
+    return seen == PowerState.ON
+        ? stillOn()
+        : FenceResult.failed(Cause.TIMEOUT, "power is read as off, but that was not confirmed");
   }
 
   private static FenceResult stillOn() {
@@ -263,7 +286,9 @@ final class IpmiOperation implements AutoCloseable {
     if (data.length < 1) {
       throw IpmiFailure.ended(Cause.FAILED, "chassis status is empty");
     }
-    return (data[0] & 1) != 0 ? PowerState.ON : PowerState.OFF;
+    boolean on = (data[0] & 1) != 0;
+    seenOn |= on;
+    return on ? PowerState.ON : PowerState.OFF;
   }
 
   private <T> T inSession(Step<T> step) throws IpmiFailure {

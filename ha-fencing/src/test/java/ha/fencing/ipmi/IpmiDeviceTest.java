@@ -63,7 +63,7 @@ class IpmiDeviceTest {
     assertThat(device.status(Rig.TARGET, seconds(20)).power()).isEqualTo(PowerState.OFF);
     assertThat(device.on(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.ON_CONFIRMED);
     assertThat(device.status(Rig.TARGET, seconds(20)).power()).isEqualTo(PowerState.ON);
-    assertThat(rig.bmc.powerCommands()).isEqualTo(2);
+    assertThat(rig.bmc.powerCommands()).as("also the power-off when it was off").isEqualTo(3);
   }
 
   @Test
@@ -271,7 +271,7 @@ class IpmiDeviceTest {
     assertThat(rig.bmc.powerCommands()).isEqualTo(1);
   }
 
-  /** Two readings and the command take three seconds each; whatever is sent twice takes more. */
+  /** Three readings and the command take three seconds each; whatever is sent twice takes more. */
   @Test
   void slowCommandsAreNotAskedTwice() {
     rig.faults(
@@ -281,7 +281,7 @@ class IpmiDeviceTest {
         }));
     long from = System.nanoTime();
     assertThat(rig.off().cause()).isEqualTo(Cause.OFF_CONFIRMED);
-    assertThat(Duration.ofNanos(System.nanoTime() - from)).isLessThan(Duration.ofSeconds(11));
+    assertThat(Duration.ofNanos(System.nanoTime() - from)).isLessThan(Duration.ofSeconds(14));
     assertThat(rig.bmc.powerCommands()).isEqualTo(1);
   }
 

@@ -174,8 +174,11 @@ public final class Agreement {
         earlyReading.upkeep();
       }
       case AgreementEvent.PeerSaid said -> received(said);
-      case AgreementEvent.ProcessGone gone -> state.peers.of(gone.node()).gone = Peers.Gone.PORT;
+      case AgreementEvent.ProcessGone gone -> state.peers.of(gone.node()).portClosed = true;
       case AgreementEvent.PowerIsOff off -> earlyReading.answered(off);
+      case AgreementEvent.PeerPowerChecked checked -> state.lastManCheck.answered(checked);
+      case AgreementEvent.LastManIsCurrent _ -> state.lastManCheck.verified();
+      case AgreementEvent.HandOver handOver -> state.election.handOver(handOver);
       case AgreementEvent.Persisted done -> {
         state.disk.persisted(done.ticket());
         state.role.acknowledge();
@@ -269,6 +272,7 @@ public final class Agreement {
       case PeerMessage.Outcast outcast -> outcast(from, outcast);
       case PeerMessage.Farewell farewell -> state.departure.farewell(farewell);
       case PeerMessage.Noticed noticed -> state.silences.told(noticed);
+      case PeerMessage.TakeOver takeOver -> state.election.nominated(takeOver);
       case PeerMessage.Refuse refuse -> {
         state.noteTerm(refuse.promised());
         answered(from, life, refuse);
@@ -367,6 +371,7 @@ public final class Agreement {
     if (state.leaderTerm != null) {
       state.leaderTerm.upkeep();
     }
+    state.lastManCheck.upkeep();
     state.two.upkeep();
     state.power.upkeep();
     state.departure.upkeep();

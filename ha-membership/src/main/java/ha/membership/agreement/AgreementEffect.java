@@ -47,16 +47,19 @@ public sealed interface AgreementEffect {
   record Persist(long ticket, DiskWrite write) implements Outward {}
 
   /**
-   * Read the power of a node that is silent, for so long at most, and switch nothing; answered by
-   * {@code PowerIsOff} if it is, else not at all.
+   * Read the power of a node that misses heartbeats, for at most {@code within}. Answered by {@code
+   * PowerIsOff} if several readings over {@code sustained} say off, else not at all.
    */
-  record ReadPower(NodeName node, Incarnation incarnation, Duration within) implements Outward {}
+  record ReadPower(NodeName node, Incarnation incarnation, Duration sustained, Duration within)
+      implements Outward {}
+
+  /** Read the peer's power, and switch nothing; always answered by {@code PeerPowerChecked}. */
+  record CheckPeerPower(NodeName node) implements Outward {}
 
   /**
-   * Of two nodes: read the peer's power and, unless it is off already, switch it off after {@code
-   * delay}, and, where its device did not answer at first, only in one of this node's {@code
-   * turns}; answered by {@code FenceConfirmed} or {@code FenceFailed}. A later one for the same
-   * node replaces this one.
+   * Of two nodes: power the peer off after {@code delay}, in one of this node's {@code turns};
+   * answered by {@code FenceConfirmed} or {@code FenceFailed}. A later one for the same node
+   * replaces this one.
    */
   record FencePeer(
       NodeName node, Incarnation incarnation, Duration delay, Turns turns, String reason)

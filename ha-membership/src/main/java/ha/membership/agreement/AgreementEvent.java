@@ -19,11 +19,27 @@ public sealed interface AgreementEvent {
   record PeerSaid(NodeName from, Incarnation incarnation, PeerMessage message)
       implements AgreementEvent {}
 
-  /** Hint: on every link, that node's host says that nobody listens at its daemon's port. */
+  /** For messages only: the node's port seems closed. A firewall that rejects looks the same. */
   record ProcessGone(NodeName node) implements AgreementEvent {}
 
   /** Hint: what {@link AgreementEffect.ReadPower} has found. */
   record PowerIsOff(NodeName node, Incarnation incarnation) implements AgreementEvent {}
+
+  /** The answer to {@link AgreementEffect.CheckPeerPower}. */
+  record PeerPowerChecked(NodeName node, Power power) implements AgreementEvent {
+    /** Off means several readings in a row; unknown also covers a node without a power device. */
+    public enum Power {
+      ON,
+      OFF,
+      UNKNOWN
+    }
+  }
+
+  /** The last-man record on the disk was written since this boot, so it was not restored. */
+  record LastManIsCurrent() implements AgreementEvent {}
+
+  /** This leader is to step down in favor of that member. */
+  record HandOver(NodeName to, String reason) implements AgreementEvent {}
 
   /** That write is durable. */
   record Persisted(long ticket) implements AgreementEvent {}

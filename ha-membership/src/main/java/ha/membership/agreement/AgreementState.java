@@ -35,6 +35,7 @@ final class AgreementState {
   final Election election;
   final TwoNodes two;
   final PeerPower power;
+  final LastManCheck lastManCheck;
   final Departure departure;
   final AwaitingFence awaitingFence;
   final Formats formats;
@@ -92,6 +93,7 @@ final class AgreementState {
     this.election = new Election(this);
     this.two = new TwoNodes(this);
     this.power = new PeerPower(this);
+    this.lastManCheck = new LastManCheck(this);
     this.departure = new Departure(this);
     this.awaitingFence = new AwaitingFence(this);
     this.formats = new Formats(this);
@@ -134,6 +136,18 @@ final class AgreementState {
   Duration tick() {
     // Duration multiplies and divides with BigDecimal; what each beat does avoids that.
     return Duration.ofNanos(settings.heartbeat().toNanos() / 2);
+  }
+
+  /**
+   * Whether two nodes fence each other by the timing of format 4, because one may know no other.
+   */
+  boolean fencesAsInFormat4() {
+    return journal.committedMembership().format() < Build.SAFE_FENCE_DELAY
+        || unsafe(Unsafe.SHORT_FENCE_DELAY);
+  }
+
+  Duration fenceDelay() {
+    return fencesAsInFormat4() ? settings.fenceDelayInFormat4() : settings.fenceDelay();
   }
 
   /** After which a leader asks again. Each answer waits for those of the other members. */
@@ -222,6 +236,7 @@ final class AgreementState {
     switch (entry.entry()) {
       case LedgerEntry.TermBegan began -> role.termCommitted(began);
       case LedgerEntry.NodeLeft left -> two.leftCommitted(left, before);
+      case LedgerEntry.FormatRaised _ -> detectionChange.formatRaised(entry.index());
       default -> {}
     }
   }

@@ -36,7 +36,10 @@ public record Build(String version, int needs, int knows) {
   public static final int NODE_KEYS = 4;
 
   /** From this format on the cluster uses the longer default fence delay. */
-  public static final int SAFE_FENCE_DELAY = 5;
+  static final int SAFE_FENCE_DELAY = 5;
+
+  /** From this format on a leader may name its successor. */
+  static final int HANDOVER = 5;
 
   /** From this format on resources that keep failing are moved or blocked by default. */
   public static final int FAILURE_LIMITS = 5;

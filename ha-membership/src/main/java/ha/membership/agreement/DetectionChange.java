@@ -32,23 +32,35 @@ final class DetectionChange {
 
   void take(ClusterSettings settings) {
     boolean otherDetection = !settings.detection().equals(state.settings.detection());
-    if (otherDetection || !settings.fenceDelay().equals(state.settings.fenceDelay())) {
+    boolean otherDelay =
+        !settings.fenceDelay().equals(state.settings.fenceDelay())
+            || !settings.fenceDelayInFormat4().equals(state.settings.fenceDelayInFormat4());
+    if (otherDetection || otherDelay) {
       changedAt = state.journal.commit();
-      formerTurnsEnd = turnsEnd(state.settings);
+      formerTurnsEnd = turnsEnd();
     }
     if (otherDetection) {
       state.say(
           "Detection is %s from now on, the lease %s."
               .formatted(Durations.text(settings.detection()), Durations.text(settings.lease())));
     }
-    Duration interval = state.hubs.longestInterval();
+    Duration interval = longestInterval();
     state.settings = settings;
     state.hubs.upkeep();
-    if (!state.hubs.areAll() && state.hubs.longestInterval().compareTo(interval) < 0) {
+    if (longestInterval().compareTo(interval) < 0) {
       // Beats were seldom, and are for so long yet where this is not known: no silence counts.
       state.resumedAt = state.now.plus(interval.multipliedBy(2));
       state.beatSoon = true;
     }
+  }
+
+  private Duration longestInterval() {
+    return state.hubs.areAll() ? state.settings.heartbeat() : state.hubs.longestInterval();
+  }
+
+  /** A new format may change the default fence delay and the turns. */
+  void formatRaised(long index) {
+    changedAt = Math.max(changedAt, index);
   }
 
   /** What others may go by already: nothing is committed that is not in this log. */
@@ -81,13 +93,13 @@ final class DetectionChange {
     if (!behind && !expects) {
       return Duration.ZERO;
     }
-    Duration end = turnsEnd(settings);
+    Duration end = turnsEnd();
     return (behind && formerTurnsEnd.compareTo(end) > 0 ? formerTurnsEnd : end)
         .minus(settings.detection());
   }
 
   /** So long after a cut every rank has had its turn, whatever detection is chosen. */
-  private static Duration turnsEnd(ClusterSettings settings) {
-    return settings.range().most().plus(settings.fenceDelay().multipliedBy(ALL_RANKS));
+  private Duration turnsEnd() {
+    return state.settings.range().most().plus(state.fenceDelay().multipliedBy(ALL_RANKS));
   }
 }

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Has the power of a member read when it has been silent for half the detection: who is off need
- * not be waited for. That is only a hint: leases run their time, and the proof is the fence's own
- * reading.
+ * Reads the power of a member that has missed heartbeats for a quarter of the detection timeout. If
+ * it reads off for another quarter, the node is lost immediately. That is only a hint: leases run
+ * their time, and the fence still sends the power-off and reads for itself.
  *
  * <p>A BMC has few sessions, and the fence may need one in a moment. So one node reads, one node at
  * a time, no longer than until that is lost anyway, and not again soon.
@@ -34,13 +34,25 @@ final class EarlyReading {
     if (state.role.leads()) {
       List<NodeName> silent = new ArrayList<>();
       for (NodeName node : state.role.members().keySet()) {
-        if (state.peers.isSilent(node)) {
+        if (isSuspect(node)) {
           silent.add(node);
         }
       }
       return silent.size() == 1 ? Optional.of(silent.getFirst()) : Optional.empty();
     }
-    return state.role.leader().filter(state.peers::isSilent).filter(this::isFirstBeside);
+    return state.role.leader().filter(this::isSuspect).filter(this::isFirstBeside);
+  }
+
+  private boolean isSuspect(NodeName node) {
+    MonoTime heardAt = node.equals(state.self) ? null : state.peers.of(node).heardAt;
+    if (heardAt == null) {
+      return false;
+    }
+    long silentNanos = state.now.since(heardAt).toNanos();
+    // One late heartbeat must not use up the reading of this minute.
+    return state.peers.isSilent(node)
+        || (4 * silentNanos >= state.settings.detection().toNanos()
+            && 2 * silentNanos >= 5 * state.hubs.interval().toNanos());
   }
 
   private boolean isFirstBeside(NodeName leader) {
@@ -56,7 +68,8 @@ final class EarlyReading {
     if (anchor != null && state.peers.alive(peer.name) && !lately) {
       peer.readAt = state.now;
       Duration left = anchor.plus(state.settings.detection()).since(state.now);
-      state.out.add(new AgreementEffect.ReadPower(peer.name, peer.incarnation, left));
+      Duration sustained = state.settings.detection().dividedBy(4);
+      state.out.add(new AgreementEffect.ReadPower(peer.name, peer.incarnation, sustained, left));
     }
   }
 

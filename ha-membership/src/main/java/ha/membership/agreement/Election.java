@@ -33,6 +33,7 @@ final class Election {
   private SortedMap<NodeName, Incarnation> desired = Collections.emptySortedMap();
   private MonoTime desiredSince;
   private MonoTime notBefore;
+  private MonoTime nominatedUntil;
   private String waits = "";
   private @Nullable LeaderTerm invitation;
 
@@ -40,6 +41,7 @@ final class Election {
     this.state = state;
     this.desiredSince = state.now;
     this.notBefore = state.now;
+    this.nominatedUntil = state.now;
   }
 
   /** What keeps this node from proposing; empty if nothing does. */
@@ -55,6 +57,29 @@ final class Election {
   /** After a failed attempt: not at once again. */
   void retryLater() {
     notBefore = state.now.plus(state.settings.heartbeat());
+  }
+
+  /** Steps down. If the successor does not learn of it, another member proposes a little later. */
+  void handOver(AgreementEvent.HandOver request) {
+    if (!state.role.leads() || !state.role.open() || state.unsafe(Unsafe.NEVER_HAND_OVER)) {
+      return;
+    }
+    if (state.formats.own().needs() >= Build.HANDOVER) {
+      state.send(request.to(), new PeerMessage.TakeOver(state.role.term()));
+    }
+    state.role.leave("handing the leadership to " + request.to() + ": " + request.reason());
+    notBefore = state.now.plus(state.settings.detection().multipliedBy(2));
+  }
+
+  void nominated(PeerMessage.TakeOver request) {
+    if (request.term().equals(state.meta.promised())) {
+      nominatedUntil = state.now.plus(state.settings.detection());
+    }
+  }
+
+  /** Whether the last leader has just named this node as its successor. */
+  boolean isNominated() {
+    return state.now.before(nominatedUntil);
   }
 
   /** Proposes a term if one is called for and this node is the one to do it. */
@@ -216,7 +241,7 @@ final class Election {
       if (leader.isPresent()) {
         return Optional.of(leader.get() + " leads, and does not hear this node yet");
       }
-      int rank = rank();
+      int rank = isNominated() ? 0 : rank();
       MonoTime from = state.role.freeSince().max(desiredSince);
       if (!state.past(from, state.settings.detection().dividedBy(2).multipliedBy(rank))) {
         return Optional.of(NOT_ITS_TURN);

@@ -72,7 +72,11 @@ final class FenceRace {
   }
 
   void beat(NodeName peer, Incarnation life, PeerMessage.Beat beat) {
-    if (!opened || !pairedWith.equals(life) || beat.rank() < 0) {
+    // Outside a common term a power-off may be pending, which the present ranks account for.
+    if (!opened
+        || !state.role.isOpenWith(peer, life)
+        || !pairedWith.equals(life)
+        || beat.rank() < 0) {
       return;
     }
     int before = rank;

@@ -18,7 +18,7 @@ import java.util.SortedSet;
  * <pre>
  * a node is a hub  when
  * always           there are at most five nodes, or two voters, or a daemon of an older format
- * as leader        it proposes or leads, or led the last term
+ * as leader        it proposes or leads, led the last term, or is named as the successor
  * as deputy        it is one of the first two by name of those that it hears and that could lead
  * at last          it hears a quorum and nobody proposes a term: after one detection time for each
  *                  node before it
@@ -124,6 +124,7 @@ final class Hubs {
   boolean includeSelf() {
     return all
         || overdue
+        || state.election.isNominated()
         || state.role.leads()
         || deputies.contains(state.self)
         || state.journal.tailMembership().leader().equals(Optional.of(state.self));

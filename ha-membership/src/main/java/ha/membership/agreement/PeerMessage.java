@@ -219,6 +219,9 @@ public sealed interface PeerMessage {
     }
   }
 
+  /** The leader of that term steps down, and asks the receiver to propose the next term. */
+  record TakeOver(Term term) implements PeerMessage {}
+
   /** "Your goodbye is recorded." */
   record Farewell(Incarnation incarnation) implements PeerMessage {}
 }

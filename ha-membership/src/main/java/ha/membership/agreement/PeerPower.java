@@ -1,14 +1,17 @@
 package ha.membership.agreement;
 
+import ha.membership.ledger.MembershipRecord;
 import ha.membership.ledger.Meta.NodeLife;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Turns;
+import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -75,6 +78,11 @@ final class PeerPower {
     return left.stream().anyMatch(of(node));
   }
 
+  /** Whether a power-off that the previous daemon sent to that node may still take effect. */
+  boolean mayGoOffYet(NodeName node) {
+    return !left.isEmpty() && isLeft(node) && !nothingIsLate();
+  }
+
   private boolean nothingIsLate() {
     return state.past(state.bornAt, Turns.LATENESS);
   }
@@ -91,8 +99,7 @@ final class PeerPower {
       Duration doubled = pause.multipliedBy(2);
       pause = doubled.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : doubled;
     }
-    boolean mayGoOffYet = isLeft(event.node()) && !nothingIsLate();
-    if (!event.later() && !mayGoOffYet) {
+    if (!event.later() && !mayGoOffYet(event.node())) {
       settled(event.node()::equals);
     }
   }
@@ -120,8 +127,16 @@ final class PeerPower {
         left.clear();
       }
     }
+    if (leaderSeesToIt && !state.meta.fencing().isEmpty()) {
+      settled(this::isHandledByCluster);
+    }
     boolean listened = state.past(state.resumedAt, state.settings.detection());
-    if (asked.isPresent() || state.now.before(next) || !listened || leaderSeesToIt) {
+    if (asked.isPresent()
+        || state.now.before(next)
+        || !listened
+        || leaderSeesToIt
+        || left.isEmpty()
+        || othersMayHaveQuorum()) {
       return;
     }
     asked = left.stream().filter(peer -> !state.peers.usable(peer.node())).findFirst();
@@ -133,6 +148,22 @@ final class PeerPower {
           new AgreementEffect.RestorePeer(
               peer.node(), peer.incarnation(), state.journal.pending()));
     });
+  }
+
+  /** The cluster state knows whether a fenced node is to be powered on. */
+  private boolean isHandledByCluster(NodeName node) {
+    MembershipRecord membership = state.journal.committedMembership();
+    return !state.peers.isBeingFenced(node)
+        && !isLeft(node)
+        && membership.isOneOf(node, membership.newest(node), Standing.FENCED);
+  }
+
+  /** Then an administrator may have told them that a node must stay off. */
+  private boolean othersMayHaveQuorum() {
+    SortedSet<NodeName> others = state.electorate().voters();
+    others.remove(state.self);
+    left.forEach(peer -> others.remove(peer.node()));
+    return state.electorate().hasQuorum(others, _ -> false);
   }
 
   private static Predicate<NodeLife> of(NodeName node) {

@@ -37,8 +37,6 @@ final class Peers {
   /** What says that a silent node need not be waited for. */
   enum Gone {
     NOTHING,
-    /** Its host says that nobody listens at its daemon's port. */
-    PORT,
     /** Its fence devices say that it is off. Its lease is waited for all the same. */
     POWER
   }
@@ -59,6 +57,9 @@ final class Peers {
     /** When the newest beat of this node was sent that the peer has echoed, plus their rest. */
     @Nullable MonoTime anchor;
 
+    /** The newest anchor, kept after a pause: two nodes count their fence turns from it. */
+    @Nullable MonoTime lastAnchor;
+
     /** The same without a rest, for beats sent and echoed as members of {@link #anchorTerm}. */
     @Nullable MonoTime termAnchor;
 
@@ -73,6 +74,7 @@ final class Peers {
 
     Term anchorTerm = Term.NONE;
     Gone gone = Gone.NOTHING;
+    boolean portClosed;
     boolean saidLost;
 
     Peer(NodeName name) {
@@ -133,6 +135,7 @@ final class Peers {
     peer.heardAt = state.now;
     peer.leasesEnd = later(peer.leasesEnd, state.now.plus(beat.lease()));
     peer.gone = Gone.NOTHING;
+    peer.portClosed = false;
     if (beat.personal().filter(PeerMessage.Personal::asks).isPresent()
         && !state.hubs.watch(peer.name)) {
       state.beats.owe(peer.name);
@@ -147,6 +150,7 @@ final class Peers {
     }
     boolean wasHeard = hearsThisOne(peer);
     peer.anchor = later(peer.anchor, mine.at().plus(state.hubs.rest(peer.name)));
+    peer.lastAnchor = peer.anchor;
     if (!wasHeard && hearsThisOne(peer)) {
       isBack(peer);
     }
@@ -171,9 +175,15 @@ final class Peers {
     fenced = nodes;
   }
 
+  /** Whether a fence from this node is in progress. */
+  boolean isBeingFenced(NodeName node) {
+    return fenced.contains(node);
+  }
+
   /** Whether it may be switched off at any moment: it is let in when that is over. */
   private boolean isHeldBack(Peer peer) {
-    return fenced.contains(peer.name) && !state.role.isOpenWith(peer.name, peer.incarnation);
+    boolean fencedBefore = state.power.mayGoOffYet(peer.name) && state.two.isOther(peer.name);
+    return (fenced.contains(peer.name) || fencedBefore) && !state.role.isOpenWith(peer.name, peer.incarnation);
   }
 
   /** Whether it was silent and is heard again, and there was little time yet to let it in. */
@@ -335,8 +345,10 @@ final class Peers {
   /** How this node knows that one is lost, in words. */
   String howLost(NodeName node) {
     return switch (gone(node)) {
-      case NOTHING -> "not heard for " + Durations.text(state.settings.detection());
-      case PORT -> "its daemon is gone";
+      case NOTHING ->
+          "not heard for "
+              + Durations.text(state.settings.detection())
+              + (of(node).portClosed ? ", and its port is closed" : "");
       case POWER -> "it is silent, and its power is off";
     };
   }
@@ -423,7 +435,7 @@ final class Peers {
   /** Until when {@code node} may act because this node answered its beats. */
   Optional<MonoTime> leaseGiven(NodeName node) {
     Peer peer = of(node);
-    if (peer.leasesEnd == null || peer.beat == null || gone(node) == Gone.PORT) {
+    if (peer.leasesEnd == null || peer.beat == null) {
       return Optional.empty();
     }
     // Clocks run apart a little; a quarter of a heartbeat is a hundred times what they do.

@@ -62,10 +62,12 @@ final class TermOpening {
     if (!state.configured(node)) {
       return "no longer configured";
     }
+    String detection = Durations.text(state.settings.detection());
     return switch (state.peers.gone(node)) {
       case NOTHING ->
-          state.self + LedgerEntry.NodeLost.UNHEARD + Durations.text(state.settings.detection());
-      case PORT -> "its daemon is gone, as its machine told " + state.self;
+          state.peers.of(node).portClosed
+              ? state.self + " found its port closed, and got no heartbeat for " + detection
+              : state.self + LedgerEntry.NodeLost.UNHEARD + detection;
       case POWER -> "its power is off, as its fence device told " + state.self;
     };
   }

@@ -51,7 +51,7 @@ final class TwoNodes {
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
 
   private static final Duration WORTH_TELLING = Duration.ofSeconds(10);
-  private static final int SLEEPERS_HANDICAP = 3;
+  private static final int ONE_ROUND = 3;
 
   private final AgreementState state;
   private final FenceRace race;
@@ -65,12 +65,18 @@ final class TwoNodes {
   private Duration retry = FIRST_RETRY;
   private MonoTime nextAttempt;
 
-  /** When this node was first to fence the other, and whether an attempt came to nothing since. */
+  /** When the peer was lost, by both clocks, and whether an attempt came to nothing since. */
   private @Nullable MonoTime lostAt;
 
   private boolean failed;
   private String lastFailure = "";
-  private boolean slept;
+
+  /**
+   * Since the last term opened, this process was paused or a fence was cancelled. The peer may have
+   * a power-off pending, so this node skips one round of turns.
+   */
+  private boolean skipsRound;
+
   private AgreementEvent.@Nullable LeadAloneOrdered order;
 
   /**
@@ -86,7 +92,7 @@ final class TwoNodes {
       String author,
       String how) {}
 
-  private record Asked(NodeName node, Incarnation incarnation, Duration delay) {}
+  private record Asked(NodeName node, Incarnation incarnation, Duration delay, boolean readsOff) {}
 
   TwoNodes(AgreementState state) {
     this.state = state;
@@ -112,7 +118,6 @@ final class TwoNodes {
     Incarnation newest = state.newestLife(node);
     return isOver(node)
         || saidGoodbye(node, newest)
-        || state.peers.gone(node) == Peers.Gone.PORT
         || state.journal.tailMembership().isOneOf(node, newest, Standing.FENCED, Standing.LEFT);
   }
 
@@ -150,7 +155,7 @@ final class TwoNodes {
     companions.addAll(members.keySet());
     companions.remove(state.self);
     order = null;
-    slept = false;
+    skipsRound = false;
     state.power.opened(members.keySet());
     NodeName peer = other().orElse(state.self);
     Incarnation life = members.get(peer);
@@ -161,7 +166,7 @@ final class TwoNodes {
 
   /** This process was not run for longer than a lease. */
   void slept() {
-    slept = true;
+    skipsRound = true;
   }
 
   /** A new life of this node has been in no term with anybody. */
@@ -182,6 +187,10 @@ final class TwoNodes {
 
   void fenceConfirmed(AgreementEvent.FenceConfirmed event) {
     NodeName node = event.node();
+    boolean byPerson = event.device().isEmpty();
+    if (!byPerson && !isOther(node)) {
+      return;
+    }
     if (state.newestLife(node).newerThan(event.incarnation())) {
       state.say(
           "Fencing of "
@@ -191,7 +200,6 @@ final class TwoNodes {
               + " is confirmed, but it was"
               + " started again since.");
     }
-    boolean byPerson = event.device().isEmpty();
     if (byPerson && state.peers.alive(node)) {
       state.say(
           event.author()
@@ -213,6 +221,7 @@ final class TwoNodes {
     }
     if (byPerson) {
       state.power.vouched(node);
+      state.lastManCheck.verified();
     }
     over.put(
         node, new Over(event.incarnation(), false, false, event.device(), event.author(), how));
@@ -283,6 +292,7 @@ final class TwoNodes {
       return true;
     }
     return state.settings.lastMan()
+        && !state.lastManCheck.isPending()
         && names(state.meta.lastMan(), node)
         && names(state.disk.durableMeta().lastMan(), node);
   }
@@ -356,42 +366,48 @@ final class TwoNodes {
       cancelFence(node + " is back or need not be fenced");
       return;
     }
-    boolean gone = state.peers.gone(node) == Peers.Gone.PORT;
-    // Who slept noticed the loss late; the other one's turn, whatever its rank, has come before.
-    // Where the other's daemon is gone nobody hurries for that, but the rank counts all the same: a
-    // firewall that is told on both sides to reject the links says the same as a closed port.
-    int handicap = slept && !gone ? SLEEPERS_HANDICAP : 0;
     int rank = Math.abs(race.rank(node));
-    Duration doubt = gone ? Duration.ZERO : state.detectionChange.doubt(node);
-    Duration delay = state.settings.fenceDelay().multipliedBy(rank + handicap).plus(doubt);
+    boolean off = state.peers.gone(node) == Peers.Gone.POWER && !failed;
+    Duration delay =
+        off ? Duration.ZERO : state.fenceDelay().multipliedBy(rank + (skipsRound ? ONE_ROUND : 0));
     boolean sooner = asked != null && delay.compareTo(asked.delay) < 0;
     boolean other = asked != null && !asked.incarnation.equals(life);
     if ((asked == null && !state.now.before(nextAttempt)) || sooner || other) {
-      asked = new Asked(node, life, delay);
+      asked = new Asked(node, life, delay, off);
       String reason = state.peers.howLost(node);
-      MonoTime since = state.now;
-      lostAt = lostAt == null ? since.plus(doubt) : lostAt;
+      lostAt = lostAt == null ? lossTime(node) : lostAt;
       state.power.fence(
           new NodeLife(node, life),
           () ->
               Optional.ofNullable(asked)
                   .filter(present -> present.incarnation.equals(life))
-                  .map(present -> order(present, rank, since, reason)));
+                  .map(present -> order(present, rank, reason)));
     }
   }
 
   /**
-   * Who tries again, or whose disk was slow, begins at a moment that says nothing of when the other
-   * begins: so it begins in a turn of its own.
+   * The moment from which both nodes count their turns. It follows from the last exchange of
+   * heartbeats, so it is the same even if one node notices the loss late.
    */
-  private AgreementEffect.FencePeer order(Asked whom, int rank, MonoTime since, String reason) {
-    Duration waited = state.now.since(since);
-    Duration left = whom.delay.compareTo(waited) > 0 ? whom.delay.minus(waited) : Duration.ZERO;
-    // Counted from the loss, which both have noticed at nearly the same time.
+  private MonoTime lossTime(NodeName node) {
+    MonoTime anchor = state.peers.of(node).lastAnchor;
+    MonoTime lost = anchor == null ? state.now : anchor.plus(state.settings.detection());
+    return lost.plus(state.detectionChange.doubt(node));
+  }
+
+  private AgreementEffect.FencePeer order(Asked whom, int rank, String reason) {
+    Duration sinceLost = state.now.since(requireNonNull(lostAt));
     Turns turns =
-        Turns.of(rank, state.settings.fenceDelay(), state.now.since(requireNonNull(lostAt)));
-    boolean late = failed || waited.compareTo(state.tick()) > 0;
-    Duration begin = late ? left.plus(turns.until(left)) : left;
+        state.fencesAsInFormat4()
+            ? Turns.ofFormat4(rank, state.fenceDelay(), sinceLost)
+            : Turns.of(rank, state.fenceDelay(), sinceLost);
+    if (whom.readsOff) {
+      return new AgreementEffect.FencePeer(
+          whom.node, whom.incarnation, Duration.ZERO, turns.withGrace(), reason);
+    }
+    Duration left = whom.delay.minus(sinceLost);
+    boolean late = left.plus(state.settings.heartbeat()).isNegative();
+    Duration begin = late ? turns.until(Duration.ZERO) : Durations.max(left, Duration.ZERO);
     return new AgreementEffect.FencePeer(whom.node, whom.incarnation, begin, turns, reason);
   }
 
@@ -407,6 +423,7 @@ final class TwoNodes {
           new AgreementEffect.CancelFence(asked.node, state.newestLife(asked.node), reason));
       asked = null;
     }
+    skipsRound |= lostAt != null;
     lostAt = null;
     failed = false;
     nextAttempt = state.now;
@@ -417,10 +434,22 @@ final class TwoNodes {
     if (state.peers.usable(peer)) {
       return "agreeing with " + peer;
     }
+    String way = "; to go on without it: make sure that it is off, then hactl ";
+    if (state.lastManCheck.peerIsOn()) {
+      return "waiting for "
+          + peer
+          + ", which is powered on and may be running the resources"
+          + way
+          + "quorum lead-alone --off "
+          + peer
+          + " --reason ...";
+    }
+    if (state.lastManCheck.isPending()) {
+      return "reading the power of " + peer + " before this node leads alone";
+    }
     if (state.meta.lastMan().isPresent()) {
       return "writing down that this node is the last man";
     }
-    String way = "; to go on without it: make sure that it is off, then hactl ";
     if (companions.contains(peer)) {
       return "waiting until "
           + peer

@@ -20,5 +20,11 @@ public enum Unsafe {
   /** Fence the peer although this life never was in a term with it. */
   FENCE_WHEN_FRESH,
   /** Let a life that the record calls lost or off take part again. */
-  WELCOME_THE_DEAD
+  WELCOME_THE_DEAD,
+  /** Use a last-man record found at startup without reading the peer's power. */
+  TRUST_RESTORED_LAST_MAN,
+  /** Keep the short default fence delay and turns of format 4. */
+  SHORT_FENCE_DELAY,
+  /** Keep the leadership although only another member can fence. */
+  NEVER_HAND_OVER
 }

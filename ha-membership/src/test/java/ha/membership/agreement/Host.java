@@ -1,5 +1,6 @@
 package ha.membership.agreement;
 
+import ha.membership.agreement.AgreementEvent.PeerPowerChecked.Power;
 import ha.membership.ledger.DiskWrite;
 import ha.membership.ledger.Electorate;
 import ha.membership.ledger.LedgerStore;
@@ -103,6 +104,7 @@ final class Host {
     if (agreement != null) {
       return;
     }
+    boolean sameBoot = powered && process > 0;
     powered = true;
     left = false;
     if (world.upgrading) {
@@ -134,6 +136,9 @@ final class Host {
       throw new UncheckedIOException(name + " cannot start", e);
     }
     world.trace(name + " starts as " + incarnation());
+    if (sameBoot) {
+      event(new AgreementEvent.LastManIsCurrent());
+    }
     tick(process);
   }
 
@@ -245,6 +250,7 @@ final class Host {
       case AgreementEffect.Send send -> world.carry(this, send.to(), send.message());
       case AgreementEffect.Persist persist -> persist(persist);
       case AgreementEffect.ReadPower request -> read(request);
+      case AgreementEffect.CheckPeerPower request -> check(request.node());
       case AgreementEffect.FencePeer request -> fence(request);
       case AgreementEffect.RestorePeer restore -> {
         if (fencingWorks) {
@@ -337,12 +343,25 @@ final class Host {
     }
   }
 
+  private void check(NodeName peer) {
+    long of = process;
+    Power power =
+        !fencingWorks ? Power.UNKNOWN : world.host(peer.value()).powered ? Power.ON : Power.OFF;
+    world.at(
+        world.bmcTime,
+        () -> {
+          if (of == process) {
+            event(new AgreementEvent.PeerPowerChecked(peer, power));
+          }
+        });
+  }
+
   private void read(AgreementEffect.ReadPower request) {
     long of = process;
     Host target = world.host(request.node().value());
     world.readingTime.ifPresent(time ->
         world.at(
-            time,
+            time.plus(request.sustained()),
             () -> {
               if (of == process && (!target.powered || world.readingsLie)) {
                 event(new AgreementEvent.PowerIsOff(request.node(), request.incarnation()));

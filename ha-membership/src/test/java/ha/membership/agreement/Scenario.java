@@ -3,6 +3,7 @@ package ha.membership.agreement;
 import ha.membership.ledger.LastMan;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.definition.ClusterSettings;
 import ha.model.ledger.LedgerEntry;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -36,6 +37,7 @@ final class Scenario {
   private final Deque<Line> answer = new ArrayDeque<>();
   private List<Host> acting = List.of();
   private long began;
+  private ClusterSettings settings = World.QUICK_BMCS;
 
   /** Who says the same at once stands in one line. */
   private record Line(String time, List<String> who, String text) {
@@ -55,6 +57,8 @@ final class Scenario {
     switch (words[0]) {
       case "nodes" -> nodes(rest);
       case "allow" -> allow(rest[0]);
+      case "defaults" -> settings = ClusterSettings.named("test");
+      case "handover" -> event(rest[0], new AgreementEvent.HandOver(host(rest[1]).name, "a test"));
       case "cluster" -> cluster(rest);
       case "start" -> some(rest).forEach(Host::start);
       case "kill", "off" -> end(some(rest), words[0].equals("off"));
@@ -87,7 +91,7 @@ final class Scenario {
 
   /** {@code nodes alice bob carol=0}: who is defined; carol has no vote, a witness only votes. */
   private void nodes(String[] names) {
-    world = new World(5, Set.of(), names);
+    world = new World(5, Set.of(), settings, World.electorate(names));
     world.watcher = this::seen;
     acting = List.of();
   }

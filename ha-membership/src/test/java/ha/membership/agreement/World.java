@@ -35,6 +35,10 @@ import java.util.function.BiConsumer;
 final class World {
   static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
 
+  /** The default fence delay is for slow BMCs; those of this world take 300 ms. */
+  static final ClusterSettings QUICK_BMCS =
+      ClusterSettings.of("test", key -> Optional.of("1s").filter(_ -> key.equals("fence-delay")));
+
   final ClusterSettings settings;
   final Electorate seed;
   final Set<Unsafe> unsafe;
@@ -99,7 +103,7 @@ final class World {
   private record Item(long at, long order, Runnable what) {}
 
   World(long seed, Set<Unsafe> unsafe, String... names) {
-    this(seed, unsafe, ClusterSettings.named("test"), electorate(names));
+    this(seed, unsafe, QUICK_BMCS, electorate(names));
   }
 
   World(long seed, Set<Unsafe> unsafe, ClusterSettings settings, Electorate electorate) {

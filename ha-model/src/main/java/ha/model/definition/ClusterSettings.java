@@ -22,6 +22,7 @@ import java.util.function.UnaryOperator;
  *     lost
  * @param fenceDelay two nodes that lost each other: how long the side with the lower claim waits
  *     before it fences
+ * @param writtenFenceDelay the same if the configuration sets it; empty if it is the default
  * @param lastMan whether a node that was last, with its peer confirmed off, may lead alone; only
  *     tests switch it off
  * @param bounds within which the cluster chooses, beginning with {@code detection}; empty: it stays
@@ -34,6 +35,7 @@ public record ClusterSettings(
     int port,
     Duration startupWait,
     Duration fenceDelay,
+    Optional<Duration> writtenFenceDelay,
     boolean lastMan,
     Optional<DetectionBounds> bounds) {
   /** Up to so many nodes each tells every other everything at once; more have to be sparing. */
@@ -47,6 +49,9 @@ public record ClusterSettings(
    * Keys that depend on each other; who writes one of them, and no bound, keeps all as they are.
    */
   public static final List<String> TIMES = List.of("heartbeat", "detection", "lease");
+
+  private static final Duration FENCE_DELAY_IN_FORMAT_4 = Duration.ofSeconds(1);
+  private static final int MIN_HEARTBEATS_PER_FENCE_DELAY = 15;
 
   /** What holds where only the name is written. */
   public static ClusterSettings named(String name) {
@@ -62,16 +67,21 @@ public record ClusterSettings(
     Optional<DetectionBounds> bounds = bounds(time, usual);
     Duration detection =
         time.apply("detection").or(() -> bounds.map(b -> b.clamp(usual))).orElse(usual);
+    Duration heartbeat = Durations.parse(text.apply("heartbeat"));
+    // Two nodes detect a split some heartbeats apart, so a slow heartbeat needs a longer delay.
+    Duration minDefaultDelay = heartbeat.multipliedBy(MIN_HEARTBEATS_PER_FENCE_DELAY);
     return new ClusterSettings(
         name,
-        Durations.parse(text.apply("heartbeat")),
+        heartbeat,
         detection,
         bounds.filter(DetectionBounds::leaveChoice).isPresent()
             ? DetectionBounds.leaseOf(detection)
             : Durations.parse(text.apply("lease")),
         Integer.parseInt(text.apply("port")),
         Durations.parse(text.apply("startup-wait")),
-        Durations.parse(text.apply("fence-delay")),
+        time.apply("fence-delay")
+            .orElse(Durations.max(Durations.parse(text.apply("fence-delay")), minDefaultDelay)),
+        time.apply("fence-delay"),
         Boolean.parseBoolean(text.apply("last-man")),
         bounds);
   }
@@ -96,6 +106,11 @@ public record ClusterSettings(
             true));
   }
 
+  /** The fence delay until every node has been upgraded from format 4 or older. */
+  public Duration fenceDelayInFormat4() {
+    return writtenFenceDelay.orElse(FENCE_DELAY_IN_FORMAT_4);
+  }
+
   /** Between which times the detection stays; they are equal where it is fixed. */
   public DetectionBounds range() {
     return bounds.orElseGet(
@@ -105,6 +120,15 @@ public record ClusterSettings(
   /** The same with the times that the cluster has chosen. */
   public ClusterSettings with(Duration chosen, Duration itsLease) {
     return new ClusterSettings(
-        name, heartbeat, chosen, itsLease, port, startupWait, fenceDelay, lastMan, bounds);
+        name,
+        heartbeat,
+        chosen,
+        itsLease,
+        port,
+        startupWait,
+        fenceDelay,
+        writtenFenceDelay,
+        lastMan,
+        bounds);
   }
 }

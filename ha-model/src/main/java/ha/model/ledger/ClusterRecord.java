@@ -191,8 +191,11 @@ public record ClusterRecord(
 
     /** Whether a device or a person made sure of what something else had brought about. */
     public boolean wasOffBefore() {
-      boolean person = by.contains("@"); // No device has one in its name.
-      return state == State.CONFIRMED && (person || detail.contains(OFF_BEFORE));
+      return isConfirmedByPerson() || (state == State.CONFIRMED && detail.contains(OFF_BEFORE));
+    }
+
+    boolean isConfirmedByPerson() {
+      return state == State.CONFIRMED && by.contains("@"); // No device has one in its name.
     }
 
     /** Whether the node is known to have had power until it was fenced. */

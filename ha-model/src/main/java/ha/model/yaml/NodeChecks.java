@@ -148,8 +148,8 @@ record NodeChecks(
       findings.warning(
           clusterPlaces.getOrDefault("fence-delay", place),
           "two nodes without fence-delay may switch each other off at the same moment",
-          "a fence-delay above the time that a power switch needs to answer",
-          "write fence-delay: 1s under cluster");
+          "a fence-delay well above the time that a BMC takes to cut the power",
+          "remove fence-delay to use the default");
     }
     String policy = definitions.clusterOptionWithoutRule(OptionNames.Cluster.NO_QUORUM_POLICY);
     if (policy.equals("ignore")) {

@@ -96,9 +96,10 @@ public final class YamlWriter {
                 "lease", Optional.of(settings.lease()).filter(_ -> !settings.range().leaveChoice()))
             .put("port", settings.port())
             .put("startup-wait", settings.startupWait())
-            .put("fence-delay", settings.fenceDelay())
             .put("last-man", settings.lastMan())
             .map();
+    // Even the default: older releases have another one.
+    settings.writtenFenceDelay().ifPresent(delay -> map.put("fence-delay", Durations.text(delay)));
     SetWriter.options(
         map, definitions.clusterOptions(), ClusterReader.OPTIONS_ID, Score.ZERO, values -> true);
     return map;

@@ -177,6 +177,7 @@ final class RandomDefinitions {
 
   private ClusterSettings settings() {
     ClusterSettings usual = ClusterSettings.named(dice.of("xen-ha", "a.b"));
+    Duration fenceDelay = duration();
     return dice.chance(2)
         ? bounded(usual.name())
         : new ClusterSettings(
@@ -186,7 +187,8 @@ final class RandomDefinitions {
             Duration.ofMillis(500 + dice.upTo(500)),
             1024 + dice.upTo(1000),
             duration(),
-            duration(),
+            fenceDelay,
+            Optional.of(fenceDelay),
             dice.chance(2),
             Optional.empty());
   }

@@ -293,6 +293,7 @@ public final class SimulatedDaemon {
       case CoreEffect.CancelRecurring e -> executor.cancelRecurring(e);
       case CoreEffect.CancelQueued ignored -> executor.cancelQueued();
       case CoreEffect.OfAgreement(AgreementEffect.ReadPower e) -> fences.read(e);
+      case CoreEffect.OfAgreement(AgreementEffect.CheckPeerPower e) -> fences.checkPeer(e);
       case CoreEffect.Fence e -> fences.fence(spoilt(e));
       case CoreEffect.CancelFence e -> fences.cancel(e);
       case CoreEffect.BreakOffFence e -> fences.breakOff(e);

@@ -14,6 +14,7 @@ import ha.fencing.FencerSettings;
 import ha.fencing.device.Cause;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
+import ha.membership.agreement.AgreementEvent.PeerPowerChecked.Power;
 import ha.model.DeviceId;
 import ha.model.MonoTime;
 import ha.model.plan.PlannedAction.FenceMode;
@@ -81,6 +82,23 @@ final class SimulatedFencing {
                 world.counters().count("read as off early");
                 daemon.post(() -> daemon.step(new CoreEvent.ForAgreement(off)));
               }
+            });
+  }
+
+  void checkPeer(AgreementEffect.CheckPeerPower asked) {
+    world
+        .machine(asked.node())
+        .bmc()
+        .ask(
+            daemon.machine(),
+            MachinePower.Command.STATUS,
+            reply -> {
+              Power power =
+                  reply
+                      .map(r -> r == MachinePower.Reply.IS_OFF ? Power.OFF : Power.ON)
+                      .orElse(Power.UNKNOWN);
+              AgreementEvent answer = new AgreementEvent.PeerPowerChecked(asked.node(), power);
+              daemon.post(() -> daemon.step(new CoreEvent.ForAgreement(answer)));
             });
   }
 

@@ -1,0 +1,51 @@
+package ha.fencing;
+
+import ha.fencing.device.FenceDevice;
+import ha.model.Durations;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Which level of devices a fence tries next, and how long it pauses after the last one. */
+final class FenceLevels {
+  private final List<List<FenceDevice>> all;
+  private final FencerSettings settings;
+  private int number = 1;
+  private boolean onlyRefusals = true;
+  private Duration backOff;
+
+  FenceLevels(List<List<FenceDevice>> all, FencerSettings settings) {
+    this.all = all;
+    this.settings = settings;
+    this.backOff = settings.firstBackOff();
+  }
+
+  /** From 1. */
+  int number() {
+    return number;
+  }
+
+  List<FenceDevice> devices() {
+    return all.get(number - 1);
+  }
+
+  /** The current level's share of the remaining time, so that later levels get theirs. */
+  Duration share(Duration remaining) {
+    return remaining.dividedBy(all.size() - number + 1);
+  }
+
+  /** Moves on after a failure; returns the pause if that starts another pass. */
+  Optional<Duration> next(boolean refused) {
+    onlyRefusals &= refused;
+    if (number < all.size()) {
+      number++;
+      return Optional.empty();
+    }
+    // Repeated logins with a wrong password could lock the account.
+    Duration pause = onlyRefusals ? settings.lastingBackOff() : backOff;
+    backOff = Durations.min(backOff.multipliedBy(2), settings.lastBackOff());
+    number = 1;
+    onlyRefusals = true;
+    return Optional.of(pause);
+  }
+}

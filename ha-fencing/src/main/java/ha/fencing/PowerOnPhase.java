@@ -1,0 +1,66 @@
+package ha.fencing;
+
+import ha.fencing.device.FenceDevice;
+import ha.model.MonoTime;
+import java.util.List;
+
+/** The last phase of a fence: which devices are asked next to power the node on, and when. */
+final class PowerOnPhase {
+  /** What follows an attempt. */
+  enum Next {
+    RETRY,
+    DONE,
+    FAILED
+  }
+
+  private final List<List<FenceDevice>> levels;
+  private final PowerOffOrders orders;
+  private int level = 1;
+  private MonoTime notBefore;
+
+  /** Devices that cut the node off from its disks are left to the node, once it has joined. */
+  PowerOnPhase(List<List<FenceDevice>> devices, PowerOffOrders orders, MonoTime notBefore) {
+    this.levels =
+        devices.stream()
+            .map(all -> all.stream().filter(d -> !d.unfences()).toList())
+            .filter(all -> !all.isEmpty())
+            .toList();
+    this.orders = orders;
+    this.notBefore = notBefore;
+  }
+
+  boolean isEmpty() {
+    return levels.isEmpty();
+  }
+
+  /** From 1. */
+  int level() {
+    return level;
+  }
+
+  List<FenceDevice> devices() {
+    return levels.get(level - 1);
+  }
+
+  MonoTime notBefore() {
+    return notBefore;
+  }
+
+  /**
+   * Retries until the deadline, because nobody else would power the node on. Also repeats a
+   * successful attempt while a device may still execute a second power-off.
+   */
+  Next answered(boolean on, MonoTime now, MonoTime retryAt, MonoTime deadline) {
+    if (on) {
+      notBefore = retryAt.min(orders.end());
+      return orders.mayRepeat(now) ? Next.RETRY : Next.DONE;
+    }
+    if (level < levels.size()) {
+      level++;
+      return Next.RETRY;
+    }
+    level = 1;
+    notBefore = retryAt;
+    return retryAt.before(deadline) ? Next.RETRY : Next.FAILED;
+  }
+}

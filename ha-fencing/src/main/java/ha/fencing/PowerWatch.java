@@ -1,0 +1,43 @@
+package ha.fencing;
+
+import ha.fencing.device.Cause;
+import ha.fencing.device.FenceDevice;
+import ha.model.MonoTime;
+import java.time.Duration;
+import java.util.List;
+
+/** What the readings of a fence say between its power-offs, and when the next reading is due. */
+final class PowerWatch {
+  private final FencerSettings settings;
+  private final OffReadings readings = new OffReadings();
+  private boolean hasRead;
+  private boolean off;
+
+  PowerWatch(FencerSettings settings) {
+    this.settings = settings;
+  }
+
+  /** Takes the answers of these devices in; returns the time until the next reading. */
+  Duration add(FenceCalls calls, List<FenceDevice> devices, MonoTime now) {
+    hasRead = true;
+    readings.add(calls.areOff(devices), now);
+    off = readings.areSustained(settings.sustained(), devices);
+    // Repeated logins with a wrong password could lock the account.
+    return calls.any(Cause::lasting) ? settings.lastingBackOff() : settings.watchInterval();
+  }
+
+  /** Sustained readings say off. A power-off is then harmless, so no delay or limit applies. */
+  boolean saysOff() {
+    return off;
+  }
+
+  /** Whether the node may yet turn out to be off. */
+  boolean isUndecided() {
+    return !hasRead || readings.haveStarted();
+  }
+
+  void clear() {
+    readings.clear();
+    off = false;
+  }
+}

@@ -1,0 +1,76 @@
+package ha.membership.agreement;
+
+import ha.membership.ledger.LastMan;
+import ha.model.MonoTime;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * A last-man record found at startup may come from a restored snapshot, while the peer runs
+ * everything. So it is used only after the peer's power was read, and not while that is on.
+ */
+final class LastManCheck {
+  private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final Duration RETRY_WHILE_ON = Duration.ofSeconds(5);
+
+  /** The network may be slow to come up after a boot. */
+  private static final int MAX_UNANSWERED = 2;
+
+  private final AgreementState state;
+
+  /** The record from the disk, until it is verified or cleared. */
+  private Optional<LastMan> unverified;
+
+  private MonoTime next;
+  private boolean reading;
+  private boolean seenOn;
+  private int unanswered;
+
+  LastManCheck(AgreementState state) {
+    this.state = state;
+    this.next = state.now;
+    this.unverified =
+        state.meta.lastMan().filter(_ -> !state.unsafe(Unsafe.TRUST_RESTORED_LAST_MAN));
+  }
+
+  /** Whether the last-man record must not be used yet. */
+  boolean isPending() {
+    return unverified.isPresent() && unverified.equals(state.meta.lastMan());
+  }
+
+  boolean peerIsOn() {
+    return isPending() && seenOn;
+  }
+
+  void upkeep() {
+    if (isPending() && !reading && !state.now.before(next)) {
+      reading = true;
+      state.out.add(new AgreementEffect.CheckPeerPower(unverified.orElseThrow().peer()));
+    }
+  }
+
+  void answered(AgreementEvent.PeerPowerChecked answer) {
+    reading = false;
+    switch (answer.power()) {
+      case OFF -> verified();
+      case ON -> {
+        if (isPending() && !seenOn && !state.peers.isHeard(answer.node())) {
+          state.say("Not leading alone: " + answer.node() + " is powered on, but unreachable.");
+        }
+        seenOn = true;
+      }
+      // A peer that has lost its power usually takes its BMC with it.
+      case UNKNOWN -> {
+        if (!seenOn && ++unanswered >= MAX_UNANSWERED) {
+          verified();
+        }
+      }
+    }
+    next = state.now.plus(seenOn ? RETRY_WHILE_ON : RETRY);
+  }
+
+  /** The record is known to be current, or the peer is confirmed off. */
+  void verified() {
+    unverified = Optional.empty();
+  }
+}

@@ -1,0 +1,46 @@
+package ha.model.ledger;
+
+import ha.model.NodeName;
+import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.snapshot.Standing;
+import java.time.Duration;
+import java.time.Instant;
+
+/** Whether the cluster must leave a node powered off after a fence. */
+public final class StaysOff {
+  /** The last of these power-offs within {@link #WINDOW} is not followed by a power-on. */
+  public static final int MAX_POWER_OFFS = 10;
+
+  private static final Duration WINDOW = Duration.ofHours(1);
+
+  private StaysOff() {}
+
+  /** Whether an administrator has requested or confirmed that, and may be working on the node. */
+  public static boolean byAdministrator(ClusterRecord record, NodeName node) {
+    NodeFact fact = record.node(node);
+    boolean requested =
+        record.overrides().stream()
+            .anyMatch(one ->
+                one.override() instanceof OperatorOverride.FenceWanted wanted
+                    && wanted.node().equals(node)
+                    && wanted.mode() == FenceMode.OFF
+                    && wanted.life().filter(fact.incarnation()::newerThan).isEmpty());
+    return requested
+        || (fact.standing() == Standing.FENCED
+            && record.fences().stream()
+                .anyMatch(f -> f.isFor(node, fact.incarnation()) && f.isConfirmedByPerson()));
+  }
+
+  /**
+   * Whether one more power-off reaches the limit. It is counted from the fence history, so it
+   * survives reboots and leader changes.
+   */
+  public static boolean byLimit(ClusterRecord record, NodeName node, Instant now) {
+    long recent =
+        record.fences().stream()
+            .filter(f -> f.node().equals(node) && f.hadPower())
+            .filter(f -> Duration.between(f.changedAt(), now).abs().compareTo(WINDOW) < 0)
+            .count();
+    return recent + 1 >= MAX_POWER_OFFS;
+  }
+}
