@@ -39,7 +39,12 @@ type NodeStatus = {
   standby: boolean;
   maintenance: boolean;
   links: { address: string; state: "UP" | "DOWN" | "UNKNOWN"; lostPercent: number | null }[];
-  fenceDevices: { id: string; state: CheckState; checked: Instant | null }[];
+  fenceDevices: {
+    id: string;
+    state: CheckState;
+    checked: Instant | null;
+    identity?: FenceIdentity | null;
+  }[];
   pending: { text: string; since: Instant } | null;
   keeps: string[];
   version: string | null;
@@ -159,6 +164,11 @@ type FenceCheck = {
   state: CheckState;
   at: Instant | null;
   detail: string;
+  identity?: FenceIdentity | null;
+};
+
+type FenceIdentity = {
+  proof: "UNPROVEN" | "GUID" | "REAL_FENCE" | "NOT_NEEDED";
 };
 
 type FenceRecord = {
@@ -190,7 +200,7 @@ type Answers = {
   history: { events: HistoryEvent[]; more: boolean };
   progress: { cursor: string; settled: boolean; events: ProgressLine[] };
   "what-if": WhatIf;
-  "fence-checks": { checks: FenceCheck[] };
+  "fence-checks": { checks: FenceCheck[]; warnings?: { text: string; remedy: string }[] };
   "fence-history": { fencings: FenceRecord[] };
   "why-rebooted": { cause: string; at: Instant | null; verdict: string };
   dependencies: { dependencies: Dependency[]; more: boolean };

@@ -9,10 +9,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Whether a node could be fenced: every device, as every other member found it. */
-public record FenceChecks(NodeName node, List<Check> checks) {
+/**
+ * Whether a node could be fenced: every device, as every other member found it.
+ *
+ * @param warnings about devices that work, but not safely with the current configuration
+ */
+public record FenceChecks(NodeName node, List<Check> checks, List<StatusProblem> warnings) {
   public FenceChecks {
     checks = List.copyOf(checks);
+    warnings = List.copyOf(warnings);
   }
 
   /**
@@ -23,6 +28,7 @@ public record FenceChecks(NodeName node, List<Check> checks) {
    * @param by the member that asks
    * @param at when it asked last (UTC)
    * @param detail what it found; holds no secret
+   * @param identity absent in the answer of an older daemon
    */
   public record Check(
       int level,
@@ -31,7 +37,13 @@ public record FenceChecks(NodeName node, List<Check> checks) {
       NodeName by,
       CheckState state,
       Optional<Instant> at,
-      String detail) {}
+      String detail,
+      Optional<FenceIdentity> identity) {
+    /** How well the device is known to belong to the node. */
+    public FenceIdentity.Proof proof() {
+      return identity.orElse(FenceIdentity.UNPROVEN).proof();
+    }
+  }
 
   /** The members for which no level works as a whole: were they left, they could not fence. */
   public List<NodeName> unableToFence() {

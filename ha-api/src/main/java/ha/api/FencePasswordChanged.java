@@ -4,10 +4,15 @@ import ha.model.DeviceId;
 import ha.model.NodeName;
 import java.util.List;
 
-/** What became of a fence device's password on each node. */
-public record FencePasswordChanged(DeviceId device, List<OnNode> nodes) {
+/**
+ * What became of a fence device's password on each node.
+ *
+ * @param skipped nodes that keep the former password, because the cluster has no quorum
+ */
+public record FencePasswordChanged(DeviceId device, List<OnNode> nodes, List<NodeName> skipped) {
   public FencePasswordChanged {
     nodes = List.copyOf(nodes);
+    skipped = List.copyOf(skipped);
   }
 
   /**

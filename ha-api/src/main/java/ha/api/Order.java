@@ -89,6 +89,9 @@ public sealed interface Order {
   /** Has every other member ask the node's fence devices whether they would fence; harmless. */
   record FenceTestOrder(NodeName node, String reason) implements Order {}
 
+  /** An administrator states that the node's fence devices are correct despite a suspicion. */
+  record FenceClearOrder(NodeName node, String reason) implements Order {}
+
   /** A person's word that the replica of a resource on a node is not behind after all. */
   record ReplicaCurrentOrder(ResourceId resource, NodeName node, String reason) implements Order {}
 

@@ -36,6 +36,7 @@ class RecordsTest {
         new Order.FenceTestOrder(ALICE, ""),
         new Order.FenceOrder(ALICE, FenceMode.OFF, "smoke"),
         new Order.ReplicaCurrentOrder(WEB, ALICE, "bob has burnt down"),
+        new Order.FenceClearOrder(ALICE, "checked the address"),
         new Order.FenceConfirmOrder(ALICE, "pulled the plug"),
         new Order.LeadAloneOrder(List.of(ALICE), "alice burnt down"));
   }

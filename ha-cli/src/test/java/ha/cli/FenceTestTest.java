@@ -7,13 +7,17 @@ import ha.api.FenceChecks;
 import ha.api.FenceChecks.Check;
 import ha.api.FenceHistory;
 import ha.api.FenceHistory.FenceRecord;
+import ha.api.FenceIdentity;
+import ha.api.FenceIdentity.Proof;
 import ha.api.NodeStatus.CheckState;
 import ha.api.Order;
 import ha.api.OrderRequest;
+import ha.api.StatusProblem;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.plan.Problem.Severity;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,12 +30,16 @@ import org.junit.jupiter.api.Test;
 class FenceTestTest extends CommandTest {
   private static final NodeName CAROL = new NodeName("carol");
 
-  private static Check check(int level, String device, NodeName by, CheckState state, Instant at) {
+  private volatile Optional<FenceIdentity> identity = Optional.of(FenceIdentity.UNPROVEN);
+  private volatile List<StatusProblem> warnings = List.of();
+
+  private Check check(int level, String device, NodeName by, CheckState state, Instant at) {
     String detail =
         state == CheckState.OK
             ? "ON_CONFIRMED (power on, login as operator with suite 17)"
             : "BAD_PASSWORD (the BMC does not share our password)";
-    return new Check(level, new DeviceId(device), "ipmi", by, state, Optional.of(at), detail);
+    return new Check(
+        level, new DeviceId(device), "ipmi", by, state, Optional.of(at), detail, identity);
   }
 
   /** Every look finds newer answers than the one before. */
@@ -47,7 +55,8 @@ class FenceTestTest extends CommandTest {
                   List.of(
                       check(1, "alice-bmc", Samples.BOB, ofBob, at),
                       check(1, "alice-bmc", CAROL, CheckState.OK, at),
-                      check(2, "alice-pdu", CAROL, CheckState.FAILED, at)));
+                      check(2, "alice-pdu", CAROL, CheckState.FAILED, at)),
+                  warnings);
             });
   }
 
@@ -62,6 +71,58 @@ class FenceTestTest extends CommandTest {
     assertThat(daemon().received(OrderRequest.class))
         .extracting(OrderRequest::order)
         .containsExactly(new Order.FenceTestOrder(Samples.ALICE, ""));
+  }
+
+  @Test
+  void anUnprovenDeviceGetsNoCheckMarkButPassesTheTest() {
+    identity = Optional.empty();
+    devicesSay(CheckState.OK);
+
+    Run run = run().width(200).hactl("fence", "test", "alice");
+
+    assertThat(run.out())
+        .doesNotContain("✔")
+        .contains("▲ cannot tell whether alice-bmc belongs to alice");
+    assertThat(run.code()).isEqualTo(ExitCode.OK);
+  }
+
+  @Test
+  void aMatchingGuidStillAsksForARealTest() {
+    identity = Optional.of(new FenceIdentity(Proof.GUID, Optional.empty(), Optional.empty()));
+    devicesSay(CheckState.OK);
+
+    assertThat(run().width(200).hactl("fence", "test", "alice").out())
+        .contains("✔ alice-bmc belongs to alice by its system GUID; never proved by a real test");
+  }
+
+  @Test
+  void clearNeedsAReasonAndAConfirmation() {
+    assertThat(run().hactl("fence", "clear", "bob", "--yes").code()).isEqualTo(ExitCode.USAGE);
+    assertThat(run().hactl("fence", "clear", "bob", "--reason", "checked").code())
+        .isEqualTo(ExitCode.REFUSED);
+    assertThat(run().hactl("fence", "clear", "bob", "--reason", "checked", "--yes").code())
+        .isEqualTo(ExitCode.OK);
+    assertThat(daemon().received(OrderRequest.class))
+        .extracting(OrderRequest::order)
+        .containsExactly(new Order.FenceClearOrder(Samples.BOB, "checked"));
+  }
+
+  /** The real fence has proved and timed the devices. */
+  private List<FenceRecord> measured(FenceRecord fence) {
+    Optional<Duration> latency = Optional.of(Duration.ofMillis(2100));
+    identity = Optional.of(new FenceIdentity(Proof.REAL_FENCE, latency, Optional.of(Samples.NOW)));
+    warnings =
+        List.of(
+            new StatusProblem(
+                Severity.WARNING,
+                Optional.empty(),
+                Optional.of(Samples.BOB),
+                "fence-delay 2s is too short",
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                "set fence-delay"));
+    return List.of(fence);
   }
 
   @Test
@@ -97,7 +158,7 @@ class FenceTestTest extends CommandTest {
                 new FenceHistory(
                     looks.getAndIncrement() == 0
                         ? List.of()
-                        : List.of(
+                        : measured(
                             new FenceRecord(
                                 Samples.BOB,
                                 new Incarnation(3),
@@ -112,7 +173,10 @@ class FenceTestTest extends CommandTest {
 
     Run run = run().hactl("fence", "test", "bob", "--really", "--yes");
 
-    assertThat(run.out()).contains("✔ bob was switched off by bob-bmc in 900 ms, read back");
+    assertThat(run.out())
+        .contains("✔ bob was switched off by bob-bmc in 900 ms, read back")
+        .contains("proved by a real fence; power-off latency 2.1 s")
+        .contains("▲ fence-delay 2s is too short");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
     assertThat(daemon().received(OrderRequest.class))
         .extracting(OrderRequest::order)

@@ -35,11 +35,12 @@ record FenceCommands(Context context) {
     return CommandGroup.of(
         "fence",
         "Fencing: what was done, and what only a person can do.",
-        "say history, test, confirm, now, password or disk",
+        "say history, test, confirm, now, clear, password or disk",
         new History(),
         new Confirm(),
         new FenceTestCommand(context),
         new Now(),
+        new Clear(),
         new FencePasswordCommand(context),
         new FenceDiskCommands(context).group());
   }
@@ -161,6 +162,32 @@ record FenceCommands(Context context) {
           .map(Waiting::wayOut)
           .filter(way -> !way.isEmpty())
           .orElse("hactl status");
+    }
+  }
+
+  /** {@code hactl fence clear}. */
+  @Command(
+      name = "clear",
+      description =
+          "Allows a node's fence devices again after they were suspected of controlling another"
+              + " server.")
+  private final class Clear implements Callable<Integer> {
+    @Mixin private final OrderOptions options = new OrderOptions();
+
+    @Parameters(paramLabel = "NODE", description = "The node whose devices you have verified.")
+    private NodeName node = new NodeName("none");
+
+    @Override
+    public Integer call() {
+      OrderRunner runner = new OrderRunner(context, options);
+      String reason = runner.requiredReason("how you verified the fence devices of " + node);
+      runner.confirm(
+          List.of("If a device controls another server, the next fence powers that server off."),
+          "Do these fence devices belong to " + node + "?");
+      OrderAccepted accepted = runner.session().order(new Order.FenceClearOrder(node, reason));
+      return runner.finish(
+          new OrderOutcome(true, true, accepted.text(), accepted.cursor(), List.of()),
+          Duration.ZERO);
     }
   }
 

@@ -13,6 +13,7 @@ import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.model.DeviceId;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Gives all nodes another password of a fence device, which they try before they forget the"
           + " former one.",
-      "It is asked for, or read from standard input."
+      "It is asked for, or read from standard input. Without quorum, only this node gets it."
     })
 final class FencePasswordCommand implements Callable<Integer> {
   private final Context context;
@@ -69,6 +70,14 @@ final class FencePasswordCommand implements Callable<Integer> {
               ? Line.of(on.node() + " uses the new password: " + on.detail())
               : Line.of(on.node() + " has not seen it work yet, and keeps the former one, too: ")
                   .plus(on.detail()));
+    }
+    if (!changed.skipped().isEmpty()) {
+      page.add(
+          Line.WARNING,
+          "The cluster has no quorum, so the password was not changed on "
+              + Phrases.list(changed.skipped())
+              + ". Repeat this command when all nodes are back.");
+      return;
     }
     for (NodeName node : without.nodes()) {
       page.add(Line.WARNING, node + " has the former password; when it is back, say this again");

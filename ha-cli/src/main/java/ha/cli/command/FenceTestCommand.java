@@ -6,18 +6,15 @@ import ha.api.FenceChecks;
 import ha.api.FenceChecks.Check;
 import ha.api.FenceHistory;
 import ha.api.FenceHistory.FenceRecord;
+import ha.api.FenceIdentity.Proof;
 import ha.api.NodeStatus.CheckState;
 import ha.api.Order;
 import ha.api.Queries;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
-import ha.cli.text.Line;
-import ha.cli.text.Table;
 import ha.cli.text.Times;
-import ha.cli.text.Tone;
 import ha.model.NodeName;
-import ha.model.Phrases;
 import ha.model.ledger.OperatorOverride.FenceWanted;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
@@ -37,10 +34,12 @@ import picocli.CommandLine.Parameters;
     description = {
       "Asks every fence device of a node, from every other member, whether it would fence the"
           + " node.",
-      "Nothing is switched, unless --really: then the node is switched off and on again."
+      "Nothing is switched, unless --really: then the node is switched off and on again.",
+      "That proves that the devices belong to the node, and measures their power-off latency."
     })
 final class FenceTestCommand implements Callable<Integer> {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration TO_RECORD = Duration.ofSeconds(5);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
   private final Context context;
@@ -78,7 +77,7 @@ final class FenceTestCommand implements Callable<Integer> {
           node + " cannot be fenced by every other member: there is nothing to try out",
           "mend what failed, then: hactl fence test " + node);
     }
-    return switchOffAndOn(runner);
+    return switchOffAndOn(runner, checks);
   }
 
   /** Has the devices asked, and waits until all members have told what they found. */
@@ -95,7 +94,9 @@ final class FenceTestCommand implements Callable<Integer> {
       now = checks(runner);
     }
     return new FenceChecks(
-        node, now.checks().stream().map(c -> isNew(before, c) ? c : silent(c)).toList());
+        node,
+        now.checks().stream().map(c -> isNew(before, c) ? c : silent(c)).toList(),
+        now.warnings());
   }
 
   private FenceChecks checks(OrderRunner runner) {
@@ -122,54 +123,41 @@ final class FenceTestCommand implements Callable<Integer> {
         check.by(),
         CheckState.FAILED,
         check.at(),
-        check.at().isPresent() ? detail + "; last: " + check.detail() : detail);
+        check.at().isPresent() ? detail + "; last: " + check.detail() : detail,
+        check.identity());
   }
 
   private void show(FenceChecks checks) {
-    context.show(
-        checks,
-        page -> {
-          List<NodeName> unable = checks.unableToFence();
-          if (checks.checks().isEmpty()) {
-            page.add(
-                Line.BAD, node + " has no fence device, or no other member is there to use it");
-          } else if (unable.isEmpty()) {
-            boolean all = checks.checks().stream().allMatch(c -> c.state() == CheckState.OK);
-            page.add(
-                (all ? Line.GOOD : Line.WARNING)
-                    .plus(node + " can be fenced by every other member")
-                    .plus(all ? "" : ", but not by every device"));
-          } else {
-            String names = Phrases.list(unable);
-            page.add(Line.BAD, node + " cannot be fenced by " + names);
-          }
-          Table table = Table.of(4);
-          for (Check check : checks.checks()) {
-            table.row(
-                Line.of(Tone.FAINT, "level " + check.level()),
-                Line.of(Tone.STRONG, check.device().value())
-                    .plus(Tone.FAINT, " (" + check.agent() + ")"),
-                Line.of("from " + check.by()),
-                verdict(check));
-          }
-          table.onto(page, 2);
-        });
+    context.show(checks, new FenceChecksView(checks)::onto);
   }
 
-  private static Line verdict(Check check) {
-    return switch (check.state()) {
-      case OK -> Line.GOOD.plus(check.detail());
-      case FAILED, UNCHECKED -> Line.BAD.plus(check.detail());
-    };
-  }
-
-  private int switchOffAndOn(OrderRunner runner) {
+  private int switchOffAndOn(OrderRunner runner, FenceChecks before) {
     String reason = options.reason().isBlank() ? FenceWanted.TEST + node : options.reason();
     Instant began = newestFence(runner).map(FenceRecord::ordered).orElse(Instant.MIN);
-    return runner.runDisruptive(
-        new Order.FenceOrder(node, FenceMode.REBOOT, reason),
-        "Switch " + node + " off and on again, now?",
-        after -> ended(runner, began));
+    int code =
+        runner.runDisruptive(
+            new Order.FenceOrder(node, FenceMode.REBOOT, reason),
+            "Switch " + node + " off and on again, now?",
+            after -> ended(runner, began));
+    if (code == ExitCode.OK && options.waits() && !context.json()) {
+      FenceChecks after = measured(runner, before);
+      context.show(after, page -> new FenceChecksView(after).resultOnto(page, before));
+    }
+    return code;
+  }
+
+  /** The measurement reaches the cluster state shortly after the fence. */
+  private FenceChecks measured(OrderRunner runner, FenceChecks before) {
+    boolean expected =
+        before.checks().stream()
+            .anyMatch(c -> c.identity().isPresent() && c.proof() != Proof.NOT_NEEDED);
+    long end = System.nanoTime() + (expected ? TO_RECORD.toNanos() : 0);
+    FenceChecks now = checks(runner);
+    while (new FenceChecksView(now).measuredSince(before).isEmpty() && System.nanoTime() < end) {
+      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+      now = checks(runner);
+    }
+    return now;
   }
 
   private Optional<FenceRecord> newestFence(OrderRunner runner) {

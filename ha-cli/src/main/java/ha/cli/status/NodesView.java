@@ -1,6 +1,7 @@
 package ha.cli.status;
 
 import ha.api.ClusterStatus;
+import ha.api.FenceIdentity.Proof;
 import ha.api.NodeStatus;
 import ha.api.NodeStatus.CheckState;
 import ha.api.NodeStatus.FenceDeviceStatus;
@@ -12,10 +13,12 @@ import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.Incarnation;
+import ha.model.NodeName;
 import ha.model.Phrases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,6 +41,14 @@ record NodesView(ClusterStatus status, boolean wide) {
           doing(node));
     }
     table.onto(page, 2);
+    untested(
+        page,
+        Proof.UNPROVEN,
+        "fence devices of %s: identity unknown, never proved by a real test: ");
+    untested(
+        page,
+        Proof.GUID,
+        "fence devices of %s: system GUID matches, never proved by a real test: ");
   }
 
   private static Line mark(NodeStatus node) {
@@ -125,8 +136,35 @@ record NodesView(ClusterStatus status, boolean wide) {
     if (unchecked || oldest.isEmpty()) {
       return Line.of(Tone.WARNING, "fencing not checked");
     }
-    return Line.of(Tone.GOOD, "✔")
-        .plus(Tone.FAINT, " fencing checked " + Times.ago(oldest.orElseThrow(), status.at()));
+    String checked = " fencing checked " + Times.ago(oldest.orElseThrow(), status.at());
+    return switch (weakestProof(node)) {
+      case UNPROVEN -> Line.of(Tone.WARNING, "▲").plus(Tone.FAINT, checked);
+      case GUID, REAL_FENCE, NOT_NEEDED -> Line.of(Tone.GOOD, "✔").plus(Tone.FAINT, checked);
+    };
+  }
+
+  private static Proof weakestProof(NodeStatus node) {
+    return node.fenceDevices().stream()
+        .map(FenceDeviceStatus::proof)
+        .min(Comparator.naturalOrder())
+        .orElse(Proof.NOT_NEEDED);
+  }
+
+  /** Below the table, because a narrow terminal drops the fencing column. */
+  private void untested(Page page, Proof proof, String pattern) {
+    List<NodeName> nodes =
+        status.nodes().stream()
+            .filter(node -> weakestProof(node) == proof)
+            .map(NodeStatus::name)
+            .toList();
+    if (!nodes.isEmpty()) {
+      String command = "hactl fence test " + nodes.getFirst() + " --really";
+      Line indent = Line.of("  ");
+      page.add(
+          indent,
+          indent,
+          Line.of(Tone.FAINT, pattern.formatted(Phrases.list(nodes))).plus(Tone.COMMAND, command));
+    }
   }
 
   private Line doing(NodeStatus node) {

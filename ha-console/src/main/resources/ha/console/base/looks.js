@@ -57,8 +57,14 @@ export function fencingLook({ fenceDevices }) {
   if (!fenceDevices.length) return look("doubtful", "no fence device");
   if (fenceDevices.some((d) => d.state === "FAILED")) return look("bad", "fence check failed");
   const unchecked = fenceDevices.some((d) => d.state === "UNCHECKED");
-  return unchecked ? look("doubtful", "fencing not checked") : look("ok", "can be fenced");
+  if (unchecked) return look("doubtful", "fencing not checked");
+  return fenceDevices.some((d) => proofOf(d) === "UNPROVEN")
+    ? look("doubtful", "fence device not proven")
+    : look("ok", "can be fenced");
 }
+
+/** An older daemon reports no identity. @param {{ identity?: FenceIdentity | null }} device */
+export const proofOf = ({ identity }) => identity?.proof ?? "UNPROVEN";
 
 const STATES = {
   STOPPED: look("off", "stopped"),

@@ -3,6 +3,7 @@
 import { useAnswer } from "../base/answer.js";
 import { get } from "../base/api.js";
 import { el } from "../base/dom.js";
+import { proofOf } from "../base/looks.js";
 import { nodeLink } from "../base/route.js";
 import { ago } from "../base/time.js";
 import { answered } from "./panel.js";
@@ -15,6 +16,17 @@ const CHECKS = {
   UNCHECKED: { sign: "doubtful", words: "not checked" },
 };
 
+const PROOFS = {
+  UNPROVEN: "It may belong to another server: never proved by a real test.",
+  GUID: "Its system GUID matches, but it was never proved by a real test.",
+  REAL_FENCE: "A real fence proved that it belongs to this node.",
+  NOT_NEEDED: "",
+};
+
+/** @param {FenceCheck} check */
+const signOf = (check) =>
+  check.state === "OK" && proofOf(check) === "UNPROVEN" ? "doubtful" : CHECKS[check.state].sign;
+
 /** A member can fence if all devices of one level work for it. @param {FenceCheck[]} checks of one member */
 const canFence = (checks) =>
   [...Map.groupBy(checks, (c) => c.level).values()].some((level) =>
@@ -25,7 +37,7 @@ const canFence = (checks) =>
 export function FenceChecks({ name }) {
   return answered(
     useAnswer(() => get("fence-checks", { node: name }), name),
-    ({ checks }) => {
+    ({ checks, warnings = [] }) => {
       if (!checks.length)
         return el(
           "p",
@@ -34,6 +46,7 @@ export function FenceChecks({ name }) {
       const powerless = [...Map.groupBy(checks, (c) => c.by)]
         .filter(([, its]) => !canFence(its))
         .map(([by]) => by);
+      const unproven = checks.some((check) => proofOf(check) === "UNPROVEN");
       return [
         el(
           "p",
@@ -41,24 +54,27 @@ export function FenceChecks({ name }) {
             "strong",
             powerless.length
               ? signed("bad", `No proof that ${powerless.join(", ")} could fence it`)
-              : signed("ok", "Every other member can fence it"),
+              : unproven
+                ? signed("doubtful", "Every other member can fence it if the devices belong to it")
+                : signed("ok", "Every other member can fence it"),
           ),
         ),
         el(
           "ul.plain",
-          checks.map(({ device, state, by, at, detail }) =>
+          checks.map((check) =>
             el(
               "li",
               signed(
-                CHECKS[state].sign,
-                `${device} ${CHECKS[state].words} from `,
-                nodeLink(by),
-                at && el("span.faint", " · ", ago(at)),
-                el("span.aside", detail),
+                signOf(check),
+                `${check.device} ${CHECKS[check.state].words} from `,
+                nodeLink(check.by),
+                check.at && el("span.faint", " · ", ago(check.at)),
+                el("span.aside", `${check.detail} ${PROOFS[proofOf(check)]}`),
               ),
             ),
           ),
         ),
+        ...warnings.map(({ text, remedy }) => el("p", signed("doubtful", `${text}; ${remedy}`))),
       ];
     },
   );

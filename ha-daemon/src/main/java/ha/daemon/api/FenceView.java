@@ -2,6 +2,7 @@ package ha.daemon.api;
 
 import ha.api.FenceChecks;
 import ha.api.FenceHistory;
+import ha.api.FenceIdentity;
 import ha.api.NodeStatus.CheckState;
 import ha.api.NodeStatus.FenceDeviceStatus;
 import ha.api.StatusProblem;
@@ -14,6 +15,7 @@ import ha.model.definition.FenceDeviceDefinition;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.FenceFact;
 import ha.model.plan.Problem.Severity;
+import ha.model.snapshot.Standing;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** What can fence a node, and whether it would. */
 record FenceView(ApiView situation, Definitions definitions) {
@@ -87,7 +90,11 @@ record FenceView(ApiView situation, Definitions definitions) {
             ? CheckState.UNCHECKED
             : failed.isPresent() ? CheckState.FAILED : CheckState.OK;
     String detail = failed.map(p -> p.detail() + " (from " + p.by() + ")").orElse("");
-    return new FenceDeviceStatus(id, agent(id), state, oldest, detail);
+    return new FenceDeviceStatus(id, agent(id), state, oldest, detail, identity(id, node));
+  }
+
+  private Optional<FenceIdentity> identity(DeviceId id, NodeName node) {
+    return Optional.of(new IdentityView(situation, definitions).of(id, node));
   }
 
   /** Every device, as every other member found it. */
@@ -103,7 +110,7 @@ record FenceView(ApiView situation, Definitions definitions) {
         }
       }
     }
-    return new FenceChecks(node, checks);
+    return new FenceChecks(node, checks, new IdentityView(situation, definitions).warnings(node));
   }
 
   private FenceChecks.Check check(int level, DeviceId id, NodeName node, NodeName by) {
@@ -119,7 +126,8 @@ record FenceView(ApiView situation, Definitions definitions) {
         by,
         state,
         proof.map(FenceCheckResult::at),
-        proof.map(FenceCheckResult::detail).orElse(""));
+        proof.map(FenceCheckResult::detail).orElse(""),
+        identity(id, node));
   }
 
   /** Devices that would not fence. */
@@ -132,8 +140,28 @@ record FenceView(ApiView situation, Definitions definitions) {
             .findFirst()
             .ifPresent(p -> found.add(problem(p)));
       }
+      found.addAll(new IdentityView(situation, definitions).warnings(node));
     }
     return found;
+  }
+
+  /** The command that sets a new password, if a device of the node rejects the current one. */
+  Optional<String> passwordCommand(NodeName node) {
+    return ids(node).stream()
+        .flatMap(id -> proofs(id, node).stream())
+        .filter(FenceCheckResult::isBadPassword)
+        .findFirst()
+        .map(this::passwordCommand);
+  }
+
+  private String passwordCommand(FenceCheckResult check) {
+    String absent =
+        definitions.nodes().keySet().stream()
+            .filter(node -> situation.quorum().held() && !definitions.witnesses().contains(node))
+            .filter(node -> situation.standing(node) != Standing.MEMBER)
+            .map(node -> " --without " + node)
+            .collect(Collectors.joining());
+    return "hactl fence password " + check.device() + absent;
   }
 
   private StatusProblem problem(FenceCheckResult proof) {
@@ -159,6 +187,12 @@ record FenceView(ApiView situation, Definitions definitions) {
             : Optional.of(proof.at().plus(FenceCheckResult.AGAIN_AFTER_FAILURE)),
         awaited
             ? "look at the machine; if it is off: hactl fence confirm " + node + " --reason \"...\""
-            : "mend its address, account or cable, then: hactl fence test " + node);
+            : fix(proof));
+  }
+
+  private String fix(FenceCheckResult check) {
+    return check.isBadPassword()
+        ? "enter the device's current password: " + passwordCommand(check)
+        : "mend its address, account or cable, then: hactl fence test " + check.target();
   }
 }

@@ -6,7 +6,9 @@ import ha.api.LastEnd.Known;
 import ha.daemon.blackbox.FormerEnd;
 import ha.daemon.blackbox.Note;
 import ha.daemon.controller.LossCause;
+import ha.daemon.identity.FatalOrder;
 import ha.model.NodeName;
+import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord.FenceFact;
 import ha.model.ledger.NodeFact;
 import java.time.Duration;
@@ -74,10 +76,28 @@ final class LastEndHandler {
   }
 
   LastEnd answer() {
+    Optional<Note> fatal = box.filter(end -> isHere()).flatMap(this::unexplainedOrder);
+    if (fatal.isPresent()) {
+      return answer(
+          Cause.UNKNOWN,
+          Optional.of(fatal.get().at()),
+          "%s lost power right after it sent a power-off to %s: that is probably the BMC of %1$s"
+              .formatted(node, fatal.get().text()));
+    }
     if (fence.isPresent() && !fence.get().wasOffBefore()) {
       return fenced(fence.get());
     }
     return box.filter(end -> isHere()).map(this::byItsOwnBox).orElseGet(this::byTheLedger);
+  }
+
+  private Optional<Note> unexplainedOrder(FormerEnd end) {
+    Optional<Definitions> definitions = situation.definitions();
+    boolean explained =
+        definitions.isPresent()
+            && FatalOrder.of(node, end)
+                .filter(order -> order.isExplained(situation.record(), definitions.get()))
+                .isPresent();
+    return explained ? Optional.empty() : end.fatalOrder();
   }
 
   private LastEnd fenced(FenceFact f) {
@@ -199,6 +219,7 @@ final class LastEndHandler {
         .forEach(e -> all.add(new Known(e.at(), "ledger", e.text())));
     box.ifPresent(b -> {
       b.notes().forEach(n -> all.add(new Known(n.at(), "black box", words(n))));
+      b.fatalOrder().ifPresent(n -> all.add(new Known(n.at(), "black box", words(n))));
       all.add(new Known(b.lastSign(), "black box", "last sign of life"));
       all.add(
           new Known(
@@ -227,6 +248,8 @@ final class LastEndHandler {
           case DISOWNED -> "the cluster holds this node for off";
           case ENDED -> "orderly end";
           case BROKE -> "bug";
+          case POWER_OFF_BEGINS -> "sending a power-off";
+          case POWER_OFF_ENDED -> "the power-off has ended";
         };
     return note.text().isEmpty() ? what : what + ": " + note.text();
   }

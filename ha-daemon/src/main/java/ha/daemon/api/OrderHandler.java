@@ -65,6 +65,10 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
           accepted(
               List.of(FenceTestRequest.entry(node(o.node()), situation.at(), author)),
               "the fence devices of " + o.node() + " are asked");
+      case Order.FenceClearOrder o ->
+          accepted(
+              new IdentityView(situation, definitions).clear(node(o.node()), author, o.reason()),
+              "the fence devices of " + o.node() + " are no longer suspected");
       case Order.ReplicaCurrentOrder o ->
           accepted(
               new OutdatedReplicas(situation, definitions).current(o, author),

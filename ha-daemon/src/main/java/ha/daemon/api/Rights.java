@@ -76,6 +76,7 @@ public final class Rights {
       // These rest on a person's word, and a wrong one costs data.
       case Order.TicketOrder ignored -> AccessRole.ADMIN;
       case Order.ReplicaCurrentOrder ignored -> AccessRole.ADMIN;
+      case Order.FenceClearOrder ignored -> AccessRole.ADMIN;
       case Order.FenceConfirmOrder ignored -> AccessRole.ADMIN;
       case Order.LeadAloneOrder ignored -> AccessRole.ADMIN;
     };

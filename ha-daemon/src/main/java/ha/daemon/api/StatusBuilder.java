@@ -180,6 +180,7 @@ record StatusBuilder(ApiView situation) {
         .forEach((node, p) -> p.quarrel().map(q -> tooOld(node, q)).ifPresent(all::add));
     all.replaceAll(this::ofLiving);
     all.replaceAll(this::ofAwaited);
+    all.replaceAll(this::ofBadPassword);
     all.sort(Comparator.comparing(StatusProblem::severity).reversed());
     return all;
   }
@@ -261,6 +262,18 @@ record StatusBuilder(ApiView situation) {
         .filter(w -> problem.remedy().contains("hactl fence confirm"))
         .filter(w -> problem.node().filter(w.nodes()::contains).isPresent())
         .map(w -> advised(problem, w.wayOut()))
+        .orElse(problem);
+  }
+
+  /** The node may well be running, so the new password comes before a manual confirmation. */
+  private StatusProblem ofBadPassword(StatusProblem problem) {
+    return problem
+        .node()
+        .filter(_ -> problem.remedy().contains("hactl fence confirm"))
+        .flatMap(node ->
+            situation.definitions().flatMap(d -> new FenceView(situation, d).passwordCommand(node)))
+        .map(command -> "enter the fence device's current password: " + command)
+        .map(first -> advised(problem, first + "; or " + problem.remedy()))
         .orElse(problem);
   }
 

@@ -1,6 +1,7 @@
 package ha.daemon.blackbox;
 
 import ha.model.Incarnation;
+import ha.model.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,11 +10,15 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,10 +31,17 @@ public final class BlackBox implements Recorder, AutoCloseable {
   private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
   private static final Duration BEAT_EVERY = Duration.ofSeconds(5);
   private static final Duration LAST_WORDS = Duration.ofSeconds(2);
+  private static final Duration BEFORE_POWER_OFF = Duration.ofMillis(250);
+  private static final Path INIT = Path.of("/proc/1/stat");
+
+  /** The index of the start time among the fields after the program's name, see proc(5). */
+  private static final int START_TIME = 19;
+
   private static final int WAITING = 200;
 
   private final SlotFile file;
   private final String boot;
+  private final String init = initStart();
   private final InstantSource wall;
   private final Optional<FormerEnd> formerEnd;
   private final ExecutorService writer =
@@ -52,7 +64,7 @@ public final class BlackBox implements Recorder, AutoCloseable {
     this.wall = wall;
     this.life = life;
     this.number = before.isEmpty() ? 0 : before.getLast().number();
-    this.formerEnd = FormerEnd.of(before, boot, wall.instant());
+    this.formerEnd = FormerEnd.of(before, boot, init, wall.instant());
   }
 
   /**
@@ -67,10 +79,21 @@ public final class BlackBox implements Recorder, AutoCloseable {
     return open(directory, life, wall, boot);
   }
 
-  static BlackBox open(Path directory, Incarnation life, InstantSource wall, String boot)
+  /** Opens the box as if the kernel's boot ID were {@code boot}. */
+  public static BlackBox open(Path directory, Incarnation life, InstantSource wall, String boot)
       throws IOException {
     SlotFile file = SlotFile.open(directory.resolve("black-box"));
     return new BlackBox(file, boot, file.read(), life, wall);
+  }
+
+  private static String initStart() {
+    try {
+      String stat = Files.readString(INIT);
+      String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
+      return fields.length > START_TIME ? fields[START_TIME] : "";
+    } catch (IOException e) {
+      return "";
+    }
   }
 
   /** How the daemon before this one ended; empty if none wrote into this box. */
@@ -103,13 +126,46 @@ public final class BlackBox implements Recorder, AutoCloseable {
     add(kind, text);
   }
 
-  private void add(Note.Kind kind, String text) {
-    String line = text.lines().findFirst().orElse("");
-    Note note = new Note(++number, wall.instant(), life, boot, kind, line);
+  /**
+   * Records that a power-off is about to be sent. If the device may be this node's own, waits
+   * briefly for the disk. A slow or broken disk does not prevent the fence.
+   *
+   * @param unproven the key of the fencing level, if the device may be this node's own
+   */
+  public void powerOffBegins(NodeName target, String device, Optional<String> unproven) {
+    Future<?> written =
+        add(
+            Note.Kind.POWER_OFF_BEGINS,
+            device,
+            unproven.map(key -> new Note.Order(target, key, init)));
     try {
-      writer.execute(() -> write(note));
+      if (unproven.isPresent()) {
+        written.get(BEFORE_POWER_OFF.toMillis(), TimeUnit.MILLISECONDS);
+      }
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.debug("the power-off is sent before the black box has it: {}", device);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Records that this node outlived {@link #powerOffBegins} for the same device. */
+  public void powerOffEnded(String device) {
+    add(Note.Kind.POWER_OFF_ENDED, device);
+  }
+
+  private void add(Note.Kind kind, String text) {
+    var _ = add(kind, text, Optional.empty());
+  }
+
+  private synchronized Future<?> add(Note.Kind kind, String text, Optional<Note.Order> order) {
+    String line = text.lines().findFirst().orElse("");
+    Note note = new Note(++number, wall.instant(), life, boot, kind, line, order);
+    try {
+      return CompletableFuture.runAsync(() -> write(note), writer);
     } catch (RejectedExecutionException e) {
       LOG.debug("the black box is not written fast enough; lost: {}", line);
+      return CompletableFuture.failedFuture(e);
     }
   }
 

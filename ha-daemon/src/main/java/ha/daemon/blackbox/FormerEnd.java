@@ -2,6 +2,7 @@ package ha.daemon.blackbox;
 
 import ha.model.Incarnation;
 import ha.model.json.Json;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,20 +16,35 @@ import java.util.Optional;
  * @param lastSign when it wrote for the last time (its node's clock)
  * @param sameBoot the machine was not booted between then and now
  * @param notes its last lines without beats, oldest first
+ * @param fatalOrder a power-off to an unproven device, during which this node lost power
  */
 public record FormerEnd(
-    Incarnation life, Instant lastSign, boolean sameBoot, Instant nextBegan, List<Note> notes) {
+    Incarnation life,
+    Instant lastSign,
+    boolean sameBoot,
+    Instant nextBegan,
+    List<Note> notes,
+    Optional<Note> fatalOrder) {
   /** Name of the attribute. */
   public static final String ATTRIBUTE = "#former-end";
 
   private static final int NOTES = 8;
 
+  /** A device that has not cut the power by then did not cause the end. */
+  private static final Duration LONGEST_LATENCY = Duration.ofSeconds(30);
+
   public FormerEnd {
     notes = List.copyOf(notes);
   }
 
+  /** An end that did not follow a power-off. */
+  public FormerEnd(
+      Incarnation life, Instant lastSign, boolean sameBoot, Instant nextBegan, List<Note> notes) {
+    this(life, lastSign, sameBoot, nextBegan, notes, Optional.empty());
+  }
+
   /** Of everything in the box, what concerns the newest daemon in it. */
-  static Optional<FormerEnd> of(List<Note> all, String boot, Instant now) {
+  static Optional<FormerEnd> of(List<Note> all, String boot, String init, Instant now) {
     if (all.isEmpty()) {
       return Optional.empty();
     }
@@ -42,14 +58,39 @@ public record FormerEnd(
         lines.add(note);
       }
     }
+    Optional<Note> fatal =
+        openOrder(lines)
+            .filter(n -> last.at().isBefore(n.at().plus(LONGEST_LATENCY)))
+            .filter(n -> !n.boot().equals(boot) || !n.order().orElseThrow().init().equals(init));
+    // Older daemons cannot read these kinds.
+    lines.removeIf(
+        n -> n.kind() == Note.Kind.POWER_OFF_BEGINS || n.kind() == Note.Kind.POWER_OFF_ENDED);
     int drop = Math.max(0, lines.size() - NOTES);
     return Optional.of(
         new FormerEnd(
             last.life(),
             last.at(),
-            last.boot().equals(boot),
+            last.boot().equals(boot) && fatal.isEmpty(),
             now,
-            lines.subList(drop, lines.size())));
+            lines.subList(drop, lines.size()),
+            fatal));
+  }
+
+  /** The newest power-off to an unproven device that did not end, unless the end has a cause. */
+  private static Optional<Note> openOrder(List<Note> lines) {
+    List<Note> open = new ArrayList<>();
+    boolean starved = false;
+    for (Note note : lines) {
+      switch (note.kind()) {
+        case POWER_OFF_BEGINS -> note.order().ifPresent(_ -> open.add(note));
+        case POWER_OFF_ENDED -> open.removeIf(order -> order.text().equals(note.text()));
+        case ENDED, BROKE -> open.clear();
+        case WATCHDOG_STARVED -> starved = true;
+        case WATCHDOG_SPARED -> starved = false;
+        case Note.Kind _ -> {}
+      }
+    }
+    return starved ? Optional.empty() : open.reversed().stream().findFirst();
   }
 
   /** The newest line of a kind. */

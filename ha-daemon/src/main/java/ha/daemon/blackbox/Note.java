@@ -1,7 +1,9 @@
 package ha.daemon.blackbox;
 
 import ha.model.Incarnation;
+import ha.model.NodeName;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * One line of the black box.
@@ -10,8 +12,30 @@ import java.time.Instant;
  * @param at wall clock of this node
  * @param boot the kernel's name for the boot in which it was written
  * @param text for people; holds no secret
+ * @param order of a power-off that goes to a device that may be this node's own
  */
-public record Note(long number, Instant at, Incarnation life, String boot, Kind kind, String text) {
+public record Note(
+    long number,
+    Instant at,
+    Incarnation life,
+    String boot,
+    Kind kind,
+    String text,
+    Optional<Order> order) {
+  /** A line that is not about a power-off. */
+  public Note(long number, Instant at, Incarnation life, String boot, Kind kind, String text) {
+    this(number, at, life, boot, kind, text, Optional.empty());
+  }
+
+  /**
+   * A power-off.
+   *
+   * @param target the node to be fenced
+   * @param level the key of the fencing level
+   * @param init the start time of process 1, which also shows the restart of a container
+   */
+  public record Order(NodeName target, String level, String init) {}
+
   /** What it tells of. */
   public enum Kind {
     /** A daemon began. */
@@ -37,6 +61,10 @@ public record Note(long number, Instant at, Incarnation life, String boot, Kind 
     /** The daemon ends in an orderly way. */
     ENDED,
     /** The daemon ends because of a bug. */
-    BROKE
+    BROKE,
+    /** This node is about to send a power-off to a fence device. */
+    POWER_OFF_BEGINS,
+    /** This node still ran when that operation ended. */
+    POWER_OFF_ENDED
   }
 }

@@ -84,7 +84,14 @@ final class SlotFile implements AutoCloseable {
       String text = fits.text();
       String shorter = text.substring(0, Math.max(0, text.length() - 2 - tooMuch / 6));
       fits =
-          new Note(fits.number(), fits.at(), fits.life(), fits.boot(), fits.kind(), shorter + "…");
+          new Note(
+              fits.number(),
+              fits.at(),
+              fits.life(),
+              fits.boot(),
+              fits.kind(),
+              shorter + "…",
+              fits.order());
       json = Json.bytes(fits);
     }
     ByteBuffer sector = ByteBuffer.allocate(SECTOR);

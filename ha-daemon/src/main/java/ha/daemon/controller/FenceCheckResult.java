@@ -1,5 +1,7 @@
 package ha.daemon.controller;
 
+import ha.daemon.identity.SharedEvidence;
+import ha.fencing.device.Cause;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import java.time.DateTimeException;
@@ -47,9 +49,14 @@ public record FenceCheckResult(
     return PREFIX + device + "/" + target;
   }
 
-  /** Whether an attribute of this name holds one. */
+  /** True if the device rejected the password. */
+  public boolean isBadPassword() {
+    return !good && detail.startsWith(Cause.BAD_PASSWORD.name());
+  }
+
+  /** True if the attribute holds a check result or evidence from checks. No plan depends on it. */
   public static boolean isAttribute(String attribute) {
-    return attribute.startsWith(PREFIX);
+    return attribute.startsWith(PREFIX) || SharedEvidence.isAttribute(attribute);
   }
 
   /** Value of the attribute. */

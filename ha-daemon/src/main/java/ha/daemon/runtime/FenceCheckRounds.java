@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * Asks the devices of all other nodes, round after round, whether they would fence. Members begin
  * one after the other, for some devices let only one user in at a time. Thread-safe.
  */
-final class FenceCheckRounds {
+final class FenceCheckRounds implements DeviceIdentities.Checks {
   private static final Logger LOG = LoggerFactory.getLogger(FenceCheckRounds.class);
   private static final Duration FIRST = Duration.ofSeconds(3);
   private static final Duration APART = Duration.ofSeconds(2);
@@ -90,7 +90,8 @@ final class FenceCheckRounds {
   }
 
   /** What devices know has changed: begins a round soon. */
-  synchronized void soon() {
+  @Override
+  public synchronized void soon() {
     changes++;
     current = false;
     boolean prompt = turn < PROMPT || leads || failed;
@@ -107,6 +108,25 @@ final class FenceCheckRounds {
     if (begins && !current && turn >= PROMPT) {
       soon();
     }
+  }
+
+  /** Members that check at the same time may find a device busy, so that is not reported. */
+  @Override
+  public synchronized void early(NodeName node, boolean shared) {
+    if (others.contains(node) && (turn < PROMPT || leads || !shared)) {
+      boolean few = others.size() < ClusterSettings.FEW_NODES;
+      Thread.ofVirtual()
+          .name("fence-check-" + node)
+          .start(() ->
+              check
+                  .apply(node)
+                  .filter(found -> found.allWell() ? few : needsAPerson(found))
+                  .ifPresent(this::tell));
+    }
+  }
+
+  private static boolean needsAPerson(NodeCheck found) {
+    return found.devices().stream().anyMatch(device -> device.result().cause().lasting());
   }
 
   /** Asks the devices of one node at once. Does not wait. */

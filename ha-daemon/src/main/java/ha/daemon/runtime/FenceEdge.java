@@ -1,6 +1,7 @@
 package ha.daemon.runtime;
 
 import ha.agents.executor.Alarm;
+import ha.daemon.blackbox.BlackBox;
 import ha.daemon.controller.ControllerEvent;
 import ha.daemon.controller.ControllerEvent.FenceProgress.Failed;
 import ha.daemon.controller.ControllerEvent.FenceProgress.OnEnded;
@@ -8,6 +9,8 @@ import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
 import ha.daemon.controller.FenceOutcomes;
 import ha.daemon.controller.Unfenced;
+import ha.daemon.core.NodeCore;
+import ha.daemon.identity.PowerLevel;
 import ha.daemon.secret.ChangingPassword;
 import ha.daemon.secret.FenceDevices;
 import ha.fencing.FenceHandle;
@@ -26,31 +29,40 @@ import ha.fencing.device.FenceDevice;
 import ha.fencing.device.FenceResult;
 import ha.fencing.device.Target;
 import ha.fencing.disk.DiskDeviceFactory;
+import ha.fencing.ipmi.IpmiDevice;
 import ha.fencing.ipmi.IpmiWarmUp;
+import ha.fencing.ipmi.MachineUuid;
 import ha.fencing.watchdog.WatchdogDeviceFactory;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
+import ha.membership.agreement.AgreementView;
 import ha.model.DeviceId;
 import ha.model.Durations;
 import ha.model.Incarnation;
+import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.OptionNames;
 import ha.model.detection.TimesInForce;
 import ha.model.plan.PlannedAction.FenceMode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,9 +72,14 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration UNFENCE_AGAIN = Duration.ofSeconds(5);
 
+  private static final Path PRODUCT_UUID = Path.of("/sys/class/dmi/id/product_uuid");
+
   private final Alarm alarm = new Alarm("fence-check");
   private final FenceCheckRounds rounds;
   private final Fencer fencer;
+  private final DeviceIdentities identities;
+  private final SwapCheck swaps;
+  private final PowerOffGuard guard;
   private final Path directory;
   private final NodeName self;
   private final Incarnation first;
@@ -72,13 +89,15 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
   private volatile Incarnation unfencing = Incarnation.UNKNOWN;
   private volatile SortedMap<NodeName, CoreEffect.Watched> watched = new TreeMap<>();
   private volatile Devices devices;
+  private volatile Supplier<ClusterState> cluster = () -> ClusterState.UNKNOWN;
 
   /** Built devices, why others could not be, and the definitions that all are from. */
   private record Devices(
       Map<DeviceId, FenceDevice> built,
       Map<DeviceId, String> broken,
       Optional<Definitions> definitions,
-      PowerReadings readings) {
+      PowerReadings readings,
+      PowerOffGuard guard) {
     /** How long one attempt may last. */
     Duration timeout() {
       return definitions
@@ -111,10 +130,21 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
               .forEach(ids -> {
                 // A level with a device that cannot be used can never be complete.
                 if (built.keySet().containsAll(ids)) {
-                  levels.add(ids.stream().map(built::get).toList());
+                  levels.add(guard.around(d, node, ids.stream().map(built::get).toList()));
                 }
               }));
       return levels;
+    }
+
+    /** The power devices of a node's first level that has any, without their guard. */
+    List<FenceDevice> power(NodeName node) {
+      return definitions.stream()
+          .flatMap(d -> PowerLevel.of(d, node).stream())
+          .map(PowerLevel::devices)
+          .filter(built.keySet()::containsAll)
+          .findFirst()
+          .map(ids -> ids.stream().map(built::get).toList())
+          .orElse(List.of());
     }
   }
 
@@ -123,18 +153,69 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
    * @param first the life with which this daemon began
    */
   FenceEdge(Path directory, NodeName self, Incarnation first, Consumer<CoreEvent> loop) {
+    this(directory, self, first, systemUuid(), loop);
+  }
+
+  FenceEdge(
+      Path directory,
+      NodeName self,
+      Incarnation first,
+      Optional<MachineUuid> uuid,
+      Consumer<CoreEvent> loop) {
     this.directory = directory;
     this.self = self;
     this.first = first;
     this.loop = loop;
     this.rounds = new FenceCheckRounds(self, alarm::set, this::check, InstantSource.system(), loop);
     this.fencer = new Fencer(FencerSettings.DEFAULT, rounds::attempted);
-    this.devices =
-        new Devices(
-            Map.of(),
-            Map.of(),
-            Optional.empty(),
-            new PowerReadings(fencer, node -> speaks.test(node)));
+    this.identities = new DeviceIdentities(self, uuid, rounds, loop);
+    Predicate<NodeName> online = node -> speaks.test(node);
+    this.swaps = new SwapCheck(self, identities.store(), this::power, online);
+    this.guard = new PowerOffGuard(identities.store(), swaps, online);
+    PowerReadings readings = new PowerReadings(fencer, online, identities);
+    this.devices = new Devices(Map.of(), Map.of(), Optional.empty(), readings, guard);
+  }
+
+  private static Optional<MachineUuid> systemUuid() {
+    try {
+      return MachineUuid.of(Files.readString(PRODUCT_UUID));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private List<FenceDevice> power(NodeName node) {
+    return devices.power(node);
+  }
+
+  /** Keeps the evidence about devices across restarts. Call this before the first {@link #use}. */
+  void persistIn(Path stateDirectory, BlackBox blackBox) {
+    identities.store().open(stateDirectory.resolve("fence-evidence"));
+    blackBox.formerEnd().ifPresent(identities::after);
+    guard.recordIn(blackBox);
+  }
+
+  /** Called by the loop's thread with each tick. */
+  void loopIsAlive(NodeCore core, MonoTime now) {
+    observe(() -> ClusterState.of(core, now), () -> heard(core), now);
+  }
+
+  /**
+   * @param state also queried when the loop's thread starts a fence
+   */
+  void observe(Supplier<ClusterState> state, Supplier<Set<NodeName>> heard, MonoTime now) {
+    cluster = state;
+    identities.tick(state.get(), heard, now);
+  }
+
+  private static Set<NodeName> heard(NodeCore core) {
+    Set<NodeName> heard = new HashSet<>();
+    for (AgreementView.PeerView peer : core.agreement().view().peers()) {
+      if (peer.heard()) {
+        heard.add(peer.node());
+      }
+    }
+    return heard;
   }
 
   /**
@@ -159,6 +240,10 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
             target.incarnation().equals(Incarnation.UNKNOWN)
                 || target.incarnation().equals(w.incarnation()))
         .map(CoreEffect.Watched::resetWithin);
+  }
+
+  SwapCheck swaps() {
+    return swaps;
   }
 
   FenceCheckRounds rounds() {
@@ -193,12 +278,16 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
     DeviceFactories factories = factories(definitions);
     Map<DeviceId, FenceDevice> built = new TreeMap<>();
     Map<DeviceId, String> broken = new TreeMap<>();
+    Map<DeviceId, IpmiDevice> bmcs = new TreeMap<>();
     definitions
         .fenceDevices()
         .forEach((id, definition) -> {
           switch (factories.build(definition, directory)) {
             case DeviceBuild.Built b -> {
               b.warnings().forEach(LOG::warn);
+              if (b.device() instanceof IpmiDevice bmc) {
+                bmcs.put(id, bmc);
+              }
               built.put(
                   id, ChangingPassword.around(b.device(), definition, directory, this::build));
             }
@@ -208,28 +297,33 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
             }
           }
         });
-    PowerReadings readings = devices.readings().of(definitions.fenceDevices());
-    devices = new Devices(built, broken, Optional.of(definitions), readings);
+    Optional<List<PowerLevel>> own = devices.definitions().map(d -> PowerLevel.of(d, self));
+    PowerReadings readings = devices.readings().of(definitions, bmcs);
+    devices = new Devices(built, broken, Optional.of(definitions), readings, guard);
+    if (!own.equals(Optional.of(PowerLevel.of(definitions, self)))) {
+      swaps.reset();
+    }
     unfencing = Incarnation.UNKNOWN;
     rounds.use(definitions);
+    identities.checkAwaited();
   }
 
   void fence(CoreEffect.Fence order) {
+    identities.store().observe(cluster.get());
     Devices present = devices;
     List<List<FenceDevice>> usable = present.levels(order.node());
     List<List<FenceDevice>> levels = present.readings().believed(order.node(), usable);
     if (levels.isEmpty()) {
       String why =
           usable.isEmpty()
-              ? "no usable fence device is defined for " + order.node()
-              : "the fence devices of " + order.node() + " have called it off while it was heard";
-      String mend = usable.isEmpty() ? "; define one" : "; mend their definition";
+              ? "no usable fence device is defined for " + order.node() + "; define one"
+              : present.readings().objection(order.node(), usable.getFirst()).orElse("");
       String confirm = "hactl fence confirm " + order.node() + " --reason \"...\"";
       post(
           order.request(),
           order.mode() == FenceMode.ON
               ? new OnEnded(false, why)
-              : new Failed("", why + mend + ", or confirm by hand: " + confirm));
+              : new Failed("", why + "; if " + order.node() + " is certainly off: " + confirm));
       return;
     }
     FenceRequest request =
@@ -295,6 +389,9 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
     Devices present = devices;
     List<List<FenceDevice>> levels = present.levels(node);
     List<NodeCheck.DeviceCheck> all = new ArrayList<>(present.unusable(node));
+    if (!present.power(node).isEmpty()) {
+      swaps.probe();
+    }
     all.addAll(present.readings().check(node, levels));
     return all.isEmpty() ? Optional.empty() : Optional.of(new NodeCheck(node, all));
   }
@@ -357,6 +454,7 @@ final class FenceEdge implements FenceDevices, AutoCloseable {
     alarm.close();
     unfencing = Incarnation.UNKNOWN;
     fencer.close();
+    identities.close();
   }
 
   /** Passes the fencer's news on. */

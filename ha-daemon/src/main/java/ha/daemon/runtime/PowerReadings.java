@@ -2,6 +2,10 @@ package ha.daemon.runtime;
 
 import static java.util.Objects.requireNonNull;
 
+import ha.daemon.identity.DeviceFault;
+import ha.daemon.identity.DeviceFault.Kind;
+import ha.daemon.identity.LevelEvidence;
+import ha.daemon.identity.PowerLevel;
 import ha.fencing.Fencer;
 import ha.fencing.FencerSettings;
 import ha.fencing.NodeCheck.DeviceCheck;
@@ -11,18 +15,22 @@ import ha.fencing.device.FenceDevice;
 import ha.fencing.device.FenceResult;
 import ha.fencing.device.PowerState;
 import ha.fencing.device.Target;
+import ha.fencing.ipmi.IpmiDevice;
+import ha.fencing.ipmi.MachineUuid;
 import ha.membership.agreement.AgreementEvent.PeerPowerChecked.Power;
 import ha.model.DeviceId;
 import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.UnreliableFenceAgent;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -38,15 +46,17 @@ final class PowerReadings {
   private static final Duration SUSTAINED = FencerSettings.DEFAULT.sustained();
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(10);
 
+  /** A BMC that does not answer this request must not keep a fence waiting. */
+  private static final Duration GUID_TIMEOUT = Duration.ofSeconds(1);
+
   private final Fencer fencer;
   private final Predicate<NodeName> speaks;
-  private final Map<DeviceId, FenceDeviceDefinition> defined;
+  private final DeviceIdentities identities;
+  private final Optional<Definitions> defined;
+  private final Map<DeviceId, IpmiDevice> bmcs;
 
   /** Levels that have read their node as on, with the least time that this took. */
   private final Map<Level, Duration> proven;
-
-  /** Levels that have called a living node off, and not on since. */
-  private final Set<Level> wrong;
 
   /** By what its devices are told, so that it is the same when anything else is defined anew. */
   private record Level(NodeName node, List<Device> devices) {}
@@ -56,30 +66,38 @@ final class PowerReadings {
   /**
    * @param speaks waits until something more comes from a node, or that cannot be expected
    */
-  PowerReadings(Fencer fencer, Predicate<NodeName> speaks) {
-    this(fencer, speaks, Map.of(), new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet());
+  PowerReadings(Fencer fencer, Predicate<NodeName> speaks, DeviceIdentities identities) {
+    this(fencer, speaks, identities, Optional.empty(), Map.of(), new ConcurrentHashMap<>());
   }
 
   private PowerReadings(
       Fencer fencer,
       Predicate<NodeName> speaks,
-      Map<DeviceId, FenceDeviceDefinition> defined,
-      Map<Level, Duration> proven,
-      Set<Level> wrong) {
+      DeviceIdentities identities,
+      Optional<Definitions> defined,
+      Map<DeviceId, IpmiDevice> bmcs,
+      Map<Level, Duration> proven) {
     this.fencer = fencer;
     this.speaks = speaks;
+    this.identities = identities;
     this.defined = defined;
+    this.bmcs = bmcs;
     this.proven = proven;
-    this.wrong = wrong;
   }
 
-  /** For the devices that are built from these definitions; it knows all that this one does. */
-  PowerReadings of(Map<DeviceId, FenceDeviceDefinition> definitions) {
-    return new PowerReadings(fencer, speaks, definitions, proven, wrong);
+  /**
+   * For the devices that are built from these definitions; it knows all that this one does.
+   *
+   * @param ipmi the devices that can report a system GUID
+   */
+  PowerReadings of(Definitions definitions, Map<DeviceId, IpmiDevice> ipmi) {
+    identities.use(definitions);
+    return new PowerReadings(fencer, speaks, identities, Optional.of(definitions), ipmi, proven);
   }
 
   private Device device(FenceDevice built) {
-    FenceDeviceDefinition definition = requireNonNull(defined.get(built.id()));
+    FenceDeviceDefinition definition =
+        requireNonNull(defined.orElseThrow().fenceDevices().get(built.id()));
     return new Device(definition.agent(), definition.parameters());
   }
 
@@ -100,8 +118,7 @@ final class PowerReadings {
       int number = i + 1;
       List<DeviceCheck> checks = found.stream().filter(one -> one.level() == number).toList();
       List<FenceDevice> devices = levels.get(i);
-      boolean power = devices.stream().allMatch(this::switchesPower);
-      judged.addAll(power ? judge(node, devices, checks) : checks);
+      judged.addAll(judge(node, devices, checks));
     }
     return judged;
   }
@@ -110,50 +127,97 @@ final class PowerReadings {
     return fencer.check(node, levels, Deadline.after(CHECK_TIMEOUT)).devices();
   }
 
-  /** Only a whole level counts: one of two supplies may well be off. */
+  private Optional<PowerLevel> powerLevel(NodeName node, List<FenceDevice> devices) {
+    List<DeviceId> ids = devices.stream().map(FenceDevice::id).toList();
+    return defined.flatMap(definitions -> PowerLevel.of(definitions, node, ids));
+  }
+
   private List<DeviceCheck> judge(
       NodeName node, List<FenceDevice> devices, List<DeviceCheck> first) {
-    Level level = level(node, devices);
+    Optional<PowerLevel> power = powerLevel(node, devices);
+    List<DeviceCheck> checks = power.map(level -> learn(level, devices, first)).orElse(first);
+    Optional<String> objection = objection(node, devices);
+    if (objection.isPresent()) {
+      proven.remove(level(node, devices));
+    } else if (all(checks, PowerState.ON) && devices.stream().allMatch(this::switchesPower)) {
+      Duration took = checks.stream().map(DeviceCheck::took).reduce(Duration.ZERO, Durations::max);
+      proven.merge(level(node, devices), took, Durations::min);
+    }
+    return objection
+        .map(why -> checks.stream().map(one -> refused(one, why)).toList())
+        .orElse(checks);
+  }
+
+  /** Updates the evidence, and returns the checks on which it is based. */
+  private List<DeviceCheck> learn(
+      PowerLevel level, List<FenceDevice> devices, List<DeviceCheck> first) {
+    EvidenceStore store = identities.store();
+    NodeName node = level.node();
     List<DeviceCheck> checks = first;
-    if (all(first, PowerState.OFF) && speaks.test(node)) {
+    if (all(only(level, first), PowerState.OFF) && speaks.test(node)) {
       // Once more, for the node may have been switched on in between.
       int number = first.getFirst().level();
       checks =
           ask(node, List.of(devices)).stream()
               .map(one -> new DeviceCheck(number, one.device(), one.result(), one.took()))
               .toList();
-      if (all(checks, PowerState.OFF)) {
-        wrong.add(level);
-        proven.remove(level);
+      if (all(only(level, checks), PowerState.OFF)) {
+        store.update(level, evidence -> evidence.failed(DeviceFault.of(Kind.READS_OFF, node)));
       }
     }
-    if (checks.stream().anyMatch(one -> one.result().power() == PowerState.ON)) {
-      wrong.remove(level);
+    List<DeviceCheck> power = only(level, checks);
+    identities.read(level, all(power, PowerState.OFF));
+    if (power.stream().anyMatch(one -> one.result().power() == PowerState.ON)) {
+      store.update(level, evidence -> evidence.without(Kind.READS_OFF));
     }
-    if (all(checks, PowerState.ON)) {
-      Duration took = checks.stream().map(DeviceCheck::took).reduce(Duration.ZERO, Durations::max);
-      proven.merge(level, took, Durations::min);
+    compareGuids(level, power);
+    // An agent that cannot read the power only proves that it works.
+    boolean on = power.stream().allMatch(one -> one.result().success() && !one.result().off());
+    if (on && store.get(level).needsCheck() && speaks.test(node)) {
+      store.update(level, LevelEvidence::seenOn);
     }
-    return wrong.contains(level) ? checks.stream().map(one -> failed(level, one)).toList() : checks;
+    return checks;
+  }
+
+  private void compareGuids(PowerLevel level, List<DeviceCheck> checks) {
+    if (!identities.uuids().isEmpty()) {
+      identities.compare(
+          level,
+          checks.stream()
+              .filter(one -> one.result().success())
+              .flatMap(one -> Optional.ofNullable(bmcs.get(one.device())).stream())
+              .flatMap(bmc -> bmc.systemGuid(Deadline.after(GUID_TIMEOUT)).stream())
+              .flatMap(guid -> MachineUuid.of(HexFormat.of().formatHex(guid)).stream())
+              .toList());
+    }
+  }
+
+  private static List<DeviceCheck> only(PowerLevel level, List<DeviceCheck> checks) {
+    return checks.stream().filter(one -> level.devices().contains(one.device())).toList();
   }
 
   private static boolean all(List<DeviceCheck> checks, PowerState power) {
     return checks.stream().allMatch(one -> one.result().power() == power);
   }
 
-  private static DeviceCheck failed(Level level, DeviceCheck check) {
-    String why =
-        "it says that %s is off, but %1$s is heard, so it is not used until it says on"
-            .formatted(level.node);
+  /** A device that fails for a reason of its own reports that reason first. */
+  private static DeviceCheck refused(DeviceCheck check, String why) {
+    FenceResult own = check.result();
     FenceResult result =
-        FenceResult.failed(
-            Cause.BAD_CONFIGURATION, why + "; is its address or outlet that of another machine?");
+        own.success()
+            ? FenceResult.failed(Cause.BAD_CONFIGURATION, why)
+            : FenceResult.failed(own.cause(), own.detail() + "; " + why);
     return new DeviceCheck(check.level(), check.device(), result, check.took());
   }
 
-  /** Those of a node's levels that are not known to be wrong. */
+  /** Why a level must not be used to fence the node; empty if it may. */
+  Optional<String> objection(NodeName node, List<FenceDevice> devices) {
+    return powerLevel(node, devices).flatMap(l -> identities.store().get(l).objection(l));
+  }
+
+  /** Those of a node's levels that may be used to fence it. */
   List<List<FenceDevice>> believed(NodeName node, List<List<FenceDevice>> levels) {
-    return levels.stream().filter(devices -> !wrong.contains(level(node, devices))).toList();
+    return levels.stream().filter(devices -> objection(node, devices).isEmpty()).toList();
   }
 
   /**

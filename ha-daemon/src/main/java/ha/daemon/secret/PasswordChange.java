@@ -7,6 +7,7 @@ import ha.api.FencePasswordChange;
 import ha.api.FencePasswordChanged;
 import ha.api.FencePasswordChanged.OnNode;
 import ha.api.NodeSecrets.Trial;
+import ha.api.NodeStatus;
 import ha.api.Refusal;
 import ha.api.SecretStep;
 import ha.model.DeviceId;
@@ -25,9 +26,10 @@ import java.util.stream.Stream;
 /**
  * Gives all nodes another password of a fence device. All have it on disk, beside the former one,
  * before the device is told; and whoever has seen it work forgets the former one. Wherever this is
- * broken off, each node has the password that the device takes, and finds out which it is.
+ * broken off, each node has the password that the device takes, and finds out which it is. Without
+ * quorum, only this node gets the password.
  */
-record PasswordChange(Nodes nodes) {
+record PasswordChange(NodeName self, Nodes nodes) {
 
   FencePasswordChanged run(FencePasswordChange wanted) throws Refusal {
     DeviceId device = wanted.device();
@@ -35,7 +37,9 @@ record PasswordChange(Nodes nodes) {
     // A witness asks no device, and must not be able to.
     List<NodeName> without =
         Stream.concat(wanted.without().stream(), status.witnesses().stream()).distinct().toList();
-    List<NodeName> present = Nodes.takingPart(status, without, "password");
+    boolean quorum = status.quorum().held();
+    List<NodeName> present =
+        quorum ? Nodes.takingPart(status, without, "password") : onlyThisNode(wanted);
     propose(wanted, present);
     if (wanted.atDevice()) {
       changeAtDevice(device, present);
@@ -54,7 +58,22 @@ record PasswordChange(Nodes nodes) {
               String detail = trial.works() ? trial(trials, node).detail() : trial.detail();
               return new OnNode(node, trial.works(), detail);
             })
+            .toList(),
+        status.nodes().stream()
+            .map(NodeStatus::name)
+            .filter(node -> !quorum && !node.equals(self) && !status.witnesses().contains(node))
             .toList());
+  }
+
+  /** Quorum may depend on a fence that needs this password. */
+  private List<NodeName> onlyThisNode(FencePasswordChange wanted) throws Refusal {
+    if (wanted.atDevice()) {
+      throw new Refusal(
+          Kind.NO_QUORUM,
+          "the cluster has no quorum, so --at-device would lock the other nodes out",
+          "set the password at the device, then: hactl fence password " + wanted.device());
+    }
+    return List.of(self);
   }
 
   private void propose(FencePasswordChange wanted, List<NodeName> present) throws Refusal {

@@ -72,7 +72,7 @@ public final class SecretCalls {
       }
       if (call.isTo(Endpoints.FENCE_PASSWORD)) {
         FencePasswordChange wanted = call.read(FencePasswordChange.class);
-        return ApiReply.ok(new PasswordChange(new Nodes(api, call.author())).run(wanted));
+        return ApiReply.ok(new PasswordChange(self, new Nodes(api, call.author())).run(wanted));
       }
       return ApiReply.ok(take(call.read(SecretRequest.class).step()));
     } catch (Refusal e) {

@@ -12,6 +12,7 @@ import ha.api.Endpoints;
 import ha.api.Explanation;
 import ha.api.FenceChecks;
 import ha.api.FenceHistory;
+import ha.api.FenceIdentity;
 import ha.api.HistoryPage;
 import ha.api.NodeStatus;
 import ha.api.Order;
@@ -293,7 +294,8 @@ final class AnswersTest extends HandlerScene {
                 ALICE,
                 NodeStatus.CheckState.OK,
                 Optional.of(AT),
-                "power on"));
+                "power on",
+                Optional.of(FenceIdentity.NOT_NEEDED)));
     assertThat(bob.unableToFence()).isEmpty();
     assertThat(alice.unableToFence()).containsExactly(BOB);
   }

@@ -46,6 +46,18 @@ final class LastEndHandlerTest extends HandlerScene {
     return ask(leading(), "bob");
   }
 
+  @Test
+  void aNodeThatLostPowerDuringItsOwnPowerOffNamesTheDevice() {
+    Optional<Note.Order> order = Optional.of(new Note.Order(ALICE, "key", ""));
+    Note sent =
+        new Note(9, LAST, FORMER, "b", Note.Kind.POWER_OFF_BEGINS, "pdu (to fence alice)", order);
+
+    LastEnd end = backWith(new FormerEnd(FORMER, LAST, false, BACK, List.of(), Optional.of(sent)));
+
+    assertThat(end.verdict())
+        .contains("power-off to pdu (to fence alice)", "probably the BMC of bob");
+  }
+
   private LastEnd ask(ApiView s, String node) {
     return answer(call(Endpoints.WHY_REBOOTED, "node=" + node, "", s), LastEnd.class);
   }

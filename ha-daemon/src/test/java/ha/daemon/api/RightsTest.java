@@ -48,6 +48,7 @@ final class RightsTest {
           new Order.FenceOrder(BOB, FenceMode.REBOOT, ""),
           new Order.FenceTestOrder(BOB, ""),
           new Order.ReplicaCurrentOrder(WEB, BOB, ""),
+          new Order.FenceClearOrder(BOB, ""),
           new Order.FenceConfirmOrder(BOB, ""),
           new Order.LeadAloneOrder(List.of(BOB), ""));
 
@@ -92,7 +93,11 @@ final class RightsTest {
     assertThat(ORDERS.stream().filter(o -> Rights.of(o) == AccessRole.ADMIN))
         .map(o -> o.getClass().getSimpleName())
         .containsExactly(
-            "TicketOrder", "ReplicaCurrentOrder", "FenceConfirmOrder", "LeadAloneOrder");
+            "TicketOrder",
+            "ReplicaCurrentOrder",
+            "FenceClearOrder",
+            "FenceConfirmOrder",
+            "LeadAloneOrder");
     assertThat(ORDERS).noneMatch(o -> Rights.of(o) == AccessRole.VIEWER);
   }
 

@@ -3,6 +3,7 @@ package ha.daemon.blackbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.Incarnation;
+import ha.model.NodeName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -12,7 +13,9 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +64,45 @@ final class BlackBoxTest {
     assertThat(end.newest(Note.Kind.WATCHDOG_STARVED).orElseThrow().text())
         .isEqualTo("may not act");
     assertThat(FormerEnd.read(end.write())).isEqualTo(Optional.of(end));
+  }
+
+  private void endAfter(Optional<String> unproven, Consumer<BlackBox> then) throws IOException {
+    try (BlackBox box = open("boot-1")) {
+      box.beat(LIFE);
+      box.powerOffBegins(new NodeName("bob"), "bob-bmc", unproven);
+      then.accept(box);
+    }
+  }
+
+  @Test
+  void aPowerLossDuringAPowerOffIsReportedInAFormThatOlderDaemonsCanRead() throws IOException {
+    endAfter(Optional.of("key"), _ -> {});
+
+    FormerEnd end = reopened("boot-2");
+
+    assertThat(end.fatalOrder().flatMap(Note::order).map(Note.Order::level)).contains("key");
+    assertThat(end.notes()).extracting(Note::kind).containsExactly(Note.Kind.BEGAN);
+    assertThat(FormerEnd.read(end.write())).contains(end);
+    assertThat(reopened("boot-1").fatalOrder()).as("only the daemon died").isEmpty();
+  }
+
+  @Test
+  void aDeviceIsNotBlamedIfItIsProvenOrTheEndHasAnotherCause() throws IOException {
+    endAfter(Optional.empty(), _ -> {});
+    assertThat(reopened("boot-2").fatalOrder()).isEmpty();
+
+    List<Consumer<BlackBox>> others =
+        List.of(
+            box -> box.powerOffEnded("bob-bmc"),
+            box -> box.note(Note.Kind.WATCHDOG_STARVED, "may not act"),
+            box -> {
+              wall = wall.plusSeconds(40);
+              box.beat(LIFE);
+            });
+    for (Consumer<BlackBox> then : others) {
+      endAfter(Optional.of("key"), then);
+      assertThat(reopened("boot-2").fatalOrder()).isEmpty();
+    }
   }
 
   @Test

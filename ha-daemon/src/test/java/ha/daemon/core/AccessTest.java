@@ -54,7 +54,7 @@ final class AccessTest {
 
   private static final String OF_ADMINS =
       "restart-daemon node-secrets key/renew key/accept fence-password fence-peer audit apply"
-          + " TicketOrder ReplicaCurrentOrder FenceConfirmOrder LeadAloneOrder"
+          + " TicketOrder ReplicaCurrentOrder FenceClearOrder FenceConfirmOrder LeadAloneOrder"
           + " node-alerts/share node-alerts/relay";
 
   private static final String NOT_IN_A_BROWSER =
@@ -85,6 +85,7 @@ final class AccessTest {
         new Order.FenceOrder(node, FenceMode.REBOOT, ""),
         new Order.FenceTestOrder(node, ""),
         new Order.ReplicaCurrentOrder(resource, node, ""),
+        new Order.FenceClearOrder(node, ""),
         new Order.FenceConfirmOrder(node, ""),
         new Order.LeadAloneOrder(List.of(node), ""));
   }

@@ -186,6 +186,17 @@ class FenceCheckRoundsTest {
   }
 
   @Test
+  void anEarlyCheckDoesNotWaitForTheRound() throws InterruptedException {
+    BlockingQueue<Boolean> checked = new LinkedBlockingQueue<>();
+    meanwhile = () -> checked.add(true);
+    rounds.use(Definers.recorded(YAML).orElseThrow());
+
+    rounds.early(new NodeName("bob"), true);
+
+    assertThat(checked.poll(1, TimeUnit.MINUTES)).isTrue();
+  }
+
+  @Test
   void whatChangesDuringARoundIsLookedAtSoonAndNotInAnHour() {
     rounds.use(Definers.recorded(YAML).orElseThrow());
     Duration soon = clock.delays().getFirst();

@@ -79,7 +79,7 @@ class FenceEdgeTest {
   void theBmcOfAnotherMachineConfirmsNoFence() {
     power.powerOff();
     edge.hearBy(_ -> true);
-    checkUntil("bob is off, but bob is heard");
+    checkUntil("bob is off, but bob is online");
 
     edge.fence(CoreEffect.Fence.now(1, BOB, LIFE, FenceMode.REBOOT, "lost"));
 
@@ -89,6 +89,6 @@ class FenceEdgeTest {
         .singleElement()
         .isInstanceOfSatisfying(
             FenceProgress.Failed.class,
-            failed -> assertThat(failed.cause()).contains("called it off while it was heard"));
+            failed -> assertThat(failed.cause()).contains("bob is off, but bob is online"));
   }
 }

@@ -13,15 +13,18 @@ import ha.fencing.device.Target;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.NodeName;
-import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.Definitions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class PowerReadingsTest {
+  private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");
   private static final Duration AMPLE = Duration.ofMinutes(1);
 
@@ -78,10 +81,17 @@ class PowerReadingsTest {
   private final List<FenceDevice> level = List.of(left, right);
   private BooleanSupplier speaks = () -> true;
   @AutoClose private final Fencer fencer = new Fencer(FencerSettings.DEFAULT, (_, _) -> {});
+  private final FenceCheckRounds rounds =
+      new FenceCheckRounds(
+          ALICE, (_, _) -> {}, _ -> Optional.empty(), () -> Instant.EPOCH, _ -> {});
   private PowerReadings readings =
-      new PowerReadings(fencer, _ -> speaks.getAsBoolean()).of(defined("fence_apc", "pdu-1"));
+      new PowerReadings(
+              fencer,
+              _ -> speaks.getAsBoolean(),
+              new DeviceIdentities(ALICE, Optional.empty(), rounds, _ -> {}))
+          .of(defined("fence_apc", "pdu-1"), Map.of());
 
-  private Map<DeviceId, FenceDeviceDefinition> defined(String agent, String address) {
+  private Definitions defined(String agent, String address) {
     String yaml =
         """
         cluster: {name: test}
@@ -91,7 +101,7 @@ class PowerReadingsTest {
           right: {agent: %1$s, ip: %2$s, plug: '2'}
         """
             .formatted(agent, address);
-    return Definers.recorded(yaml).orElseThrow().fenceDevices();
+    return Definers.recorded(yaml).orElseThrow();
   }
 
   private List<Cause> check() {
@@ -155,18 +165,23 @@ class PowerReadingsTest {
   }
 
   @Test
-  void theyStayWrongUntilTheirOwnDefinitionChanges() {
+  void aChangedLevelIsBelievedOnceAllItsSuppliesSayOn() {
     both(PowerState.OFF);
     check();
-    readings = readings.of(defined("fence_apc", "pdu-1"));
+    readings = readings.of(defined("fence_apc", "pdu-1"), Map.of());
     assertThat(isBelieved()).isFalse();
-    readings = readings.of(defined("fence_apc", "pdu-2"));
+    readings = readings.of(defined("fence_apc", "pdu-2"), Map.of());
+    left.power = PowerState.ON;
+    check();
+    assertThat(isBelieved()).isFalse();
+    right.power = PowerState.ON;
+    check();
     assertThat(isBelieved()).isTrue();
   }
 
   @Test
   void theDummyMaySayWhatItLikes() {
-    readings = readings.of(defined("fence_dummy", "none"));
+    readings = readings.of(defined("fence_dummy", "none"), Map.of());
     both(PowerState.OFF);
     assertThat(check()).containsOnly(Cause.ALREADY_OFF);
   }
@@ -194,6 +209,7 @@ class PowerReadingsTest {
 
   @Test
   void aNodeThatIsCutOffFromItsDisksMayWellLive() {
+    readings = readings.of(defined("fence_scsi", "san, unfence: 'true'"), Map.of());
     right.unfences = true;
     check();
     both(PowerState.OFF);

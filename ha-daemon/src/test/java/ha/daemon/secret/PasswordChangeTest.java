@@ -162,6 +162,30 @@ class PasswordChangeTest {
   }
 
   @Test
+  void withoutQuorumThisNodeAloneTakesWhatTheDeviceHas() {
+    wires.quorum = false;
+    user.change(NEXT.getBytes(StandardCharsets.UTF_8));
+
+    FencePasswordChanged changed = done(change(NEXT, false));
+
+    assertThat(changed.nodes())
+        .singleElement()
+        .matches(on -> on.node().equals(ALICE) && on.works());
+    assertThat(changed.skipped()).containsExactly(BOB, Wires.CAROL);
+    assertThat(root.resolve("alice/bmc")).hasContent(NEXT);
+    assertThat(root.resolve("bob/bmc")).hasContent(FORMER);
+  }
+
+  @Test
+  void withoutQuorumTheDeviceKeepsItsPasswordAndAWrongOneIsNotTaken() throws IOException {
+    wires.quorum = false;
+
+    assertThat(change(NEXT, true).body()).contains("would lock the other nodes out");
+    assertThat(change("mistyped", false).succeeded()).isFalse();
+    allHaveOnly(FORMER);
+  }
+
+  @Test
   void aWitnessGetsNone() {
     wires.witnesses = List.of(Wires.CAROL);
     done(change("for-nodes-only", true));

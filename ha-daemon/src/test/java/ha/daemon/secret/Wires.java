@@ -30,6 +30,7 @@ final class Wires {
   final Map<NodeName, Standing> standings = new TreeMap<>();
 
   List<NodeName> witnesses = List.of();
+  boolean quorum = true;
 
   /** Done after each step. */
   Runnable afterwards = () -> {};
@@ -88,7 +89,7 @@ final class Wires {
         ALICE,
         Optional.of(ALICE),
         Term.NONE,
-        new ClusterStatus.QuorumStatus(true, 3, 2, 3, "", Optional.empty()),
+        new ClusterStatus.QuorumStatus(quorum, 3, 2, 3, "", Optional.empty()),
         1,
         Optional.empty(),
         false,

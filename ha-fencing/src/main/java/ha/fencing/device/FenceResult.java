@@ -1,12 +1,29 @@
 package ha.fencing.device;
 
+import java.time.Duration;
+import java.util.Optional;
+
 /**
  * How one operation of a device ended.
  *
  * @param power what was last read; UNKNOWN if nothing was, or if a command was sent since
  * @param detail for people: what happened and what to do; holds no secret
+ * @param latency time from the power-off to the first reading of off, if the power was on before
  */
-public record FenceResult(Cause cause, PowerState power, String detail) {
+public record FenceResult(
+    Cause cause, PowerState power, String detail, Optional<Duration> latency) {
+  /** A result without a measured latency. */
+  public FenceResult(Cause cause, PowerState power, String detail) {
+    this(cause, power, detail, Optional.empty());
+  }
+
+  /** This result, with the latency if the device switched the power from on to off. */
+  public FenceResult timed(Duration took) {
+    return cause == Cause.OFF_CONFIRMED
+        ? new FenceResult(cause, power, detail, Optional.of(took))
+        : this;
+  }
+
   /** A result that read no power state. */
   public static FenceResult failed(Cause cause, String detail) {
     return new FenceResult(cause, PowerState.UNKNOWN, detail);

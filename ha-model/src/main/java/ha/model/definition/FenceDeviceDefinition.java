@@ -19,4 +19,14 @@ public record FenceDeviceDefinition(
   public FenceDeviceDefinition {
     parameters = FixedMap.copyOf(parameters);
   }
+
+  /**
+   * True for {@code fence_redfish} without {@code systems-uri}. That agent then uses the last
+   * system that the BMC lists, which may be another server in the same chassis.
+   */
+  public boolean guessesItsSystem() {
+    return agent.equals("fence_redfish")
+        && !parameters.containsKey("systems-uri")
+        && !parameters.containsKey("systems_uri");
+  }
 }

@@ -74,6 +74,7 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
     watchdogs();
     unreliableAgents();
     controllers();
+    redfishSystems();
     virtualNodes();
   }
 
@@ -185,6 +186,21 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
               + known.get().why(),
           "an agent that switches a node off and reads that it is off",
           known.get().instead());
+    }
+  }
+
+  /** Only a warning, because the agent is right if the BMC manages a single system. */
+  private void redfishSystems() {
+    for (FenceDeviceDefinition device : definitions.fenceDevices().values()) {
+      if (device.guessesItsSystem()) {
+        findings.warning(
+            device.position(),
+            "fence device '%s' has no systems-uri: fence_redfish then uses the last system that"
+                    .formatted(device.id())
+                + " the BMC lists, which may be another server",
+            "the URI of this node's system",
+            "add systems-uri: /redfish/v1/Systems/ID, as listed under /redfish/v1/Systems");
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package ha.setup.survey;
 
+import ha.fencing.ipmi.MachineUuid;
 import ha.setup.survey.MachineFacts.OwnBmc;
 import java.util.Arrays;
 import java.util.HexFormat;

@@ -7,6 +7,7 @@ import ha.fencing.device.PowerState;
 import ha.fencing.device.Target;
 import ha.fencing.ipmi.IpmiDevice;
 import ha.fencing.ipmi.IpmiSettings;
+import ha.fencing.ipmi.MachineUuid;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -25,7 +26,7 @@ public final class BmcTrial {
    *
    * @param owner the machine that it is said to belong to, which is on
    * @param others all others that are known, this one included
-   * @return nothing if all is well
+   * @return nothing if the BMC works and is proven to belong to {@code owner}
    */
   public static List<Concern> of(
       IpmiSettings settings, MachineFacts owner, List<MachineFacts> others, Duration limit) {
@@ -38,10 +39,8 @@ public final class BmcTrial {
       return List.of(refusal(bmc, settings, checked));
     }
     // Known of a BMC whose password is not, too: that may be another one's for this very reason.
-    Optional<Concern> whose =
-        device
-            .systemGuid(deadline)
-            .flatMap(told -> whose(bmc, HexFormat.of().formatHex(told), owner, others));
+    String guid = device.systemGuid(deadline).map(HexFormat.of()::formatHex).orElse("");
+    Optional<Concern> whose = whose(bmc, guid, owner, others);
     if (whose.filter(c -> c.gravity() == Concern.Gravity.REFUSES).isPresent()) {
       return List.of(whose.get());
     }
@@ -71,16 +70,22 @@ public final class BmcTrial {
         });
   }
 
-  /** Only what is proven is called swapped: not every BMC tells the number of its machine. */
+  /** Empty only if the system GUID matches the owner and no other server. */
   static Optional<Concern> whose(
       String bmc, String told, MachineFacts owner, List<MachineFacts> others) {
-    if (is(told, owner)) {
-      return Optional.empty();
-    }
     Optional<MachineFacts> real =
         others.stream()
             .filter(other -> !other.name().equals(owner.name()) && is(told, other))
             .findFirst();
+    String test = "hactl fence test " + owner.name() + " --really";
+    Concern unproven =
+        Concern.warns(
+            "cannot tell whether %s belongs to %s: no system GUID proves it"
+                .formatted(bmc, owner.name()),
+            "compare the address with the server's firmware, then prove it: " + test);
+    if (is(told, owner)) {
+      return real.map(_ -> unproven);
+    }
     if (real.isPresent()) {
       String other = real.get().name();
       return Optional.of(
@@ -96,9 +101,8 @@ public final class BmcTrial {
         .map(own ->
             Concern.warns(
                 bmc + " has another number than the one that " + owner.name() + " finds in itself",
-                "make sure that it is the right one: hactl fence test "
-                    + owner.name()
-                    + " --really"));
+                "make sure that it is the right one: " + test))
+        .or(() -> Optional.of(unproven));
   }
 
   private static boolean is(String told, MachineFacts machine) {

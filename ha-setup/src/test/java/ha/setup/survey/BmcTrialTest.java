@@ -93,12 +93,34 @@ class BmcTrialTest {
   @Test
   void numberOfNobodyProvesNothing() {
     try (SimulatedBmc bmc = bmc(true, Privilege.OPERATOR, "11111111-2222-3333-4444-555555555555")) {
-      assertThat(tried(bmc, bob)).isEmpty();
+      assertUnproven(tried(bmc, bob));
       OwnBmc own = new OwnBmc(Optional.empty(), Optional.of(BOB.replace("-", "")));
       assertThat(tried(bmc, Machines.numbered(bob, BOB, Optional.of(own))))
           .singleElement()
           .satisfies(c -> assertThat(c.gravity()).isEqualTo(Gravity.WARNS));
     }
+  }
+
+  @Test
+  void serversWithoutUuidsGetAWarningInsteadOfACheckMark() {
+    try (SimulatedBmc bmc = bmc(true, Privilege.OPERATOR, "0".repeat(32))) {
+      assertUnproven(tried(bmc, bob));
+    }
+  }
+
+  @Test
+  void aUuidThatTwoServersShareProvesNothing() {
+    MachineFacts clone = Machines.numbered(alice, BOB, Optional.empty());
+    assertUnproven(BmcTrial.whose("bmc", BOB, bob, List.of(clone)).stream().toList());
+  }
+
+  private static void assertUnproven(List<Concern> concerns) {
+    assertThat(concerns)
+        .singleElement()
+        .satisfies(c -> {
+          assertThat(c.gravity()).isEqualTo(Gravity.WARNS);
+          assertThat(c.cause()).startsWith("cannot tell whether").contains("belongs to bob");
+        });
   }
 
   @Test

@@ -1,4 +1,4 @@
-package ha.setup.survey;
+package ha.fencing.ipmi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

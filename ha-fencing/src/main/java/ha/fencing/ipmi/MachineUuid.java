@@ -1,4 +1,4 @@
-package ha.setup.survey;
+package ha.fencing.ipmi;
 
 import java.util.HexFormat;
 import java.util.List;
@@ -11,8 +11,8 @@ import java.util.Set;
  * same order of bytes: as written (RFC 9562), with the first three fields turned round (SMBIOS
  * 7.2.1), or beginning with the end (IPMI 20.8), where makers leave the last field as it is or not.
  */
-record MachineUuid(String hex) {
-  static final int BYTES = 16;
+public record MachineUuid(String hex) {
+  public static final int BYTES = 16;
   private static final int[] FIELDS = {4, 2, 2, 2, 6};
 
   /** What makers write who have none to give. */
@@ -24,7 +24,7 @@ record MachineUuid(String hex) {
           "12345678123456789012123456789012");
 
   /** Reads it with or without hyphens; empty if it is none, or one that many machines have. */
-  static Optional<MachineUuid> of(String written) {
+  public static Optional<MachineUuid> of(String written) {
     String hex = written.strip().replace("-", "").toLowerCase(Locale.ROOT);
     return hex.matches("[0-9a-f]{32}") && !NONE.contains(hex)
         ? Optional.of(new MachineUuid(hex))
@@ -32,7 +32,7 @@ record MachineUuid(String hex) {
   }
 
   /** Whether both are of one machine, whatever the order of their bytes. */
-  boolean sameAs(MachineUuid other) {
+  public boolean sameAs(MachineUuid other) {
     byte[] mine = HexFormat.of().parseHex(hex);
     List<byte[]> ways =
         List.of(

@@ -1,0 +1,476 @@
+package ha.daemon.runtime;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ha.api.FenceIdentity.Proof;
+import ha.daemon.blackbox.BlackBox;
+import ha.daemon.controller.ControllerEvent.FenceProgress;
+import ha.daemon.controller.CoreEffect;
+import ha.daemon.controller.CoreEvent;
+import ha.daemon.identity.DeviceFault.Kind;
+import ha.daemon.identity.LevelEvidence;
+import ha.daemon.identity.LevelEvidence.Trust;
+import ha.daemon.identity.PowerLevel;
+import ha.daemon.identity.SharedEvidence;
+import ha.fencing.ipmi.MachineUuid;
+import ha.fencing.ipmi.sim.BmcUser;
+import ha.fencing.ipmi.sim.MemoryPower;
+import ha.fencing.ipmi.sim.PowerSwitch;
+import ha.fencing.ipmi.sim.SimulatedBmc;
+import ha.fencing.ipmi.wire.Privilege;
+import ha.model.Incarnation;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.Term;
+import ha.model.definition.Definitions;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.Position;
+import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.system.PrivateFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whether a node fences with a BMC that may belong to another server. BMCs are on loopback. */
+class DeviceIdentityTest {
+  private static final NodeName ALICE = new NodeName("alice");
+  private static final NodeName BOB = new NodeName("bob");
+  private static final NodeName CAROL = new NodeName("carol");
+  private static final Incarnation LIFE = new Incarnation(7);
+  private static final Duration AMPLE = Duration.ofMinutes(1);
+
+  private final Server alice = new Server("a1");
+  private final Server bob = new Server("b2");
+  private final Server spare = new Server("c3");
+  private final List<Member> members = new ArrayList<>();
+  private volatile ClusterRecord record = ClusterRecord.EMPTY;
+  private volatile boolean connected = true;
+  private volatile boolean shares = true;
+  @TempDir private Path root;
+
+  /** A server with its BMC. */
+  private static final class Server implements PowerSwitch {
+    final MemoryPower power = new MemoryPower(true);
+    final AtomicInteger powerOffs = new AtomicInteger();
+    final String uuid;
+    final SimulatedBmc bmc;
+    volatile Runnable atPowerOff = () -> {};
+
+    Server(String id) {
+      uuid = id + "0102030405060708090a0b0c0d0e0f";
+      BmcUser user = new BmcUser("ha", "secret".getBytes(UTF_8), Privilege.OPERATOR);
+      bmc = SimulatedBmc.of(this, user).guid(HexFormat.of().parseHex(uuid)).start();
+    }
+
+    @Override
+    public boolean isOn() {
+      return power.isOn();
+    }
+
+    @Override
+    public void powerOn() {
+      power.powerOn();
+    }
+
+    @Override
+    public void powerOff() {
+      atPowerOff.run();
+      powerOffs.incrementAndGet();
+      power.powerOff();
+    }
+  }
+
+  /** The fencing part of one daemon. */
+  private final class Member implements AutoCloseable {
+    final FenceEdge edge;
+    final BlackBox box;
+    final List<CoreEvent> told = new CopyOnWriteArrayList<>();
+    final BlockingQueue<FenceProgress> progress = new LinkedBlockingQueue<>();
+    volatile Definitions definitions;
+    volatile boolean leads;
+    long ticks;
+    long request;
+
+    Member(NodeName name, Definitions first, Optional<MachineUuid> uuid, String boot)
+        throws IOException {
+      Path state = Files.createDirectories(root.resolve(name.value()));
+      definitions = first;
+      box = BlackBox.open(state, LIFE, InstantSource.system(), boot);
+      box.beat(LIFE);
+      edge = new FenceEdge(root, name, LIFE, uuid, this::post);
+      edge.persistIn(state, box);
+      edge.hearBy(DeviceIdentityTest.this::isOnline);
+      edge.use(first);
+      members.add(this);
+    }
+
+    private void post(CoreEvent event) {
+      switch (event) {
+        case CoreEvent.AttributeOrdered e -> set(e.node(), e.attribute(), e.value());
+        case CoreEvent.FenceProgressed e -> progress.add(e.progress());
+        case CoreEvent e -> told.add(e);
+      }
+    }
+
+    void tick() {
+      edge.observe(
+          () -> new ClusterState(record, Optional.of(definitions), connected, leads, shares),
+          () -> isOnline(BOB) ? Set.of(BOB) : Set.of(),
+          new MonoTime(Duration.ofSeconds(++ticks).toNanos()));
+    }
+
+    void apply(Definitions next) {
+      definitions = next;
+      commit(new LedgerEntry.DefinitionsApplied(Instant.EPOCH, "", "root@alice", "test"));
+      edge.use(next);
+    }
+
+    void until(Callable<Boolean> condition) {
+      await()
+          .atMost(AMPLE)
+          .pollInSameThread()
+          .until(() -> {
+            tick();
+            return condition.call();
+          });
+    }
+
+    void untilChecked(String text) {
+      until(() -> told.toString().contains(text));
+    }
+
+    Optional<LevelEvidence> shared(NodeName node) {
+      return new SharedEvidence(record).of(PowerLevel.of(definitions, node).getFirst());
+    }
+
+    void untilShared(NodeName node, Predicate<LevelEvidence> condition) {
+      until(() -> shared(node).filter(condition).isPresent());
+    }
+
+    void beginFence(NodeName node) {
+      tick();
+      progress.clear();
+      edge.fence(CoreEffect.Fence.now(++request, node, LIFE, FenceMode.OFF, "test"));
+    }
+
+    FenceProgress fence(NodeName node) {
+      beginFence(node);
+      until(() -> !progress.isEmpty());
+      return progress.remove();
+    }
+
+    @Override
+    public void close() {
+      members.remove(this);
+      edge.breakOff(new CoreEffect.BreakOffFence(request, "the test has ended"));
+      edge.close();
+      box.close();
+    }
+  }
+
+  @BeforeEach
+  void begin() throws IOException {
+    PrivateFiles.replace(root.resolve("password"), "secret");
+    commit(
+        new LedgerEntry.TermBegan(
+            Instant.EPOCH, Term.NONE, ALICE, new TreeMap<>(Map.of(ALICE, LIFE, BOB, LIFE))));
+  }
+
+  @AfterEach
+  void end() {
+    List.copyOf(members).forEach(Member::close);
+    List.of(alice, bob, spare).forEach(server -> server.bmc.close());
+  }
+
+  private boolean isOnline(NodeName node) {
+    return connected && (node.equals(ALICE) ? alice : bob).power.isOn();
+  }
+
+  private synchronized void commit(LedgerEntry entry) {
+    record = record.apply(new Position(Term.NONE, record.position().index() + 1), entry);
+  }
+
+  private void set(NodeName node, String name, Optional<String> value) {
+    commit(new LedgerEntry.AttributeChanged(Instant.EPOCH, node, name, value, "agent"));
+  }
+
+  private static Definitions config(Server ofAlice, Server ofBob) {
+    return config(ofAlice, ofBob, "");
+  }
+
+  private static Definitions config(Server ofAlice, Server ofBob, String more) {
+    String yaml =
+        """
+        cluster: {name: test}
+        nodes:
+          alice: {links: [127.0.0.1], fence: [alice-bmc]}
+          bob: {links: [127.0.0.2], fence: [bob-bmc]}
+          carol: {links: [127.0.0.3], fence: []}
+        fence-devices:
+          alice-bmc: {agent: ipmi, address: 127.0.0.1, port: %d, user: ha, password-file: password}
+          bob-bmc: {agent: ipmi, address: 127.0.0.1, port: %d, user: ha, password-file: password%s}
+        """
+            .formatted(ofAlice.bmc.port(), ofBob.bmc.port(), more);
+    return Definers.recorded(yaml).orElseThrow();
+  }
+
+  private Member start(NodeName name, Definitions definitions) throws IOException {
+    return new Member(name, definitions, Optional.empty(), "first boot");
+  }
+
+  private static void assertRefused(FenceProgress progress, String why) {
+    assertThat(progress)
+        .isInstanceOfSatisfying(
+            FenceProgress.Failed.class,
+            failed -> assertThat(failed.cause()).contains(why, "hactl fence confirm"));
+  }
+
+  private static void assertConfirmed(FenceProgress progress) {
+    assertThat(progress).isInstanceOf(FenceProgress.OffConfirmed.class);
+  }
+
+  @Test
+  void aDeviceThatWasChangedWhileItsNodeWasLostConfirmsNothingEvenAfterARestart()
+      throws IOException {
+    connected = false;
+    spare.power.powerOff();
+    Member member = start(ALICE, config(alice, bob));
+    member.apply(config(alice, spare));
+    assertRefused(member.fence(BOB), "never reported on while bob was online");
+
+    member.close();
+    assertRefused(start(ALICE, config(alice, spare)).fence(BOB), "never reported on");
+    assertThat(spare.powerOffs).hasValue(0);
+  }
+
+  @Test
+  void aChangedDeviceThatWasSeenOnWorksAfterAPowerCutWithoutALeader() throws IOException {
+    shares = false;
+    connected = false;
+    spare.power.powerOff();
+    Member member = start(ALICE, config(alice, spare));
+    member.untilChecked("ALREADY_OFF");
+    connected = true;
+    member.apply(config(alice, bob));
+    member.untilChecked("ON_CONFIRMED");
+    member.close();
+    bob.power.powerOff();
+    connected = false;
+
+    assertConfirmed(start(ALICE, config(alice, bob)).fence(BOB));
+    assertThat(record.attributes()).isEmpty();
+  }
+
+  @Test
+  void theFirstConfigurationCanFenceBeforeAnyCheck() throws IOException {
+    bob.power.powerOff();
+    Member member = start(ALICE, config(alice, bob));
+    member.apply(config(alice, bob, ", timeout: 30s"));
+    assertConfirmed(member.fence(BOB));
+  }
+
+  @Test
+  void aWrongDeviceOfTheFirstConfigurationIsRefusedAsSoonAsItsNodeIsHeard() throws IOException {
+    connected = false;
+    spare.power.powerOff();
+    Member member = start(ALICE, config(alice, spare));
+    member.untilChecked("ALREADY_OFF");
+    connected = true;
+    member.untilShared(BOB, evidence -> evidence.has(Kind.READS_OFF));
+    member.close();
+    connected = false;
+
+    assertRefused(start(ALICE, config(alice, spare)).fence(BOB), "but bob is online");
+  }
+
+  @Test
+  void aMemberUsesTheEvidenceOfAnotherMember() throws IOException {
+    Member first = start(ALICE, config(alice, bob));
+    first.untilShared(BOB, evidence -> evidence.trust() == Trust.SEEN_ON);
+    bob.power.powerOff();
+    Member other = start(CAROL, config(alice, spare));
+    other.apply(config(alice, bob));
+
+    assertConfirmed(other.fence(BOB));
+  }
+
+  @Test
+  void theGuidOfTheFencingNodeIsRefused() throws IOException {
+    Member member = new Member(ALICE, config(bob, alice), MachineUuid.of(alice.uuid), "");
+    member.untilChecked("reports the system GUID of alice");
+
+    assertRefused(member.fence(BOB), "reports the system GUID of alice");
+    assertThat(alice.powerOffs).hasValue(0);
+  }
+
+  @Test
+  void theGuidOfAThirdNodeIsRefusedAndTheNodesOwnIsProof() throws IOException {
+    set(BOB, SharedEvidence.UUID, Optional.of(bob.uuid));
+    set(CAROL, SharedEvidence.UUID, Optional.of(spare.uuid));
+    Member member = start(ALICE, config(alice, spare));
+    member.untilShared(BOB, evidence -> evidence.has(Kind.OTHER_GUID));
+
+    member.apply(config(alice, bob));
+    member.untilShared(BOB, evidence -> evidence.identity().proof() == Proof.GUID);
+  }
+
+  @Test
+  void aUuidThatTwoNodesShareIsNeitherProofNorFault() throws IOException {
+    set(BOB, SharedEvidence.UUID, Optional.of(bob.uuid));
+    Member member = new Member(ALICE, config(alice, spare), MachineUuid.of(bob.uuid), "");
+    member.tick();
+    member.apply(config(alice, bob));
+
+    member.untilShared(BOB, evidence -> evidence.trust() != Trust.NEW);
+    assertThat(member.shared(BOB).orElseThrow().trust()).isEqualTo(Trust.SEEN_ON);
+    assertThat(member.shared(BOB).orElseThrow().fault()).isEmpty();
+  }
+
+  @Test
+  void aRealFenceOfAnOnlineNodeIsProof() throws IOException {
+    Member member = start(ALICE, config(alice, bob));
+    member.leads = true;
+
+    assertConfirmed(member.fence(BOB));
+    member.untilShared(BOB, evidence -> evidence.identity().proof() == Proof.REAL_FENCE);
+  }
+
+  @Test
+  void aFenceOfALostNodeIsNoProof() throws IOException {
+    connected = false;
+    Member member = start(ALICE, config(alice, bob));
+    assertConfirmed(member.fence(BOB));
+    bob.power.powerOn();
+    connected = true;
+
+    member.untilShared(BOB, evidence -> evidence.trust() == Trust.SEEN_ON);
+  }
+
+  @Test
+  void aDeviceThatPowersOffAnotherServerConfirmsNothingAndRestoresThePower() throws IOException {
+    Member member = start(ALICE, config(alice, spare));
+    member.leads = true;
+    member.beginFence(BOB);
+
+    member.untilShared(BOB, evidence -> evidence.has(Kind.MISSED_NODE));
+    member.until(spare.power::isOn);
+    assertThat(member.progress).noneMatch(FenceProgress.OffConfirmed.class::isInstance);
+    assertThat(spare.powerOffs).hasValue(1);
+  }
+
+  @Test
+  void afterARealTestWithSwappedDevicesTheSurvivorDoesNotPowerItselfOff() throws IOException {
+    requestFenceOfBob();
+    alice.power.powerOff();
+    Member survivor = start(BOB, config(bob, alice));
+    survivor.beginFence(ALICE);
+
+    survivor.untilChecked("a fence of bob powered off alice instead");
+    assertThat(bob.powerOffs).hasValue(0);
+  }
+
+  @Test
+  void aSurvivorThatCannotReadItsOwnDeviceDuringATestDoesNotFence() throws IOException {
+    requestFenceOfBob();
+    alice.power.powerOff();
+    Member survivor = start(BOB, config(bob, alice, ", kg-file: missing"));
+    survivor.beginFence(ALICE);
+
+    survivor.untilChecked("alice was lost while bob was to be fenced");
+    assertThat(bob.powerOffs).hasValue(0);
+  }
+
+  private void requestFenceOfBob() {
+    OperatorOverride wanted =
+        new OperatorOverride.FenceWanted(
+            BOB, Optional.of(LIFE), FenceMode.REBOOT, Optional.empty());
+    commit(new LedgerEntry.OverrideSet(Instant.EPOCH, wanted, "root@alice", "test"));
+  }
+
+  @Test
+  void withSwappedDevicesACrashOfThePeerDoesNotPowerOffTheSurvivor() throws IOException {
+    Member survivor = start(BOB, config(bob, alice));
+    survivor.until(survivor.edge.swaps()::isArmed);
+    alice.power.powerOff();
+    survivor.beginFence(ALICE);
+
+    survivor.untilChecked("the fence device of bob reports off although bob runs");
+    assertThat(bob.powerOffs).hasValue(0);
+  }
+
+  /** Restarts alice with the black box as it was at the moment of the power-off. */
+  private Member rebootedDuringFence(Definitions definitions, Server target) throws IOException {
+    Member member = start(ALICE, definitions);
+    member.untilShared(BOB, evidence -> evidence.trust() == Trust.SEEN_ON);
+    Path box = root.resolve("alice/black-box");
+    List<byte[]> atPowerOff = new CopyOnWriteArrayList<>();
+    target.atPowerOff = () -> atPowerOff.add(onceRecorded(box));
+    member.fence(BOB);
+    member.close();
+    target.atPowerOff = () -> {};
+    Files.write(box, atPowerOff.getFirst());
+    target.power.powerOn();
+    return new Member(ALICE, definitions, Optional.empty(), "second boot");
+  }
+
+  private static byte[] onceRecorded(Path box) {
+    try {
+      await()
+          .atMost(AMPLE)
+          .until(() -> new String(Files.readAllBytes(box), UTF_8).contains("POWER_OFF_BEGINS"));
+      return Files.readAllBytes(box);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Test
+  void aNodeThatDiedOfItsOwnPowerOffAvoidsTheDeviceAlsoAfterFurtherRestarts() throws IOException {
+    Member member = rebootedDuringFence(config(bob, alice), alice);
+    assertRefused(member.fence(BOB), "bob-bmc is probably the BMC of alice");
+    member.close();
+
+    Member again = start(ALICE, config(bob, alice));
+    assertRefused(again.fence(BOB), "hactl fence clear bob");
+    again.apply(config(alice, bob));
+    again.untilShared(BOB, evidence -> evidence.trust() == Trust.SEEN_ON);
+    assertConfirmed(again.fence(BOB));
+  }
+
+  @Test
+  void aNodeThatOnlyLostPowerDuringAFenceGetsItsDeviceBack() throws IOException {
+    Member member = rebootedDuringFence(config(alice, bob), bob);
+    member.untilShared(BOB, evidence -> evidence.has(Kind.STOPPED_SENDER));
+
+    String how = "alice " + ClusterRecord.FenceFact.OFF_BEFORE;
+    commit(new LedgerEntry.FenceConfirmed(Instant.EPOCH, ALICE, LIFE, "alice-bmc", "cluster", how));
+
+    member.untilShared(BOB, evidence -> evidence.fault().isEmpty());
+    assertConfirmed(member.fence(BOB));
+  }
+}
