@@ -124,6 +124,7 @@ public final class Daemon implements AutoCloseable {
     SecretCalls secrets = new SecretCalls(config.node(), keys, nodeKeys.keys(), fences, loop::call);
     alerts = new AlertEdge(config, definitions, loop);
     facts = new FactsEdge(config, blackBox, agents::lacks, secrets, alerts, loop);
+    fences.persistIn(config.stateDirectory(), blackBox);
     fences.use(definitions);
     doors = new Doors(config, definitions, loop::call);
     metrics = config.metrics().map(at -> MetricServer.start(at, config.node(), loop::call));
@@ -174,6 +175,7 @@ public final class Daemon implements AutoCloseable {
     systemd.loopIsAlive(now);
     blackBox.beat(core.life());
     alerts.loopIsAlive(core);
+    fences.loopIsAlive(core, now);
     if (core.mayAct(now)) {
       fences.joined(core.life());
     }

@@ -122,17 +122,20 @@ final class AgentDevice implements FenceDevice {
     if (!wanted.getAsBoolean()) {
       return FenceResult.unwanted();
     }
+    long sentNanos = System.nanoTime();
     AgentRun run = run("off", target, deadline);
     // Whatever the agent said, only the power state counts.
     FenceResult read =
         run.exited(0) ? awaitPower(PowerState.OFF, target, deadline) : read(target, deadline);
+    Duration latency = Duration.ofNanos(System.nanoTime() - sentNanos);
     // One reading may be false.
     read = read.power() == PowerState.OFF ? read(target, deadline) : read;
     return switch (read.power()) {
       case OFF ->
           before.power() == PowerState.OFF
               ? FenceResult.read(PowerState.OFF, "off before and after the power-off")
-              : new FenceResult(Cause.OFF_CONFIRMED, PowerState.OFF, "off read back");
+              : new FenceResult(Cause.OFF_CONFIRMED, PowerState.OFF, "off read back")
+                  .timed(latency);
       case ON ->
           run.exited(0)
               ? new FenceResult(

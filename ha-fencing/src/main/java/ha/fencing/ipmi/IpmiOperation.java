@@ -37,6 +37,7 @@ final class IpmiOperation implements AutoCloseable {
   private final Duration settle;
   private Optional<IpmiSession> session = Optional.empty();
   private boolean downSent;
+  private long firstSentNanos;
   private boolean seenOn;
   private String unread = "";
 
@@ -190,6 +191,7 @@ final class IpmiOperation implements AutoCloseable {
       }
       if (still) {
         now = current();
+        firstSentNanos = downSent ? firstSentNanos : System.nanoTime();
         downSent = true;
         sent = now.powerDown();
         sentIn = Optional.of(now);
@@ -199,9 +201,10 @@ final class IpmiOperation implements AutoCloseable {
       PowerState seen = look();
       // Without a change from on to off, only an answer shows that the BMC has the command.
       if (seen == PowerState.OFF && (seenOn || sent == IpmiSession.Sent.ACCEPTED)) {
+        Duration latency = Duration.ofNanos(System.nanoTime() - firstSentNanos);
         Optional<FenceResult> confirmed = confirm(commands);
         if (confirmed.isPresent()) {
-          return confirmed.get();
+          return confirmed.get().timed(latency);
         }
       } else if (sent == IpmiSession.Sent.UNANSWERED && session.equals(sentIn)) {
         sent = now.repeatPowerDown();
