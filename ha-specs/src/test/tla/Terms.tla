@@ -195,7 +195,7 @@ LeadAlone(n) ==
   /\ Record(n, "ordered")
   /\ UNCHANGED <<power, incarnation, holds, committed>>
 
-(* A daemon that finds a record at startup reads the peer's power first. *)
+(* A daemon that finds a record after a boot reads the peer's power first. *)
 CheckPeer(n) ==
   /\ power[n] /\ disk[n].lastMan # "no" /\ ~daemon[n].trusted
   /\ ~power[Peer(n)] \/ "bmcUnreachable" \in Faults \/ "OneReadingTrustsRecord" \in Broken
@@ -205,10 +205,11 @@ CheckPeer(n) ==
 -----------------------------------------------------------------------------
 (* Crashes *)
 
+(* A copy of the record in the run directory survives a restart of the daemon, but not a boot. *)
 Restart(n) ==
   /\ incarnation' = [incarnation EXCEPT ![n] = @ + 1]
   /\ daemon' = [m \in Nodes |->
-       IF m = n THEN NewDaemon
+       IF m = n THEN [NewDaemon EXCEPT !.trusted = daemon[n].trusted]
        ELSE [daemon[m] EXCEPT !.restarted = @ \cup ({n} \cap daemon[m].members)]]
 
 Boot(n) ==
@@ -252,7 +253,7 @@ LeadsAlone(n) == daemon[n].role = "open" /\ daemon[n].members = {n}
 NeverTwice == \A n \in Servers : LeadsAlone(n) => ~holds[Peer(n)]
 
 (* These must be violated: they show that the model reaches the interesting states. *)
-NoLastManAfterReboot == \A n \in Servers : ~(LeadsAlone(n) /\ ~daemon[n].companion)
+NoLastManAfterRestart == \A n \in Servers : ~(LeadsAlone(n) /\ ~daemon[n].companion)
 NoRejoinAfterLastMan ==
   \A n \in Servers : ~(daemon[n].role = "open" /\ daemon[n].members = Nodes /\ daemon[n].trusted)
 NoTermWithWitnessAlone == ~(daemon["b"].role = "open" /\ daemon["b"].members = {"b", "w"})
