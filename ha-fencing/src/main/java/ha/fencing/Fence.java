@@ -24,6 +24,8 @@ final class Fence {
   /** A device ends by its own time-out. */
   private static final Duration ITS_OWN = Duration.ofDays(1);
 
+  private static final Duration LOGIN = Duration.ofSeconds(8);
+
   private final FenceRequest request;
   private final MergedRequests requests;
   private final FencerSettings settings;
@@ -377,9 +379,15 @@ final class Fence {
         .next(!calls.any(cause -> !cause.off() && !cause.lasting()))
         .ifPresent(pause -> {
           notBefore = now.plus(pause);
-          resumeAt = requests.inTurn(notBefore).min(requests.deadline());
-          stage = FenceStage.DELAYED;
+          resumeForTurn(notBefore);
         });
+  }
+
+  /** The call starts before the turn, so that a slow login does not miss it again and again. */
+  private void resumeForTurn(MonoTime earliest) {
+    stage = FenceStage.DELAYED;
+    resumeAt =
+        requests.inTurn(earliest).plus(LOGIN.negated()).max(earliest).min(requests.deadline());
   }
 
   /**
@@ -408,8 +416,7 @@ final class Fence {
     if (requests.areOverruled()) {
       notOff();
     } else if (!isStopped() && now.before(requests.deadline()) && !isLimited()) {
-      stage = FenceStage.DELAYED;
-      resumeAt = requests.inTurn(now).min(requests.deadline());
+      resumeForTurn(now);
     } else if (now.before(notBefore)) {
       return false;
     } else {

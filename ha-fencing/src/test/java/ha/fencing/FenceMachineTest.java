@@ -216,7 +216,7 @@ class FenceMachineTest {
     fencer.mood("one", Mood.FAILING);
     fencer.request(1, 7, FenceMode.OFF, NONE, Turns.of(0, Duration.ofSeconds(2), NONE), "one");
     fencer.pass(Duration.ofSeconds(7));
-    assertThat(fencer.news()).containsExactly("0.1 order one", "6.1 order one");
+    assertThat(fencer.news()).containsExactly("0.1 order one", "6.0 order one");
   }
 
   /** As a leader does at the least. */
@@ -246,7 +246,7 @@ class FenceMachineTest {
     fencer.pass(Duration.ofSeconds(6));
     fencer.mood("one", Mood.WELL);
     fencer.pass(LONG);
-    assertThat(fencer.news()).startsWith("9.1 order one", "9.2 one off");
+    assertThat(fencer.news()).startsWith("18.0 order one", "18.1 one off");
   }
 
   @Test

@@ -102,6 +102,14 @@ class PowerProofTest {
     assertThat(fencer.end(1).ending()).isEqualTo(Ending.CONFIRMED);
   }
 
+  @Test
+  void aDeviceWhoseLoginOutlastsTheWindowIsServedInTheNextTurn() {
+    fencer.login(Duration.ofSeconds(4));
+    fencer.request(1, 7, FenceMode.OFF, Duration.ZERO, Turns.of(0, DELAY, Duration.ZERO), "one");
+    fencer.pass(LONG);
+    assertThat(fencer.news()).startsWith("45.0 order one", "45.1 one off");
+  }
+
   /** The term ended after the power-off had left. That is no reason to power the node on. */
   @Test
   void aNodeThatIsToStayOffStaysOffWhenTheFenceIsWithdrawnTooLate() {

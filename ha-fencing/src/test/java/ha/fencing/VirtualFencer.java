@@ -55,12 +55,17 @@ final class VirtualFencer {
   private MonoTime now = new MonoTime(0);
   private long sequence;
   private Duration settle = Duration.ZERO;
+  private Duration login = WORK;
   private MonoTime misreadsUntil = now;
 
   // ---- what tests do ---------------------------------------------------------------------------
 
   void mood(String device, Mood mood) {
     moods.put(new DeviceId(device), mood);
+  }
+
+  void login(Duration time) {
+    login = time;
   }
 
   void settle(Duration time) {
@@ -213,7 +218,8 @@ final class VirtualFencer {
     } else if (mood(number) == Mood.REFUSING) {
       later(WORK, () -> answer(number, FenceResult.failed(Cause.BAD_PASSWORD, "refused")));
     } else if (call.step() == FenceAttempt.Step.OFF) {
-      later(WORK, () -> step(new AboutToOrder(number)));
+      later(login, () -> step(new AboutToOrder(number)));
+      later(call.within(), () -> answer(number, FenceResult.failed(Cause.UNREACHABLE, "late")));
     } else {
       later(
           WORK,
