@@ -162,7 +162,7 @@ public final class Agreement {
           "This process was not run for " + Durations.text(gap) + "; taking nothing for granted.");
       state.role.leave("this process was not run for " + Durations.text(gap));
       state.listenAnew();
-      state.two.slept();
+      state.two.skipRound();
     }
   }
 

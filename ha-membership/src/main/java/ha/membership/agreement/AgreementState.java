@@ -237,6 +237,7 @@ final class AgreementState {
       case LedgerEntry.TermBegan began -> role.termCommitted(began);
       case LedgerEntry.NodeLeft left -> two.leftCommitted(left, before);
       case LedgerEntry.FormatRaised _ -> detectionChange.formatRaised(entry.index());
+      case LedgerEntry.FenceOrdered fence when fence.node().equals(self) -> two.skipRound();
       default -> {}
     }
   }

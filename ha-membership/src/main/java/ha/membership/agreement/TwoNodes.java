@@ -72,8 +72,8 @@ final class TwoNodes {
   private String lastFailure = "";
 
   /**
-   * Since the last term opened, this process was paused or a fence was cancelled. The peer may have
-   * a power-off pending, so this node skips one round of turns.
+   * Since the last term opened, this process was paused, or a fence was ordered or cancelled. The
+   * peer may have a power-off pending, so this node skips one round of turns.
    */
   private boolean skipsRound;
 
@@ -164,8 +164,8 @@ final class TwoNodes {
     }
   }
 
-  /** This process was not run for longer than a lease. */
-  void slept() {
+  /** This process was paused for longer than a lease, or the cluster has decided to fence it. */
+  void skipRound() {
     skipsRound = true;
   }
 
