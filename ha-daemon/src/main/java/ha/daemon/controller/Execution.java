@@ -396,7 +396,8 @@ final class Execution {
       return true; // This plan was made before the device answered; the next one knows it.
     }
     FenceMode mode = ordered.orElse(fence.mode());
-    if (fences.want(node, incarnation, mode, reason, step) && !isMember) {
+    if (fences.want(node, incarnation, mode, reason, step)
+        && !view.record().isFenceOrdered(node, incarnation)) {
       entries.append(order, step);
     }
     return true;

@@ -50,6 +50,7 @@ final class Bus {
   final List<String> said = new ArrayList<>();
   final List<CoreEffect.Fence> fenced = new ArrayList<>();
   final List<Long> calledOff = new ArrayList<>();
+  final List<Long> brokenOff = new ArrayList<>();
   final List<NodeName> left = new ArrayList<>();
 
   /** What an agent says that fails, by operation, resource and node: {@code start web@alice}. */
@@ -220,6 +221,7 @@ final class Bus {
       }
       case CoreEffect.Fence e -> fenced.add(e);
       case CoreEffect.CancelFence e -> calledOff.add(e.request());
+      case CoreEffect.BreakOffFence e -> brokenOff.add(e.request());
       case CoreEffect.RunAgent e -> waiting.add(() -> step(from, ended(from, e.request())));
       case CoreEffect.Exit ignored -> left.add(from);
       case CoreEffect.Say e -> said.add(from + ": " + e.sentence());

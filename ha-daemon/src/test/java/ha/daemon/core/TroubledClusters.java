@@ -109,6 +109,9 @@ final class TroubledClusters {
     bus.pass(Duration.ofSeconds(2));
     all.status(bus);
     fence(bus, leader, new FenceProgress.Failed("pdu", "10.0.9.1 does not answer"));
+    // Another member takes over, and tries for itself.
+    bus.pass(Duration.ofSeconds(1));
+    leader = bus.leader();
     all.status(bus);
     fence(
         bus,

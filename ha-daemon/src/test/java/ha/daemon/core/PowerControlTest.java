@@ -1,0 +1,183 @@
+package ha.daemon.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.Endpoints;
+import ha.api.Order;
+import ha.api.OrderRequest;
+import ha.daemon.api.PeerFencing;
+import ha.daemon.controller.ControllerEvent.FenceProgress;
+import ha.daemon.controller.CoreEffect;
+import ha.daemon.controller.CoreEvent;
+import ha.daemon.controller.FenceCheckResult;
+import ha.membership.agreement.AgreementEffect;
+import ha.membership.agreement.AgreementEvent;
+import ha.model.DeviceId;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.Turns;
+import ha.model.json.Json;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ClusterRecord.FenceFact;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.Position;
+import ha.model.plan.PlannedAction.FenceMode;
+import ha.policy.Scheduler;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Which node fences, how often, and whether the fenced node is powered on again. */
+final class PowerControlTest {
+  private static final NodeName ALICE = new NodeName("alice");
+  private static final NodeName BOB = new NodeName("bob");
+  private static final NodeName CAROL = new NodeName("carol");
+  private static final NodeName DAVE = new NodeName("dave");
+  private static final Incarnation LIFE = new Incarnation(1);
+  private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
+  private static final Duration A_WHILE = Duration.ofSeconds(4);
+
+  private static Bus cluster(NodeName... nodes) {
+    StringBuilder yaml = new StringBuilder("cluster: {name: test}\nnodes:\n");
+    for (int i = 0; i < nodes.length; i++) {
+      yaml.append("  %s: {links: [10.0.0.%d], fence: [pdu]}\n".formatted(nodes[i], i + 1));
+    }
+    yaml.append("fence-devices: {pdu: {agent: fence_apc}}\nresources: {web: {agent: dummy}}\n");
+    Bus bus = new Bus(yaml.toString(), List.of(nodes));
+    bus.decider = Scheduler::decide;
+    bus.pass(A_WHILE);
+    assertThat(bus.leader()).isEqualTo(ALICE);
+    return bus;
+  }
+
+  private static void order(Bus bus, Order order) {
+    bus.call(ALICE, Endpoints.ORDER, "", Json.text(new OrderRequest(order)));
+    bus.pass(A_WHILE);
+  }
+
+  private static void report(Bus bus, FenceProgress progress) {
+    bus.step(ALICE, new CoreEvent.FenceProgressed(bus.fenced.getFirst().request(), progress));
+    bus.pass(A_WHILE);
+  }
+
+  private static void checked(Bus bus, NodeName by, NodeName target, boolean good) {
+    var check = new FenceCheckResult(by, new DeviceId("pdu"), target, good, NOW, "checked");
+    bus.step(by, new CoreEvent.AttributeSet(check.attribute(), Optional.of(check.value())));
+    bus.pass(Duration.ofSeconds(1));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"OFF", "REBOOT"})
+  void theSurvivorOfTwoDoesNotRepeatTheFenceThatItRanAsLeader(FenceMode mode) {
+    Bus bus = cluster(ALICE, BOB);
+    order(bus, new Order.FenceOrder(BOB, mode, "a test"));
+    bus.silent.add(BOB);
+    report(bus, new FenceProgress.OffConfirmed("pdu", "off", LIFE, mode == FenceMode.REBOOT));
+    assertThat(bus.fenced)
+        .filteredOn(fence -> fence.node().equals(BOB))
+        .extracting(CoreEffect.Fence::mode)
+        .containsExactly(mode);
+    assertThat(bus.leader()).isEqualTo(ALICE);
+  }
+
+  /** The leader loses its quorum before the device has confirmed, and fences again as survivor. */
+  @Test
+  void aNodeThatIsToStayOffIsNotRebootedByTheSurvivorOfTwo() {
+    Bus bus = cluster(ALICE, BOB);
+    order(bus, new Order.FenceOrder(BOB, FenceMode.OFF, "new disks"));
+    bus.silent.add(BOB);
+    bus.pass(A_WHILE);
+    assertThat(bus.fenced)
+        .filteredOn(fence -> fence.node().equals(BOB))
+        .hasSize(2)
+        .allMatch(fence -> fence.mode() == FenceMode.OFF);
+  }
+
+  @Test
+  void aConfirmationStopsThePowerOnOfANodeThatIsFencedAlready() {
+    Bus bus = cluster(ALICE, BOB, CAROL);
+    bus.silent.add(CAROL);
+    bus.pass(A_WHILE);
+    report(bus, new FenceProgress.OffConfirmed("pdu", "off", LIFE, true));
+    assertThat(bus.brokenOff).isEmpty();
+
+    order(bus, new Order.FenceConfirmOrder(CAROL, "I am working on it"));
+    assertThat(bus.brokenOff).containsExactly(bus.fenced.getFirst().request());
+    report(bus, new FenceProgress.OnEnded(false, "broken off"));
+    assertThat(bus.fenced).hasSize(1);
+  }
+
+  @Test
+  void aRestartedDaemonDoesNotPowerOnANodeThatAnAdministratorHasConfirmedOff() {
+    ClusterRecord record =
+        ClusterRecord.EMPTY.apply(
+            Position.START, new LedgerEntry.FenceConfirmed(NOW, BOB, LIFE, "", "root@alice", "x"));
+    List<CoreEffect> out = new ArrayList<>();
+    var restore = new AgreementEffect.RestorePeer(BOB, LIFE, List.of());
+    assertThat(new Fencings().restore(restore, new PeerFencing(Optional.empty(), record, NOW), out))
+        .contains(new AgreementEvent.PowerRestored(BOB, false));
+    assertThat(out).isEmpty();
+  }
+
+  /** A new daemon has no memory of the earlier fences; only the cluster state has. */
+  @ParameterizedTest(name = "{0} power-offs {1} min ago: {2}")
+  @CsvSource({"8, 5, REBOOT", "9, 5, OFF", "9, 61, REBOOT"})
+  void theTenthPowerOffInAnHourIsFinal(int earlier, int minutes, FenceMode expected) {
+    ClusterRecord record = ClusterRecord.EMPTY;
+    Instant then = NOW.minus(Duration.ofMinutes(minutes));
+    for (int life = 1; life <= earlier; life++) {
+      var off =
+          new LedgerEntry.FenceConfirmed(
+              then, BOB, new Incarnation(life), "pdu", "cluster", FenceFact.SWITCHED);
+      record = record.apply(Position.START, off);
+    }
+    List<CoreEffect> out = new ArrayList<>();
+    new Fencings()
+        .begin(
+            new AgreementEffect.FencePeer(
+                BOB, new Incarnation(99), Duration.ZERO, Turns.ANY_TIME, "lost"),
+            new PeerFencing(Optional.empty(), record, NOW),
+            out);
+    assertThat(((CoreEffect.Fence) out.getLast()).mode()).isEqualTo(expected);
+  }
+
+  @Test
+  void theMemberThatReachesTheDeviceTakesOverAndFences() {
+    Bus bus = cluster(ALICE, BOB, CAROL, DAVE);
+    checked(bus, BOB, DAVE, false);
+    checked(bus, CAROL, DAVE, true);
+    bus.silent.add(DAVE);
+    bus.pass(A_WHILE);
+    assertThat(bus.leader()).isEqualTo(ALICE);
+
+    checked(bus, ALICE, DAVE, false);
+    assertThat(bus.leader()).isEqualTo(CAROL);
+    assertThat(bus.said).anyMatch(line -> line.startsWith("carol: fencing dave"));
+  }
+
+  @Test
+  void afterAFailedAttemptAMemberWithoutACheckResultGetsItsTurn() {
+    Bus bus = cluster(ALICE, BOB, CAROL);
+    bus.silent.add(CAROL);
+    bus.pass(A_WHILE);
+    report(bus, new FenceProgress.Failed("pdu", "no answer"));
+    assertThat(bus.leader()).isEqualTo(BOB);
+  }
+
+  @Test
+  void theLeaderStaysIfNoMemberReachesTheDevice() {
+    Bus bus = cluster(ALICE, BOB, CAROL);
+    checked(bus, ALICE, CAROL, false);
+    checked(bus, BOB, CAROL, false);
+    bus.silent.add(CAROL);
+    bus.pass(A_WHILE);
+    report(bus, new FenceProgress.Failed("pdu", "no answer"));
+    assertThat(bus.leader()).isEqualTo(ALICE);
+  }
+}
