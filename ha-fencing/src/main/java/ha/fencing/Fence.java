@@ -150,10 +150,6 @@ final class Fence {
     }
   }
 
-  private boolean isStopped() {
-    return requests.stop().isPresent();
-  }
-
   boolean isOnOnly() {
     return request.mode() == FenceMode.ON;
   }
@@ -218,7 +214,7 @@ final class Fence {
 
   /** The last check before each power-off: it must still be wanted, and in this node's turn. */
   private void answerThoseAboutToOrder() {
-    boolean wanted = !isStopped();
+    boolean wanted = !requests.areStopped();
     if (wanted && !watch.saysOff() && !now.before(graceEnd) && now.before(requests.inTurn(now))) {
       return;
     }
@@ -284,7 +280,7 @@ final class Fence {
   /** Reads the power while no power-off may be sent: the node may be off already. */
   private boolean watch() {
     boolean waits = now.before(watchEnd());
-    if (isStopped() || (!waits && !now.before(requests.deadline()))) {
+    if (requests.areStopped() || (!waits && !now.before(requests.deadline()))) {
       awaitOrders();
     } else if (watch.saysOff() || !(waits || (watch.isUndecided() && isLimited()))) {
       stage = FenceStage.SWITCHING_OFF;
@@ -309,7 +305,9 @@ final class Fence {
   }
 
   private boolean switchOff() {
-    if (isStopped() || !now.before(requests.deadline()) || (!watch.saysOff() && isLimited())) {
+    if (requests.areStopped()
+        || !now.before(requests.deadline())
+        || (!watch.saysOff() && isLimited())) {
       awaitOrders();
     } else {
       call(Step.OFF, levels.devices(), levels.share(requests.deadline().since(now)));
@@ -375,12 +373,11 @@ final class Fence {
   }
 
   private void nextLevel() {
-    levels
-        .next(!calls.any(cause -> !cause.off() && !cause.lasting()))
-        .ifPresent(pause -> {
-          notBefore = now.plus(pause);
-          resumeForTurn(notBefore);
-        });
+    Optional<Duration> pause = levels.next(!calls.any(cause -> !cause.off() && !cause.lasting()));
+    if (pause.isPresent()) {
+      notBefore = now.plus(pause.get());
+      resumeForTurn(notBefore);
+    }
   }
 
   /** The call starts before the turn, so that a slow login does not miss it again and again. */
@@ -415,7 +412,7 @@ final class Fence {
   private boolean awaitLate() {
     if (requests.areOverruled()) {
       notOff();
-    } else if (!isStopped() && now.before(requests.deadline()) && !isLimited()) {
+    } else if (!requests.areStopped() && now.before(requests.deadline()) && !isLimited()) {
       resumeForTurn(now);
     } else if (now.before(notBefore)) {
       return false;
@@ -472,7 +469,7 @@ final class Fence {
   private boolean switchOn(PowerOnPhase phase) {
     if (phase.isEmpty()) {
       finishOn(true);
-    } else if (requests.areOverruled() || (isOnOnly() && isStopped())) {
+    } else if (requests.areOverruled() || (isOnOnly() && requests.areStopped())) {
       finishOn(false);
     } else if (now.before(phase.notBefore())) {
       return false;

@@ -78,6 +78,10 @@ final class MergedRequests {
     return stop.or(() -> nobody ? Optional.of(Ending.CANCELLED) : Optional.empty());
   }
 
+  boolean areStopped() {
+    return stop().isPresent();
+  }
+
   /** Whether it ends even where something is left to be switched on. */
   boolean areOverruled() {
     return stop.isPresent();
