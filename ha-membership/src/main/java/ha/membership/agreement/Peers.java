@@ -183,7 +183,8 @@ final class Peers {
   /** Whether it may be switched off at any moment: it is let in when that is over. */
   private boolean isHeldBack(Peer peer) {
     boolean fencedBefore = state.power.mayGoOffYet(peer.name) && state.two.isOther(peer.name);
-    return (fenced.contains(peer.name) || fencedBefore) && !state.role.isOpenWith(peer.name, peer.incarnation);
+    return (fenced.contains(peer.name) || fencedBefore)
+        && !state.role.isOpenWith(peer.name, peer.incarnation);
   }
 
   /** Whether it was silent and is heard again, and there was little time yet to let it in. */

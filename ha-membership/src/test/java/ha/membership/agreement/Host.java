@@ -252,12 +252,7 @@ final class Host {
       case AgreementEffect.ReadPower request -> read(request);
       case AgreementEffect.CheckPeerPower request -> check(request.node());
       case AgreementEffect.FencePeer request -> fence(request);
-      case AgreementEffect.RestorePeer restore -> {
-        if (fencingWorks) {
-          world.host(restore.node().value()).backUp();
-        }
-        event(new AgreementEvent.PowerRestored(restore.node(), !fencingWorks));
-      }
+      case AgreementEffect.RestorePeer restore -> restore(restore.node());
       case AgreementEffect.CancelFence ignored -> fence++;
       case AgreementEffect.BreakOffFence ignored -> fence++;
       case AgreementEffect.Leading leading -> {
@@ -341,6 +336,13 @@ final class Host {
     } catch (IOException e) {
       event(new AgreementEvent.PersistFailed(persist.ticket(), e.toString()));
     }
+  }
+
+  private void restore(NodeName peer) {
+    if (fencingWorks) {
+      world.host(peer.value()).backUp();
+    }
+    event(new AgreementEvent.PowerRestored(peer, !fencingWorks));
   }
 
   private void check(NodeName peer) {
