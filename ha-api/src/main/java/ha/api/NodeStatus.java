@@ -1,5 +1,6 @@
 package ha.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -53,6 +54,7 @@ public record NodeStatus(
    *     that are ever sent
    * @param lostPercent share of what is sent to the node that gets lost; absent if it does no harm
    * @param otherKey if a node's own key is not the one that is known; the same on all links
+   * @param duplicate the node, at either end of the link, that recently ran on two hosts
    */
   public record LinkStatus(
       int number,
@@ -63,7 +65,8 @@ public record NodeStatus(
       Optional<OneWay> oneWay,
       Optional<Integer> longestPacket,
       Optional<Integer> lostPercent,
-      Optional<OtherKey> otherKey) {}
+      Optional<OtherKey> otherKey,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<NodeName> duplicate) {}
 
   /**
    * Somebody has the cluster's key, and is not heard because its own is not the known one.

@@ -5,6 +5,7 @@ import ha.daemon.runtime.CacheTraining;
 import ha.daemon.runtime.Daemon;
 import ha.daemon.runtime.Daemon.CannotStart;
 import ha.daemon.runtime.LogBuffer;
+import ha.daemon.runtime.SetLinks;
 import ha.membership.links.KeyFile;
 import ha.membership.links.LinksException;
 import ha.model.yaml.NodeConfig;
@@ -13,6 +14,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Entry point of {@code had}. */
 public final class Had {
@@ -26,6 +29,7 @@ public final class Had {
       Usage: had [--foreground] [--config FILE]
              had --witness [--config FILE]
              had --create-key FILE
+             had --set-links [NODE=ADDRESS[,ADDRESS...]]... [--config FILE]
              had --rehearse
 
         --config FILE      node-local configuration (default /etc/had/had.yaml)
@@ -33,6 +37,8 @@ public final class Had {
         --foreground       stay in the foreground and log to standard output (always so;
                            accepted for those who are used to it)
         --create-key FILE  make a new cluster key, to be copied to every node
+        --set-links LINKS  give this stopped node the new link addresses of the nodes, each as
+                           NODE=ADDRESS[,ADDRESS...]; without arguments, print the current ones
         --rehearse         be a cluster of one in a directory of its own, start and stop what does
                            nothing, and end; bin/had learns from it how to start faster
 
@@ -66,6 +72,7 @@ public final class Had {
           InterruptedException {
     Path config = Path.of(NodeConfig.USUAL_FILE);
     boolean witness = false;
+    Optional<List<String>> links = Optional.empty();
     for (int i = 0; i < args.size(); i++) {
       switch (args.get(i)) {
         case "--foreground" -> {}
@@ -76,6 +83,13 @@ public final class Had {
         }
         case "--rehearse" -> {
           return CacheTraining.run();
+        }
+        case "--set-links" -> {
+          List<String> words =
+              args.stream().skip(i + 1L).takeWhile(word -> !word.startsWith("-")).toList();
+          links =
+              Optional.of(Stream.concat(links.orElse(List.of()).stream(), words.stream()).toList());
+          i += words.size();
         }
         case "--config", "--create-key" -> {
           if (i + 1 == args.size()) {
@@ -94,7 +108,19 @@ public final class Had {
         }
       }
     }
-    return serve(NodeConfigReader.read(config, finding -> err.println("had: " + finding)), witness);
+    NodeConfig node = NodeConfigReader.read(config, finding -> err.println("had: " + finding));
+    return links.isPresent() ? setLinks(node, links.get(), out, err) : serve(node, witness);
+  }
+
+  private static int setLinks(NodeConfig node, List<String> links, PrintStream out, PrintStream err)
+      throws IOException {
+    try {
+      SetLinks.run(node, links, out);
+      return OK;
+    } catch (IllegalArgumentException e) {
+      err.println("had: " + e.getMessage());
+      return USAGE;
+    }
   }
 
   private static int createKey(Path file, PrintStream out) throws LinksException {

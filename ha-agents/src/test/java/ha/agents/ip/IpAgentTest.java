@@ -12,6 +12,7 @@ import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.agents.builtin.BuiltInProvider;
 import ha.model.Term;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -150,6 +151,22 @@ class IpAgentTest extends AgentContract {
           });
     }
     assertThat(there().ip("neigh", "show", ADDRESS)).contains(here().hardware("eth9"));
+  }
+
+  @Test
+  void anAddressOfTheHostIsTakenBackFromAnotherMachine() throws Exception {
+    there().ip("neigh", "replace", "10.99.0.1", "lladdr", STALE, "dev", "far9", "nud", "reachable");
+
+    here()
+        .inside(() -> {
+          HostAddress.announce(InetAddress.getByName("10.99.0.1"));
+          return true;
+        });
+
+    String ours = here().hardware("eth9");
+    await()
+        .atMost(Duration.ofSeconds(20))
+        .until(() -> there().ip("neigh", "show", "10.99.0.1").contains(ours));
   }
 
   @Test

@@ -6,6 +6,8 @@ import ha.api.NodeStatus.LinkStatus;
 import ha.api.NodeStatus.OneWay;
 import ha.api.NodeStatus.OtherKey;
 import ha.api.StatusProblem;
+import ha.membership.links.Links;
+import ha.model.Durations;
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.plan.Answer;
@@ -199,6 +201,11 @@ public record LinkDiagnosis(SortedMap<NodeName, List<LinkStatus>> links) {
 
   List<StatusProblem> problems() {
     List<StatusProblem> found = new ArrayList<>();
+    links.values().stream()
+        .flatMap(List::stream)
+        .flatMap(link -> link.duplicate().stream())
+        .distinct()
+        .forEach(node -> found.add(duplicate(node)));
     links.forEach((node, all) -> {
       Optional<OtherKey> key = otherKey(node);
       if (key.isPresent()) {
@@ -211,6 +218,17 @@ public record LinkDiagnosis(SortedMap<NodeName, List<LinkStatus>> links) {
       }
     });
     return found;
+  }
+
+  private static StatusProblem duplicate(NodeName node) {
+    return problem(
+        Severity.ERROR,
+        node,
+        "duplicate node: a second host uses the name, keys and addresses of " + node,
+        "the second daemon is refused; this message stays for "
+            + Durations.text(Links.DUPLICATE_REPORTED_FOR)
+            + " after its last packet",
+        "power off the clone of " + node + ", or disconnect it from the cluster's networks");
   }
 
   private static Stream<StatusProblem> problem(NodeName node, LinkStatus link, boolean reached) {

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * so the others go on sending there until all were restarted. Nodes that come and go are followed
  * at once.
  *
+ * @param overrides take the place of configured addresses
  * @param own addresses of this node
  * @param peers addresses of the others
  * @param needRestart what of the definitions is not in force, one sentence each
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 record Addresses(
     NodeName self,
     int port,
+    LinkOverrides overrides,
     List<InetSocketAddress> own,
     SortedMap<NodeName, List<InetSocketAddress>> peers,
     List<String> needRestart) {
@@ -40,12 +42,12 @@ record Addresses(
    * @throws IllegalArgumentException if the name service does not know a name that stands for an
    *     address
    */
-  static Addresses at(Definitions definitions, NodeName self) {
+  static Addresses at(Definitions definitions, NodeName self, LinkOverrides overrides) {
     int port = definitions.cluster().port();
-    TreeMap<NodeName, List<InetSocketAddress>> all = all(definitions, port);
+    TreeMap<NodeName, List<InetSocketAddress>> all = all(definitions, port, overrides);
     List<InetSocketAddress> own = all.getOrDefault(self, List.of());
     all.remove(self);
-    return new Addresses(self, port, own, all, List.of());
+    return new Addresses(self, port, overrides, own, all, List.of());
   }
 
   /**
@@ -65,7 +67,7 @@ record Addresses(
               + LinkChanges.RESTART);
     }
     TreeMap<NodeName, List<InetSocketAddress>> next = new TreeMap<>();
-    all(definitions, port)
+    all(definitions, port, overrides)
         .forEach((node, wanted) -> {
           List<InetSocketAddress> used = node.equals(self) ? own : peers.getOrDefault(node, wanted);
           if (!used.equals(wanted)) {
@@ -79,15 +81,17 @@ record Addresses(
           next.put(node, used);
         });
     next.remove(self);
-    return new Addresses(self, port, own, next, restart);
+    return new Addresses(self, port, overrides, own, next, restart);
   }
 
-  private static TreeMap<NodeName, List<InetSocketAddress>> all(Definitions d, int port) {
+  private static TreeMap<NodeName, List<InetSocketAddress>> all(
+      Definitions d, int port, LinkOverrides overrides) {
     TreeMap<NodeName, List<InetSocketAddress>> all = new TreeMap<>();
     d.nodes()
         .forEach((name, node) -> {
           if (node.hasLinks()) {
-            all.put(name, node.links().stream().map(link -> address(name, link, port)).toList());
+            List<String> links = overrides.linksOf(name, node.links());
+            all.put(name, links.stream().map(link -> address(name, link, port)).toList());
           }
         });
     return all;

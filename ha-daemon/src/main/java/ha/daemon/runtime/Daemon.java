@@ -39,6 +39,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -67,6 +68,7 @@ public final class Daemon implements AutoCloseable {
   private final LaneThreads lanes;
   private final KeysEdge nodeKeys;
   private final MessageEdge messages;
+  private final LinkCorrection linkCorrection;
   private final Doors doors;
   private final Optional<MetricServer> metrics;
   private final QuartzClock quartz;
@@ -80,6 +82,9 @@ public final class Daemon implements AutoCloseable {
   /** What was last told of the watchdog, by the loop's thread. */
   private Optional<Duration> toldResetWithin = Optional.empty();
 
+  /** A witness is not trusted to stop this daemon. */
+  private final Set<NodeName> witnesses;
+
   private volatile int exitCode = OK;
 
   private Daemon(NodeConfig config, boolean witness)
@@ -87,6 +92,7 @@ public final class Daemon implements AutoCloseable {
     this.config = config;
     PrivateFiles.makeDirectory(config.stateDirectory());
     PrivateFiles.makeDirectory(config.runDirectory());
+    new DuplicateMarker(config).requireAbsent();
     store =
         LedgerStore.open(
             DirectoryDisk.open(config.stateDirectory().resolve("ledger")),
@@ -95,7 +101,9 @@ public final class Daemon implements AutoCloseable {
     bootstrap = Bootstrap.read(config, store.durable());
     Definitions definitions = bootstrap.definitions();
     bootstrap.checkName(config.node(), witness);
-    addresses = Addresses.at(definitions, config.node());
+    witnesses = definitions.witnesses();
+    LinkOverrides overrides = LinkOverrides.read(config.stateDirectory());
+    addresses = Addresses.at(definitions, config.node(), overrides);
     quartz = new QuartzClock(config.node().value());
     blackBox = BlackBox.open(config.stateDirectory(), store.incarnation(), InstantSource.system());
     watchdog = watchdog(config, blackBox);
@@ -114,6 +122,7 @@ public final class Daemon implements AutoCloseable {
       loop.post(new CoreEvent.ForAgreement(new AgreementEvent.LastManIsCurrent()));
     }
     disk = new DiskEdge(store, marker, loop::post, this::failed);
+    linkCorrection = new LinkCorrection(config, overrides, loop::call, Thread::startVirtualThread);
     lanes = new LaneThreads(loop::post, this::failed);
     agents = new AgentEdge(config, loop, this::failed);
     fences = new FenceEdge(config.directory(), config.node(), store.incarnation(), loop::post);
@@ -178,6 +187,10 @@ public final class Daemon implements AutoCloseable {
     fences.loopIsAlive(core, now);
     if (core.mayAct(now)) {
       fences.joined(core.life());
+      linkCorrection.tick(core.controller().record().revision(), now);
+    }
+    if (!loop.term().equals(Term.NONE)) {
+      core.controller().definitions().ifPresent(d -> messages.defendAddresses(d.cluster()));
     }
     watchdog.ifPresent(w -> {
       w.tick(
@@ -326,9 +339,12 @@ public final class Daemon implements AutoCloseable {
   }
 
   /** A newcomer whose name is taken goes; who is in the cluster already stays. */
-  private void duplicate() {
-    if (loop.term().equals(Term.NONE)) {
-      String why = takenName(config.node());
+  private void duplicate(Optional<NodeName> refusedBy) {
+    boolean byWitness = refusedBy.filter(witnesses::contains).isPresent();
+    if (loop.term().equals(Term.NONE) && !byWitness && exitCode == OK) {
+      DuplicateMarker marker = new DuplicateMarker(config);
+      refusedBy.ifPresent(_ -> marker.set());
+      String why = refusedBy.isPresent() ? marker.explanation() : takenName(config.node());
       LOG.error("{}; this daemon ends", why);
       ExitReasonFile.tell(config.socket(), why);
       exitCode = FAILED;

@@ -24,6 +24,7 @@ import ha.membership.links.PeerHint;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Term;
+import ha.model.definition.ClusterSettings;
 import ha.model.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
 
   private final NodeName self;
   private final Consumer<CoreEvent> loop;
-  private final Runnable duplicate;
+  private final Consumer<Optional<NodeName>> duplicate;
   private final KeysEdge keys;
   private final Links links;
   private final CountDownLatch open = new CountDownLatch(1);
@@ -63,6 +64,9 @@ final class MessageEdge implements LinksListener, AutoCloseable {
 
   /** What is said may be long, and is written down here, in its order. */
   private final WorkThread sender;
+
+  private final WorkThread announcer;
+  private final AddressDefense defense;
 
   /** Nodes that read packed answers, by the newest call of each. */
   private final Set<NodeName> unpacking = ConcurrentHashMap.newKeySet();
@@ -79,14 +83,15 @@ final class MessageEdge implements LinksListener, AutoCloseable {
   private SortedMap<String, String> troubles = new TreeMap<>();
 
   /**
-   * @param duplicate told when another living process uses this node's name
+   * @param duplicate called when another process uses this node's name, with the peer that refuses
+   *     this process for that reason, if there is one
    * @param fatal told of what must not happen
    */
   MessageEdge(
       LinksConfig config,
       KeysEdge keys,
       Consumer<CoreEvent> loop,
-      Runnable duplicate,
+      Consumer<Optional<NodeName>> duplicate,
       Consumer<Throwable> fatal)
       throws LinksException {
     this.sender = new WorkThread(RealTimePriority.threads("send"), fatal);
@@ -96,6 +101,12 @@ final class MessageEdge implements LinksListener, AutoCloseable {
     this.duplicate = duplicate;
     this.definitions = new ReadAhead(loop);
     this.links = Links.open(config, RealTimePriority.threads("links"), this);
+    this.announcer = new WorkThread(RealTimePriority.preferredThreads("announce"), fatal);
+    this.defense =
+        new AddressDefense(
+            config.ownLinks(),
+            links::silence,
+            address -> announcer.execute(() -> AddressDefense.send(address)));
     keys.opened(links);
     open.countDown();
   }
@@ -156,6 +167,11 @@ final class MessageEdge implements LinksListener, AutoCloseable {
     });
   }
 
+  /** See {@link AddressDefense#tick}. */
+  void defendAddresses(ClusterSettings cluster) {
+    defense.tick(cluster.heartbeat());
+  }
+
   Links links() {
     return links;
   }
@@ -167,10 +183,12 @@ final class MessageEdge implements LinksListener, AutoCloseable {
     }
     TreeMap<NodeName, List<NodeStatus.LinkStatus>> seen = new TreeMap<>();
     SortedMap<NodeName, KeyTrouble> ofKeys = links.keyTroubles();
+    SortedMap<NodeName, NodeName> duplicates = links.duplicates();
     for (LinkStatus link : links.status()) {
       Optional<OtherKey> key =
           Optional.ofNullable(ofKeys.get(link.peer())).map(KeysEdge::inWordsOfApi);
-      seen.computeIfAbsent(link.peer(), p -> new ArrayList<>()).add(inWordsOfApi(link, key));
+      seen.computeIfAbsent(link.peer(), p -> new ArrayList<>())
+          .add(inWordsOfApi(link, key, Optional.ofNullable(duplicates.get(link.peer()))));
     }
     tell(seen);
   }
@@ -183,7 +201,8 @@ final class MessageEdge implements LinksListener, AutoCloseable {
     }
   }
 
-  private static NodeStatus.LinkStatus inWordsOfApi(LinkStatus link, Optional<OtherKey> key) {
+  private static NodeStatus.LinkStatus inWordsOfApi(
+      LinkStatus link, Optional<OtherKey> key, Optional<NodeName> duplicate) {
     Optional<OneWay> oneWay =
         switch (link.way()) {
           case ONLY_THEIRS -> Optional.of(OneWay.ONLY_FROM_IT);
@@ -200,7 +219,8 @@ final class MessageEdge implements LinksListener, AutoCloseable {
         oneWay,
         link.longestPacket().stream().boxed().findFirst(),
         link.lostPercent() < HARMFUL_LOSS ? Optional.empty() : Optional.of(link.lostPercent()),
-        key);
+        key,
+        duplicate);
   }
 
   /** What the status says of links that are not simply down belongs into the log, once. */
@@ -294,14 +314,16 @@ final class MessageEdge implements LinksListener, AutoCloseable {
       }
       case PeerHint.DuplicateName h -> {
         LOG.error(
-            "another daemon uses the node name {} (it sends from {}); every node needs a name of"
-                + " its own: change 'node' in its configuration file",
+            "another daemon uses the node name {} (it sends from {}); if that host is a clone,"
+                + " power it off; otherwise change 'node' in its had.yaml",
             h.name(),
             LinksConfig.text(h.address()));
         if (h.name().equals(self)) {
-          duplicate.run();
+          duplicate.accept(Optional.empty());
         }
+        look();
       }
+      case PeerHint.RefusedAsDuplicate h -> duplicate.accept(Optional.of(h.peer()));
       // The links have said these two in their own log, with what to do.
       case PeerHint.WrongKey h -> LOG.debug("wrong key at {}", h.address());
       case PeerHint.WrongCluster h -> LOG.debug("cluster {} at {}", h.cluster(), h.address());
@@ -311,6 +333,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
   @Override
   public void close() {
     definitions.close();
+    announcer.stop();
     // A goodbye is worth a moment.
     if (!sender.finish(Duration.ofSeconds(1))) {
       LOG.warn("not all was said to the other nodes");

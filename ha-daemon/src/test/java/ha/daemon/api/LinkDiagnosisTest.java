@@ -39,6 +39,7 @@ class LinkDiagnosisTest extends HandlerScene {
         List.of(way).stream().findFirst(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -147,6 +148,28 @@ class LinkDiagnosisTest extends HandlerScene {
   }
 
   @Test
+  void aDuplicateNodeIsNamedOnce() {
+    LinkStatus link =
+        new LinkStatus(
+            0,
+            "10.0.0.2",
+            LinkState.UP,
+            Optional.empty(),
+            Optional.of(7805),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(BOB));
+    links.put(BOB, List.of(link, link));
+
+    assertThat(problems(seen(leading())))
+        .filteredOn(p -> p.text().startsWith("duplicate node"))
+        .singleElement()
+        .satisfies(p -> assertThat(p.node()).contains(BOB));
+  }
+
+  @Test
   void aNarrowLinkIsNamedWithItsSize() {
     links.put(
         BOB,
@@ -161,6 +184,7 @@ class LinkDiagnosisTest extends HandlerScene {
                 Optional.empty(),
                 Optional.of(1280),
                 Optional.of(30),
+                Optional.empty(),
                 Optional.empty())));
     assertThat(problems(seen(leading())))
         .anyMatch(p ->

@@ -254,6 +254,7 @@ final class TroubledClusters {
         way,
         longest,
         lost,
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -27,7 +27,8 @@ final class AddressesTest {
     return read("cluster: {" + cluster + "}\n" + nodes);
   }
 
-  private final Addresses began = Addresses.at(with("name: test, port: 7000", NODES), ALICE);
+  private final Addresses began =
+      Addresses.at(with("name: test, port: 7000", NODES), ALICE, LinkOverrides.NONE);
 
   @Test
   void listensOnItsOwnAndKnowsTheOthers() {

@@ -104,7 +104,7 @@ final class MessageEdgeTest {
         config(LEADER, ASKED),
         new KeysEdge(LEADER, state),
         ofCalls(leaderHeard),
-        () -> {},
+        _ -> {},
         broken::add);
   }
 
@@ -122,7 +122,7 @@ final class MessageEdgeTest {
                 config(ASKED, LEADER),
                 new KeysEdge(ASKED, state),
                 ofCalls(heard),
-                () -> {},
+                _ -> {},
                 broken::add)) {
       await()
           .atMost(SOON)

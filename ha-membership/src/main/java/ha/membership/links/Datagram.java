@@ -53,6 +53,12 @@ final class Datagram {
   /** See {@link Card}; older daemons overlook it. */
   static final byte CARD = 8;
 
+  /**
+   * A {@link Hello} whose {@code echoOf} names the session of a duplicate; see {@link Duplicates}.
+   * Older daemons ignore it.
+   */
+  static final byte DUPLICATE = 9;
+
   private Datagram() {}
 
   static void putHeader(byte[] to, byte seal, int keyId, int nameTag, Salt salt, long counter) {

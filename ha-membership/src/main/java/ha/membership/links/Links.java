@@ -31,6 +31,9 @@ public final class Links implements AutoCloseable {
   /** Most bytes of one beat; more than about 1400 travel in fragments. */
   public static final int LONGEST_BEAT = 16 << 10;
 
+  /** How long {@link #duplicates} lists a duplicate after its last packet. */
+  public static final Duration DUPLICATE_REPORTED_FOR = Duration.ofMinutes(5);
+
   private static final Duration LOOK_AGAIN = Duration.ofMillis(250);
 
   private static final Logger LOG = LoggerFactory.getLogger(Links.class);
@@ -167,6 +170,32 @@ public final class Links implements AutoCloseable {
   /** Where a node's own key stands in the way at present, by peer. */
   public SortedMap<NodeName, KeyTrouble> keyTroubles() {
     return wire.reception().peerKeys.troubles(System.nanoTime());
+  }
+
+  /**
+   * Returns the nodes of which two processes were recently heard. The key is the peer that is
+   * duplicated, or the peer that reported a duplicate of this node.
+   */
+  public SortedMap<NodeName, NodeName> duplicates() {
+    return wire.reception().duplicates.recent(System.nanoTime());
+  }
+
+  /**
+   * Returns the shortest silence of a peer on this link that exceeds {@code threshold}, or zero if
+   * there is none. The threshold is scaled in large clusters, where peers send less often.
+   */
+  public Duration silence(int link, Duration threshold) {
+    long now = System.nanoTime();
+    long thresholdNanos = threshold.toNanos() * wire.turns();
+    long shortest = 0;
+    for (Peer peer : wire.peers().values()) {
+      PeerLink path = peer.path(link);
+      long silent = path == null ? 0 : path.silenceNanos(now);
+      if (silent > thresholdNanos && (shortest == 0 || silent < shortest)) {
+        shortest = silent;
+      }
+    }
+    return Duration.ofNanos(shortest);
   }
 
   /** How every link to every configured peer does, by name and link. */

@@ -23,6 +23,9 @@ public sealed interface PeerHint {
   /** Another living process claims a node name that is in use: ours, or that of a known peer. */
   record DuplicateName(NodeName name, InetSocketAddress address) implements PeerHint {}
 
+  /** The peer refuses this process because it hears another one with this node's name. */
+  record RefusedAsDuplicate(NodeName peer) implements PeerHint {}
+
   /** Datagrams sealed with a key that this node does not have. */
   record WrongKey(InetSocketAddress address) implements PeerHint {}
 

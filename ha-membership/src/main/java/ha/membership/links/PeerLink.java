@@ -131,6 +131,11 @@ final class PeerLink {
     return heardInSession;
   }
 
+  /** Returns the time since the peer was last heard here, or zero if it never was. */
+  long silenceNanos(long nowNanos) {
+    return everHeard ? nowNanos - heardNanos : 0;
+  }
+
   /** Whether the link was up and now counts as down. */
   boolean expired(long nowNanos, long timeoutNanos) {
     if (up && nowNanos - heardNanos > timeoutNanos) {

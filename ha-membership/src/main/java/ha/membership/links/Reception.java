@@ -1,10 +1,8 @@
 package ha.membership.links;
 
 import ha.membership.links.Complaints.Cause;
-import ha.model.Incarnation;
 import ha.model.NodeName;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -42,10 +40,8 @@ final class Reception {
 
   private static final int MOST_UNPROVEN = 64;
 
-  /** A life that is not newer may only follow one that was silent for so long. */
-  private static final long SILENT_NANOS = Duration.ofSeconds(5).toNanos();
-
   final PeerKeys peerKeys;
+  final Duplicates duplicates;
 
   private final Wire wire;
   private final WireEvents events;
@@ -86,6 +82,7 @@ final class Reception {
     this.keys = config.keys();
     this.self = self;
     this.peerKeys = new PeerKeys(wire, config);
+    this.duplicates = new Duplicates(wire, events, cluster, self);
   }
 
   void keys(KeyRing ring) {
@@ -206,7 +203,7 @@ final class Reception {
     Peer peer = datagram.session.peer();
     byte type = plain[0];
     if (peer == null) {
-      if (type == Datagram.HELLO) {
+      if (type == Datagram.HELLO || type == Datagram.DUPLICATE) {
         Hello.decode(plain, 1, datagram.length - 1)
             .ifPresentOrElse(hello -> stranger(datagram, hello), () -> judged(Verdict.MALFORMED));
       } else if (type == Datagram.CARD) {
@@ -226,6 +223,7 @@ final class Reception {
       judged(Verdict.COPY);
       return;
     }
+    duplicates.heard(peer, datagram.now);
     if (type == Datagram.PIECE) {
       datagram
           .session
@@ -264,6 +262,9 @@ final class Reception {
       case Datagram.HELLO ->
           Hello.decode(plain, 1, datagram.length - 1)
               .ifPresent(hello -> known(peer, datagram, hello));
+      case Datagram.DUPLICATE ->
+          Hello.decode(plain, 1, datagram.length - 1)
+              .ifPresent(notice -> duplicates.noticed(peer, notice, true, datagram.now));
       default -> judged(Verdict.MALFORMED);
     }
   }
@@ -330,10 +331,18 @@ final class Reception {
         : id.pair() == peer.pair() && hello.sender().hasOwnAddress();
   }
 
-  /** A hello in a session that is not proven. */
+  /** A hello or a notice of a duplicate in a session that is not proven. */
   private void stranger(Opened datagram, Hello hello) {
     Peer peer = named(datagram, hello);
     if (peer == null || !isOf(peer, datagram, hello)) {
+      return;
+    }
+    if (plain[0] == Datagram.DUPLICATE) {
+      duplicates.noticed(peer, hello, false, datagram.now);
+      return;
+    }
+    if (duplicates.refuses(peer, hello, datagram.session.salt, datagram.source(), datagram.now)) {
+      greetBack(peer, datagram);
       return;
     }
     datagram.cameFrom(peer);
@@ -363,16 +372,6 @@ final class Reception {
   }
 
   private void prove(Peer peer, Opened datagram, Hello hello) {
-    PeerIdentity before = peer.identity();
-    Incarnation now = hello.sender().incarnation();
-    boolean rival =
-        before != null
-            && !before.address().equals(hello.sender().address())
-            && !now.newerThan(before.incarnation());
-    if (rival && datagram.now - peer.heardNanos() < SILENT_NANOS) {
-      duplicateName(datagram, hello);
-      return;
-    }
     IncomingSession old = peer.session();
     if (old != null) {
       proven.remove(old.id);

@@ -104,7 +104,9 @@ final class Wire implements AutoCloseable {
                   .map(node ->
                       "; it has those of %1$s: if had.yaml was copied, write node: %1$s into it"
                           .formatted(node))
-                  .orElse("; set up the network, or correct the node's links"));
+                  .orElse(
+                      "; set up the network, or if the addresses have changed, run on every node:"
+                          + " had --set-links NODE=ADDRESS[,ADDRESS...] ..."));
     }
     for (String address : missing) {
       LOG.warn("this machine has no address {} now; going on without that link", address);
@@ -311,13 +313,13 @@ final class Wire implements AutoCloseable {
   }
 
   /** So many ticks it takes until all peers had their turn. */
-  private int turns() {
+  int turns() {
     return peers.size() < ClusterSettings.FEW_NODES
         ? 1
         : Math.ceilDiv(peers.size(), PEERS_PER_TICK);
   }
 
-  private long linkTimeoutNanos() {
+  long linkTimeoutNanos() {
     return config.tuning().linkTimeout().toNanos() * turns();
   }
 
@@ -338,6 +340,7 @@ final class Wire implements AutoCloseable {
       }
       place++;
     }
+    reception.duplicates.tick(now);
     events.tick(now);
   }
 

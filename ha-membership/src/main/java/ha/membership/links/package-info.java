@@ -21,6 +21,8 @@
  * with its echo and B's challenge, and one with the echo of that. Until then, and after a restart,
  * a change of the key or a pause, and to whoever is not heard, hellos go out five times a second.
  *
+ * <p>A new process of a peer is admitted only when the previous one is silent ({@code Duplicates}).
+ *
  * <p>Each also tells the other what came over each link ({@code Receipt}), once a second, and five
  * times where there is doubt; among many peers more seldom. From that follow the links that carry
  * datagrams in one direction only ({@code PathState}), what share gets lost, and the longest

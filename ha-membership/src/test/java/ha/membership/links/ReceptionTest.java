@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Datagrams of every kind, handed to a wire that does not read its sockets itself. */
 class ReceptionTest implements WireEvents {
@@ -29,6 +32,7 @@ class ReceptionTest implements WireEvents {
 
   private final AtomicInteger delivered = new AtomicInteger();
   private final AtomicInteger duplicates = new AtomicInteger();
+  private final AtomicInteger refusals = new AtomicInteger();
   private final KeyRing keys = TestNode.keys(1);
   private final PeerIdentity self =
       new PeerIdentity(new NodeName("a"), new Incarnation(1), UUID.randomUUID());
@@ -123,23 +127,121 @@ class ReceptionTest implements WireEvents {
     assertThat(delivered).hasValue(1);
   }
 
-  @Test
-  void aRivalOfALivingPeerIsRefusedAndASuccessorTaken() {
-    prove();
-    for (long incarnation = 1; incarnation <= 3; incarnation++) {
-      PeerIdentity other = PeerIdentity.draw(peer.name(), new Incarnation(incarnation));
-      OutgoingSession rival = sessionOf("b");
-      Salt challenge = peerB().challenge(now);
-      byte[] hello =
-          new Hello("test", other, false, Salt.draw(), challenge, wire().sender().salt(), Salt.NONE)
-              .encode();
-      take(sealed, rival.seal(pairOf("b"), Datagram.HELLO, hello, 0, hello.length, sealed));
-      boolean taken = other.equals(peerB().identity());
-      assertThat(taken).isEqualTo(incarnation > peer.incarnation().number());
+  /** A second process that has the name and the keys of b. */
+  private final class Second {
+    final PeerIdentity identity;
+    final OutgoingSession own = sessionOf("b");
+    final Salt challenge = Salt.draw();
+
+    Second(long incarnation) {
+      identity = PeerIdentity.draw(peer.name(), new Incarnation(incarnation));
     }
-    assertThat(duplicates).hasValue(1);
+
+    boolean isAdmittedAfter(long millis) {
+      now += millis * 1_000_000;
+      Salt echo = peerB().challenge(now);
+      byte[] hello =
+          new Hello("test", identity, false, challenge, echo, wire().sender().salt(), Salt.NONE)
+              .encode();
+      take(sealed, own.seal(pairOf("b"), Datagram.HELLO, hello, 0, hello.length, sealed));
+      return identity.equals(peerB().identity());
+    }
+  }
+
+  private void beatAfter(long millis) {
+    now += millis * 1_000_000;
     take(sealed, seal(Datagram.BEAT, new byte[5]));
-    assertThat(delivered).as("the session before counts no more").hasValue(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void aCloneIsReportedAndNeverAdmitted(long incarnation) {
+    prove();
+    Second clone = new Second(incarnation);
+
+    assertThat(clone.isAdmittedAfter(10)).isFalse();
+    assertThat(peerB().hello("test", self, wire().sender().salt(), now).echo())
+        .as("without this echo the clone accepts none of our packets")
+        .isNotEqualTo(clone.challenge);
+    beatAfter(100);
+
+    assertThat(delivered).hasValue(1);
+    assertThat(duplicates).hasValue(1);
+    assertThat(wire().reception().duplicates.recent(now)).containsValue(peer.name());
+    assertThat(clone.isAdmittedAfter(60_000)).as("although b is silent now").isFalse();
+    assertThat(new Second(4).isAdmittedAfter(0)).as("b after a reboot").isTrue();
+    now += Links.DUPLICATE_REPORTED_FOR.toNanos();
+    assertThat(wire().reception().duplicates.recent(now)).isEmpty();
+  }
+
+  @Test
+  void aRestartedPeerIsAdmittedOnceItsPredecessorIsSilent() {
+    prove();
+    Second successor = new Second(3);
+
+    assertThat(successor.isAdmittedAfter(10)).isFalse();
+    beatAfter(10); // Delayed on its way.
+    assertThat(successor.isAdmittedAfter(1001)).isTrue();
+
+    assertThat(duplicates).hasValue(0);
+    beatAfter(0);
+    assertThat(delivered).as("the previous session has ended").hasValue(1);
+  }
+
+  @Test
+  void aRestartAfterAClosedPortIsNotDelayed() {
+    prove();
+    peerB().reportedGone = true;
+
+    assertThat(new Second(3).isAdmittedAfter(501)).isTrue();
+  }
+
+  @Test
+  void anOlderIncarnationNeedsALongerSilence() {
+    prove();
+    Second older = new Second(1);
+
+    assertThat(older.isAdmittedAfter(4000)).isFalse();
+    assertThat(older.isAdmittedAfter(1001)).isTrue();
+  }
+
+  private void noticeOf(Salt duplicate) {
+    Hello notice = new Hello("test", peer, false, Salt.NONE, Salt.NONE, duplicate, Salt.NONE);
+    take(sealed, seal(Datagram.DUPLICATE, notice.encode()));
+  }
+
+  @Test
+  void onlyTheProcessThatANoticeNamesIsRefused() {
+    noticeOf(Salt.draw());
+    assertThat(wire().reception().duplicates.recent(now)).as("may be a replay").isEmpty();
+
+    noticeOf(wire().sender().salt());
+    assertThat(refusals).hasValue(1);
+  }
+
+  @Test
+  void theOriginalLearnsOfItsCloneAndStays() {
+    prove();
+    noticeOf(Salt.draw());
+
+    assertThat(wire().reception().duplicates.recent(now)).containsEntry(peer.name(), self.name());
+    assertThat(refusals).hasValue(0);
+    assertThat(duplicates).hasValue(0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0", "3, 1"})
+  void aHelloWithoutOurChallengeShowsADuplicateOnlyIfItIsNewer(long incarnation, int expected) {
+    prove();
+    PeerIdentity other = PeerIdentity.draw(peer.name(), new Incarnation(incarnation));
+    byte[] hello =
+        new Hello("test", other, true, Salt.draw(), Salt.NONE, Salt.NONE, Salt.NONE).encode();
+    take(sealed, sessionOf("b").seal(pairOf("b"), Datagram.HELLO, hello, 0, hello.length, sealed));
+    beatAfter(900);
+    assertThat(duplicates).hasValue(0);
+    beatAfter(200);
+
+    assertThat(duplicates).hasValue(expected);
   }
 
   @Test
@@ -341,6 +443,9 @@ class ReceptionTest implements WireEvents {
   public void hint(PeerHint hint) {
     if (hint instanceof PeerHint.DuplicateName) {
       duplicates.incrementAndGet();
+    }
+    if (hint instanceof PeerHint.RefusedAsDuplicate) {
+      refusals.incrementAndGet();
     }
   }
 

@@ -1,0 +1,44 @@
+package ha.daemon.runtime;
+
+import ha.model.NodeName;
+import ha.model.system.PrivateFiles;
+import ha.model.yaml.NodeConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a daemon that was refused as a duplicate from starting again until the next boot. Otherwise
+ * systemd would restart it until it happens to find the original node silent.
+ */
+final class DuplicateMarker {
+  private final NodeName node;
+  private final Path file;
+
+  DuplicateMarker(NodeConfig config) {
+    this.node = config.node();
+    this.file = config.runDirectory().resolve("duplicate-of-" + node);
+  }
+
+  void set() {
+    try {
+      PrivateFiles.replace(file, "");
+    } catch (IOException e) {
+      LoggerFactory.getLogger("had").warn("cannot create {}: {}", file, e.getMessage());
+    }
+  }
+
+  void requireAbsent() throws Daemon.CannotStart {
+    if (Files.exists(file)) {
+      throw new Daemon.CannotStart(explanation());
+    }
+  }
+
+  String explanation() {
+    return ("the cluster refused this daemon because node %1$s is already running on another host."
+            + " If this host is a clone, disconnect it from the cluster's networks. If it is the"
+            + " real %1$s, power off the other host and delete %2$s")
+        .formatted(node, file);
+  }
+}
