@@ -179,7 +179,12 @@ public final class ApplyHandler {
     s.definitions()
         .ifPresent(
             now -> follows.addAll(RedefinedFailures.forgets(now, definitions, s.record(), s.at())));
-    return PlanSummaries.of(PlanSummaries.planAfter(follows, definitions, s, decider), s);
+    List<String> warnings =
+        s.definitions()
+            .map(now -> new ResourceChanges(s, now, definitions).warnings(definitions))
+            .orElse(List.of());
+    return PlanSummaries.of(PlanSummaries.planAfter(follows, definitions, s, decider), s)
+        .with(warnings);
   }
 
   private static String diff(String before, String after, String beforeName, String afterName) {

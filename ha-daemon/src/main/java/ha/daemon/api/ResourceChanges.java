@@ -9,6 +9,7 @@ import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.history.InstanceState;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.Removal;
 import java.util.ArrayList;
@@ -109,7 +110,8 @@ final class ResourceChanges {
               .filter(id -> known.contains(id.value()) || hasUnaccountedNode())
               .toList();
       List<ResourceId> since =
-          Stream.concat(earlier.added().stream().filter(after::containsKey), added.stream())
+          Stream.concat(
+                  earlier.added().stream().filter(id -> after.containsKey(id)), added.stream())
               .toList();
       all.add(new Removal(removed, since));
     }
@@ -117,6 +119,41 @@ final class ResourceChanges {
         new Removal(before.keySet().stream().filter(id -> !after.containsKey(id)).toList(), added));
     all.removeIf(removal -> removal.removed().isEmpty());
     return all;
+  }
+
+  /** For the preview: the starts that have to wait for the end of a maintenance. */
+  List<String> warnings(Definitions next) {
+    List<String> warnings = new ArrayList<>();
+    for (Removal removal : removals()) {
+      List<ResourceId> added =
+          removal.added().stream().filter(id -> !before.containsKey(id)).toList();
+      situation
+          .reports()
+          .forEach((node, report) -> {
+            if (added.isEmpty() || !situation.isHandsOff(node, next)) {
+              return;
+            }
+            removal.removed().stream()
+                .filter(id -> mayRun(id, report))
+                .forEach(id ->
+                    warnings.add(
+                        added
+                            + " will not start before the removed resource "
+                            + id
+                            + " is stopped on "
+                            + node
+                            + ", which is in maintenance"));
+          });
+    }
+    return warnings;
+  }
+
+  private static boolean mayRun(ResourceId id, NodeReport report) {
+    return InstanceState.of(
+            report.history().stream()
+                .filter(op -> op.resource().base().equals(id.value()))
+                .toList())
+        .mayRun();
   }
 
   /** The names that nodes still report. A node forgets a removed resource once it has stopped. */

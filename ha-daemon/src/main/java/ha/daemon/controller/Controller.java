@@ -327,7 +327,7 @@ public final class Controller {
       }
       case LedgerEntry.FailuresCleared e -> {
         if (leadership != null) {
-          leadership.failuresCleared(e, step);
+          leadership.failuresCleared(e, view, step);
         }
       }
       case LedgerEntry.AttributeChanged e -> {

@@ -2,6 +2,7 @@ package ha.daemon.controller;
 
 import ha.model.Durations;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames;
@@ -111,6 +112,20 @@ final class FailureRules {
         .filter(op -> reaction(op, indexed, at).filter(OUTLASTING_STOP::contains).isPresent())
         .map(op -> op.numbered(0))
         .toList();
+  }
+
+  /**
+   * Whether an interrupted operation still waits for its stop. A cleanup must not replace that stop
+   * with a probe (safety rule S6), unless {@code on-fail: block} leaves the resource to a person.
+   */
+  static boolean owesStop(ResourceId resource, NodeHistory history, View view, Instant at) {
+    List<OperationRecord> results = history.latest(resource);
+    return !results.isEmpty()
+        && Interrupted.isRecordedBy(results.getLast())
+        && view.indexed()
+            .flatMap(indexed -> reaction(results.getLast(), indexed, at))
+            .filter("block"::equals)
+            .isEmpty();
   }
 
   /** What {@code on-fail} says, with rules as of a time; empty if it is written nowhere. */

@@ -299,13 +299,15 @@ final class Leadership {
    * against the resource for as long as nothing is done to it, and where it is blocked, or stays
    * because it could not be moved, nothing is.
    */
-  void failuresCleared(LedgerEntry.FailuresCleared cleared, Step step) {
+  void failuresCleared(LedgerEntry.FailuresCleared cleared, View view, Step step) {
     if (cleared.automatic()) {
       return; // they have expired, which the engine sees by itself
     }
     members.forEach((node, member) -> {
       for (ResourceId failed : member.history().failed()) {
-        if (cleared.concerns(failed, node) && !member.isBusyWith(failed)) {
+        if (cleared.concerns(failed, node)
+            && !member.isBusyWith(failed)
+            && !FailureRules.owesStop(failed, member.history(), view, step.wall())) {
           member.forget(failed, step);
         }
       }

@@ -154,7 +154,7 @@ final class AgentEdge implements AutoCloseable {
         .ifPresent(remark -> loop.accept(new CoreEvent.OperationRemarked(remark)));
     startParameters.ended(action, end.result());
     journal.ended(end.record());
-    return reloadable.noted(action, end.record());
+    return reloadable.noted(action, startParameters.checked(action, end.record()));
   }
 
   void cancelQueued() {

@@ -7,6 +7,8 @@ import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
 import ha.model.json.Json;
 import ha.model.plan.PlannedAction;
+import ha.model.snapshot.OcfExitCode;
+import ha.model.snapshot.OperationRecord;
 import ha.policy.actions.Reloads;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -75,6 +77,26 @@ final class StartParameters {
     } else if (found && result instanceof AgentResult.NotRunning && isAsStarted(action)) {
       forget(action.base());
     }
+  }
+
+  /**
+   * A probe with new parameters may miss a resource that was started with the old ones. Such a
+   * result is turned into a failure, so that a stop with the old parameters follows.
+   */
+  OperationRecord checked(PlannedAction.Operation action, OperationRecord result) {
+    boolean missed =
+        action.key().probes()
+            && result.exitCode() == OcfExitCode.NOT_RUNNING
+            && action.resource().equals(action.base())
+            && !isAsStarted(action);
+    return missed
+        ? result.answered(
+            new OperationRecord.Answer(
+                OperationRecord.Status.DONE,
+                OcfExitCode.GENERIC_ERROR,
+                result.expectedExitCode(),
+                "it was started with other parameters and has not been stopped"))
+        : result;
   }
 
   /** Whether the operation addresses the very thing that was started, and not a sibling of it. */

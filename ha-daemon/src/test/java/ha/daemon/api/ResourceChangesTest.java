@@ -8,7 +8,9 @@ import ha.api.Refusal;
 import ha.daemon.call.Considered;
 import ha.model.Incarnation;
 import ha.model.ResourceId;
+import ha.model.definition.Definitions;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.Removal;
 import ha.model.plan.Decision;
 import ha.model.yaml.YamlReader;
@@ -70,6 +72,19 @@ final class ResourceChangesTest extends HandlerScene {
     assertThat(leading().planInputs(inForce.orElseThrow()).decide(Scheduler::decide).decisions())
         .extracting(Decision::kind)
         .containsOnly(Decision.Kind.REMAIN_STOPPED);
+  }
+
+  @Test
+  void previewWarnsOfAStartThatWaitsForAMaintenance() {
+    commit(
+        new LedgerEntry.OverrideSet(
+            AT, new OperatorOverride.NodeMaintenance(ALICE, Optional.empty()), "root", ""));
+    Definitions next = read(YAML.replace("web:", "www:")).orElseThrow();
+
+    assertThat(new ResourceChanges(leading(), inForce.orElseThrow(), next).warnings(next))
+        .singleElement()
+        .asString()
+        .contains("www", "web is stopped on alice");
   }
 
   @Test

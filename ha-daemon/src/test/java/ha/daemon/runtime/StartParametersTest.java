@@ -9,6 +9,8 @@ import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.Reason;
+import ha.model.snapshot.OcfExitCode;
+import ha.model.snapshot.OperationRecord;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -58,6 +60,29 @@ final class StartParametersTest {
 
     next.ended(action("monitor", Map.of(), Map.of()), new AgentResult.NotRunning(""));
     assertThat(next.leftovers()).isEmpty();
+  }
+
+  @Test
+  void probeWithOtherParametersDoesNotProveThatItIsStopped() {
+    assertThat(probed("10.0.0.2")).isEqualTo(OcfExitCode.NOT_RUNNING);
+    var _ = given("start", Map.of("ip", "10.0.0.1"));
+
+    assertThat(probed("10.0.0.1")).isEqualTo(OcfExitCode.NOT_RUNNING);
+    assertThat(probed("10.0.0.2")).isEqualTo(OcfExitCode.GENERIC_ERROR);
+  }
+
+  /** The exit code that is reported for a probe that finds nothing. */
+  private int probed(String ip) {
+    PlannedAction.Operation probe = action("monitor", Map.of("ip", ip), Map.of());
+    OperationRecord nothing =
+        OperationRecord.of(
+            probe,
+            OperationRecord.Status.DONE,
+            OcfExitCode.NOT_RUNNING,
+            "",
+            Optional.empty(),
+            Optional.empty());
+    return new StartParameters(directory).checked(probe, nothing).exitCode();
   }
 
   /** A daemon of its own each time: what runs outlives it. */
