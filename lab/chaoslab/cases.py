@@ -122,16 +122,22 @@ def reject_race(cluster: Cluster) -> list[str]:
     return survive_split(cluster, 1, lambda: first.add_firewall([f"{PORT} reject"], [f"{PORT} drop"]))
 
 
-@case(Shape(3), detection=6)
+@case(Shape(3), detection=4)
 def false_off(cluster: Cluster) -> list[str]:
-    """A single false "off" reading does not confirm a fence."""
+    """A single false "off" reading does not confirm a fence, whichever of the first readings it is."""
     _, busy, _ = boot_with_single_on_follower(cluster)
-    bmc = cluster.lab.bmcs[busy]
-    time.sleep(10)  # The first checks of the fence devices must not use up the false reading.
-    busy.cut(cluster.lab.links)
-    bmc.next_reading_is_off = True
-    wait_until(lambda: cluster.lab.power.fenced() or cluster.safety_violations(), 60)
-    return takeover(cluster, 60)
+    for correct_readings in range(3):
+        time.sleep(5)  # The first checks of the fence devices must not use up the false reading.
+        reconnect = busy.cut(cluster.lab.links)
+        cluster.lab.bmcs[busy].false_readings = [False] * correct_readings + [True]
+        if not wait_until(lambda: set(cluster.locations().get("single", ())) - {busy.name}, 60):
+            return ["no takeover in 60 s: the service was not started on another node"]
+        observe(cluster, 2)
+        if cluster.safety_violations():
+            break
+        reconnect()
+        expect(lambda: cluster.locations().get("single") == [busy.name], 120, f"the service is back on {busy.name}")
+    return []
 
 
 @case(Shape(2), detection=8)

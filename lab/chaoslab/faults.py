@@ -317,14 +317,12 @@ class Injector:
 
     @kind(needs_bmc=True, needs_current_version=True)
     def cut_with_false_reading(self) -> Fault:
-        def set_false_readings(pending: bool) -> None:
-            for node in self.cluster.hosts:
-                self.lab.bmcs[node].next_reading_is_off = pending
-
+        bmcs = [self.lab.bmcs[node] for node in self.cluster.hosts]
         fault = self.isolate(self.any_host())
-        set_false_readings(True)
+        for bmc in bmcs:
+            bmc.false_readings = [False] * self.rng.randrange(3) + [True]
         fault.description += " while each BMC falsely reports off once"
-        fault.undo = together(fault.undo, lambda: set_false_readings(False))
+        fault.undo = together(fault.undo, *(bmc.false_readings.clear for bmc in bmcs))
         return fault
 
     # Resource agents and disks

@@ -1,5 +1,6 @@
 """A node's BMC and its watchdog: the two devices with which a cluster can cut the node's power."""
 
+import contextlib
 import os
 import select
 import socketserver
@@ -30,7 +31,7 @@ class Bmc:
         self.response_time = 0.0  # seconds for each request
         self.ignores_power_on_for = 0.0  # seconds after a power cut
         self.ignores_power_off = False
-        self.next_reading_is_off = False
+        self.false_readings: list[bool] = []  # for each of the next readings, whether it falsely reports off
         self._switches = switches
         self._log = log
         self._outages = 0
@@ -89,8 +90,10 @@ class Bmc:
         time.sleep(self.response_time)
         if request == "status":
             with self.node.lock:
-                on, self.next_reading_is_off = self.node.powered and not self.next_reading_is_off, False
-            return f"power:{int(on)}"
+                false_off = self.false_readings.pop(0) if self.false_readings else False
+                if false_off:
+                    self._log.note(f"{self.node.name}: the BMC reports off, whatever the power state")
+                return f"power:{int(self.node.powered and not false_off)}"
         for step in request.split():
             if step == "off":
                 self._power_off()
@@ -120,7 +123,8 @@ class _Server(socketserver.ThreadingUnixStreamServer):
     def __init__(self, bmc: Bmc) -> None:
         class Handler(socketserver.StreamRequestHandler):
             def handle(self) -> None:
-                self.wfile.write(f"{bmc.answer(self.rfile.readline().decode().strip())}\n".encode())
+                with contextlib.suppress(ConnectionError):  # The caller may have lost its power meanwhile.
+                    self.wfile.write(f"{bmc.answer(self.rfile.readline().decode().strip())}\n".encode())
 
         super().__init__(str(bmc.socket), Handler)
 

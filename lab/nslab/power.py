@@ -33,8 +33,8 @@ class PowerEvent:
 
 
 class PowerLog:
-    def __init__(self, report: Callable[[str], None]) -> None:
-        self._report = report
+    def __init__(self, note: Callable[[str], None]) -> None:
+        self.note = note
         self._events: list[PowerEvent] = []
         self._lock = threading.Lock()
 
@@ -42,7 +42,7 @@ class PowerLog:
         with self._lock:
             event = PowerEvent(time.monotonic(), node, action, cause, was_on)
             self._events.append(event)
-        self._report(str(event))
+        self.note(str(event))
 
     def since(self, start: float = 0) -> list[PowerEvent]:
         with self._lock:

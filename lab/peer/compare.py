@@ -2,7 +2,7 @@
 """Times the same faults on had and on Corosync with Pacemaker, alternating, in one run.
 
 compare.py [--crash 5] [--cut 3] [--move 3] [--ask 7] [--token 1000] [--fence ns|ipmi] [--detection 1s ...]
-           [--slow 3] [--latency 3] [--slow-fence-delay 4s] [--slow-peer-delay 5]
+           [--slow 3] [--latency 3] [--slow-fence-delay 4300ms] [--slow-peer-delay 5]
            [--only had|peer] [--keep] [--out FILE]
 
 Two labs of two nodes stand side by side: the same namespaces, the same BMCs, the same OCF
@@ -161,8 +161,8 @@ class Had:
     def up(self, setup):
         self.lab, self.setup, self.faults = new_lab("compare-had", self.arguments), setup, 0
         timings = {k: getattr(self.arguments, k.replace("-", "_")) for k in prepare.TIMINGS}
-        if setup.slow:
-            timings["fence-delay"] = self.arguments.slow_fence_delay
+        # The default delay is meant for BMCs that take up to 10 s.
+        timings["fence-delay"] = self.arguments.slow_fence_delay if setup.slow else timings["fence-delay"] or "1s"
         prepare.prepare(self.lab, self.arguments.fence, timings, setup.victim_wins)
         self.stays, self.victim = self.lab.nodes
         for node in self.lab.nodes:
@@ -471,7 +471,7 @@ def main():
         parser.add_argument("--" + kind, type=int, default=count)
     parser.add_argument("--slow", type=int, default=3, help="runs of each fault with slow BMCs")
     parser.add_argument("--latency", type=float, default=3, help="seconds that a slow BMC takes to cut the power")
-    parser.add_argument("--slow-fence-delay", default="4s", help="had's fence-delay with slow BMCs")
+    parser.add_argument("--slow-fence-delay", default="4300ms", help="had's fence-delay with slow BMCs")
     parser.add_argument("--slow-peer-delay", type=int, default=5, help="Pacemaker's pcmk_delay_base with slow BMCs")
     parser.add_argument("--token", type=int, default=1000)
     parser.add_argument("--fence", choices=("ns", "ipmi"), default="ns")
