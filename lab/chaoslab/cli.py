@@ -1,6 +1,7 @@
 """Injects random pairs of faults into clusters of real daemons while their configuration changes."""
 
 import argparse
+import threading
 import traceback
 from collections.abc import Sequence
 from pathlib import Path
@@ -100,6 +101,14 @@ def main(arguments: Sequence[str] | None = None) -> int:
         return PASSED
     interrupt_on_termination()
     totals, status = rounds.Totals(), PASSED
+
+    def report_thread_failure(failure: threading.ExceptHookArgs) -> None:
+        nonlocal status
+        traceback.print_exception(failure.exc_value)
+        print("A background task of the lab failed, so this run does not count as passed.", flush=True)
+        status = NOT_SET_UP
+
+    threading.excepthook = report_thread_failure
     try:
         run(options, totals)
     except KeyboardInterrupt:

@@ -38,12 +38,12 @@ def _unavailable(faults: Sequence[Fault]) -> set[str]:
 
 
 def may_be_fenced(faults: Sequence[Fault], shape: Shape, nodes: Sequence[str]) -> set[str]:
-    if shape.watchdog and len(_unavailable(faults)) > shape.tolerated_losses:
-        return set(nodes)  # Without quorum, every watchdog resets its node (docs/FENCING.md).
     allowed = {node for fault in faults for node in fault.faulty}
     if _heartbeat_faults_add_up(faults):
         # Two nodes cannot know which of them is at fault.
         allowed |= set(nodes) if shape.is_pair else {node for fault in faults for node in fault.disturbed}
+    if shape.watchdog and len(allowed) > shape.tolerated_losses:
+        return set(nodes)  # Without quorum, every watchdog resets its node (docs/FENCING.md).
     return allowed
 
 

@@ -5,6 +5,7 @@ import signal
 import threading
 import time
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 
 from chaoslab.cluster import PORT, Cluster
 from chaoslab.expectations import Fault
@@ -65,7 +66,8 @@ class Injector:
         self.start = time.monotonic()
         self.detection = cluster.detection
         self.long = 2.2 * cluster.detection  # longer than any detection timeout that a change configures
-        self.parked: set[Node] = set()  # The cluster will not power these nodes on; the lab has to.
+        # The lab powers these nodes on. The cluster leaves a node off on request, or after a failed power-on.
+        self.parked: set[Node] = set()
 
     def any_node(self) -> Node:
         """Returns the leader in at least a third of all cases."""
@@ -277,6 +279,7 @@ class Injector:
     @kind(needs_bmc=True)
     def dead_bmc(self) -> Fault:
         node = self.any_host()
+        self.parked.add(node)
         return Fault(f"BMC of {node.name} is dead", self.long, self.lab.bmcs[node].unplug(), blocks_takeover=True)
 
     @kind(needs_bmc=True)
@@ -296,6 +299,7 @@ class Injector:
                 had.set_password(node, bmc, password)
 
         set_password("wrong")
+        self.parked.add(bmc.node)
         description = f"wrong password for the BMC of {bmc.node.name}"
         return Fault(description, self.long, lambda: set_password(bmc.password), blocks_takeover=True)
 
@@ -304,11 +308,14 @@ class Injector:
         node = self.any_node()
         # With three hosts or more, another member can still reach the BMCs.
         undo, blocks = node.cut([self.lab.management_link]), self.cluster.shape.hosts == 2
+        if blocks:
+            self.parked.update(self.cluster.hosts)
         return Fault(f"{node.name} cannot reach the BMCs", self.long, undo, blocks_takeover=blocks)
 
     @kind(needs_bmc=True)
     def cut_with_dead_bmc(self) -> Fault:
         node = self.any_host()
+        self.parked.add(node)
         plug_in = self.lab.bmcs[node].unplug()
         fault = self.isolate(node)
         fault.description += " while its BMC is dead"
@@ -331,7 +338,7 @@ class Injector:
     def failing_stop(self) -> Fault:
         node = self.busy_host()
         undo = together(self.cluster.control(f"stop-fail-{node.name}"), self.order("RestartOrder", resource="single"))
-        return Fault(f"stops fail on {node.name}", 5, undo, {node.name}, unavailable={node.name}, blocks_takeover=True)
+        return replace(self.outage(f"stops fail on {node.name}", [node], 5, undo), blocks_takeover=True)
 
     @kind()
     def hanging_monitor(self) -> Fault:
@@ -366,7 +373,7 @@ class Injector:
 
     def disk_fault(self, description: str, node: Node, undo: Undo) -> Fault:
         # A node that cannot write is not healthy, and it loses its lease.
-        return Fault(description, self.long, undo, {node.name}, unavailable={node.name}, blocks_takeover=True)
+        return replace(self.outage(description, [node], self.long, undo), blocks_takeover=True)
 
     # Administrators
 

@@ -165,6 +165,7 @@ class Round:
             *oracles.endless_fencing(events, MAX_CUTS_PER_ROUND),
             *violations,
         ]
+        self._cluster.stay_off.clear()  # A later round may reboot the node.
         for violation in violations:
             self._cluster.lab.log(f"VIOLATION {violation}")
         return violations

@@ -56,8 +56,8 @@ class Disk:
             self._freezer = None
 
     def fill(self, pid: int) -> None:
-        """Uses up all free space with the file /run/disk/filler."""
-        if (descriptor := self._open(pid)) is None:
+        """Uses up all free space with the file /run/disk/filler. Skips a frozen disk, where it would block."""
+        if self._freezer or (descriptor := self._open(pid)) is None:
             return
         try:
             filler = os.open("filler", os.O_WRONLY | os.O_CREAT | os.O_APPEND, dir_fd=descriptor)

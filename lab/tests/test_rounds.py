@@ -10,6 +10,7 @@ from unittest import mock
 from chaoslab import cli, rounds
 from chaoslab.cluster import Shape
 from chaoslab.expectations import Fault, may_be_fenced, must_take_over
+from chaoslab.faults import background
 from nslab.system import SetupError
 
 THREE = ["n1", "n2", "n3"]
@@ -69,6 +70,16 @@ class ExitStatusTest(unittest.TestCase):
             contextlib.redirect_stderr(io.StringIO()),
         ):
             return cli.main([])
+
+    def test_a_failed_background_task_is_not_a_pass(self) -> None:
+        with (
+            mock.patch.multiple(
+                cli, run=lambda *_: background(lambda: 1 / 0).join(), interrupt_on_termination=lambda: None
+            ),
+            contextlib.redirect_stdout(io.StringIO()),
+            contextlib.redirect_stderr(io.StringIO()),
+        ):
+            self.assertEqual(cli.main([]), 2)
 
     def test_a_violation_is_never_hidden_by_a_later_problem(self) -> None:
         for error in (None, SetupError(), KeyboardInterrupt()):
