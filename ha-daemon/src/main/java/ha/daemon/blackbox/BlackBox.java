@@ -43,6 +43,7 @@ public final class BlackBox implements Recorder, AutoCloseable {
   private final String boot;
   private final String init = initStart();
   private final InstantSource wall;
+  private final Duration closeTimeout;
   private final Optional<FormerEnd> formerEnd;
   private final ExecutorService writer =
       new ThreadPoolExecutor(
@@ -58,8 +59,9 @@ public final class BlackBox implements Recorder, AutoCloseable {
   private Instant lastBeat = Instant.EPOCH;
 
   private BlackBox(
-      SlotFile file, String boot, List<Note> before, Incarnation life, InstantSource wall) {
+      SlotFile file, String boot, List<Note> before, Incarnation life, InstantSource wall, Duration closeTimeout) {
     this.file = file;
+    this.closeTimeout = closeTimeout;
     this.boot = boot;
     this.wall = wall;
     this.life = life;
@@ -76,14 +78,14 @@ public final class BlackBox implements Recorder, AutoCloseable {
   public static BlackBox open(Path directory, Incarnation life, InstantSource wall)
       throws IOException {
     String boot = Files.isReadable(BOOT) ? Files.readString(BOOT).strip() : "";
-    return open(directory, life, wall, boot);
+    return open(directory, life, wall, boot, LAST_WORDS);
   }
 
-  /** Opens the box as if the kernel's boot ID were {@code boot}. */
-  public static BlackBox open(Path directory, Incarnation life, InstantSource wall, String boot)
+  /** Opens the box as if the kernel's boot ID were {@code boot}; {@link #close} waits at most {@code closeTimeout}. */
+  public static BlackBox open(Path directory, Incarnation life, InstantSource wall, String boot, Duration closeTimeout)
       throws IOException {
     SlotFile file = SlotFile.open(directory.resolve("black-box"));
-    return new BlackBox(file, boot, file.read(), life, wall);
+    return new BlackBox(file, boot, file.read(), life, wall, closeTimeout);
   }
 
   private static String initStart() {
@@ -186,7 +188,7 @@ public final class BlackBox implements Recorder, AutoCloseable {
   public void close() {
     writer.shutdown();
     try {
-      if (!writer.awaitTermination(LAST_WORDS.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!writer.awaitTermination(closeTimeout.toMillis(), TimeUnit.MILLISECONDS)) {
         LOG.debug("the black box is still being written");
       }
       file.close();

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -27,7 +28,7 @@ final class BlackBoxTest {
 
   private BlackBox open(String boot) throws IOException {
     InstantSource clock = () -> wall;
-    return BlackBox.open(directory, LIFE, clock, boot);
+    return BlackBox.open(directory, LIFE, clock, boot, Duration.ofMinutes(1));
   }
 
   private FormerEnd reopened(String boot) throws IOException {

@@ -15,6 +15,7 @@ import ha.daemon.identity.LevelEvidence.Trust;
 import ha.daemon.identity.PowerLevel;
 import ha.daemon.identity.SharedEvidence;
 import ha.fencing.ipmi.MachineUuid;
+import ha.fencing.ipmi.sim.BmcFaults;
 import ha.fencing.ipmi.sim.BmcUser;
 import ha.fencing.ipmi.sim.MemoryPower;
 import ha.fencing.ipmi.sim.PowerSwitch;
@@ -120,7 +121,7 @@ class DeviceIdentityTest {
         throws IOException {
       Path state = Files.createDirectories(root.resolve(name.value()));
       definitions = first;
-      box = BlackBox.open(state, LIFE, InstantSource.system(), boot);
+      box = BlackBox.open(state, LIFE, InstantSource.system(), boot, AMPLE);
       box.beat(LIFE);
       edge = new FenceEdge(root, name, LIFE, uuid, this::post);
       edge.persistIn(state, box);
@@ -358,6 +359,19 @@ class DeviceIdentityTest {
 
     assertConfirmed(member.fence(BOB));
     member.untilShared(BOB, evidence -> evidence.identity().proof() == Proof.REAL_FENCE);
+  }
+
+  @Test
+  void everyRealFenceMeasuresTheLatency() throws IOException {
+    Duration latency = Duration.ofMillis(400);
+    bob.bmc.faults(BmcFaults.of(faults -> faults.powerDropDelay = latency));
+    Member member = start(ALICE, config(alice, bob));
+
+    assertConfirmed(member.fence(BOB));
+
+    member.untilShared(BOB, evidence -> evidence.latency().isPresent());
+    assertThat(member.shared(BOB).flatMap(LevelEvidence::latency).orElseThrow())
+        .isGreaterThanOrEqualTo(latency);
   }
 
   @Test
