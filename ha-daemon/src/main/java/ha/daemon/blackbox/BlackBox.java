@@ -59,7 +59,12 @@ public final class BlackBox implements Recorder, AutoCloseable {
   private Instant lastBeat = Instant.EPOCH;
 
   private BlackBox(
-      SlotFile file, String boot, List<Note> before, Incarnation life, InstantSource wall, Duration closeTimeout) {
+      SlotFile file,
+      String boot,
+      List<Note> before,
+      Incarnation life,
+      InstantSource wall,
+      Duration closeTimeout) {
     this.file = file;
     this.closeTimeout = closeTimeout;
     this.boot = boot;
@@ -81,8 +86,12 @@ public final class BlackBox implements Recorder, AutoCloseable {
     return open(directory, life, wall, boot, LAST_WORDS);
   }
 
-  /** Opens the box as if the kernel's boot ID were {@code boot}; {@link #close} waits at most {@code closeTimeout}. */
-  public static BlackBox open(Path directory, Incarnation life, InstantSource wall, String boot, Duration closeTimeout)
+  /**
+   * Opens the box as if the kernel's boot ID were {@code boot}; {@link #close} waits at most {@code
+   * closeTimeout}.
+   */
+  public static BlackBox open(
+      Path directory, Incarnation life, InstantSource wall, String boot, Duration closeTimeout)
       throws IOException {
     SlotFile file = SlotFile.open(directory.resolve("black-box"));
     return new BlackBox(file, boot, file.read(), life, wall, closeTimeout);
