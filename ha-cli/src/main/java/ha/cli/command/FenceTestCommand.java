@@ -132,7 +132,8 @@ final class FenceTestCommand implements Callable<Integer> {
   }
 
   private int switchOffAndOn(OrderRunner runner, FenceChecks before) {
-    String reason = options.reason().isBlank() ? FenceWanted.TEST + node : options.reason();
+    String reason =
+        FenceWanted.TEST + node + (options.reason().isBlank() ? "" : ": " + options.reason());
     Instant began = newestFence(runner).map(FenceRecord::ordered).orElse(Instant.MIN);
     int code =
         runner.runDisruptive(

@@ -5,6 +5,7 @@ import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
@@ -14,6 +15,7 @@ import ha.model.plan.Decision;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
 import ha.model.snapshot.Standing;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,6 +100,8 @@ final class OverrideLifter {
           leadership.areStopsSettled() && isStopped(restart.resource(), leadership.prepared(), view)
               ? Optional.of("stopped everywhere, starting again")
               : Optional.empty();
+      case OperatorOverride.FenceWanted _ when isInterruptedTest(view.record(), fact, now.wall()) ->
+          Optional.of("another node was lost or has joined during the test");
       case OperatorOverride.FenceWanted wanted ->
           isFulfilled(view.record().node(wanted.node()), fact)
               ? Optional.of("the life of the node that was meant is over")
@@ -128,6 +132,20 @@ final class OverrideLifter {
             .map(life -> node.incarnation().newerThan(life))
             .orElseGet(() -> node.since().isAfter(order.since()));
     return (node.standing() == Standing.MEMBER && began) || node.standing() == Standing.FENCED;
+  }
+
+  /**
+   * With swapped devices a fence test powers off another node. If the test stayed requested, its
+   * target would keep waiting for a fence, and two nodes would have no leader to correct the
+   * devices.
+   */
+  static boolean isInterruptedTest(ClusterRecord record, OverrideFact order, Instant now) {
+    return order.override() instanceof OperatorOverride.FenceWanted wanted
+        && order.reason().startsWith(OperatorOverride.FenceWanted.TEST)
+        && record.nodes().entrySet().stream()
+            .filter(node -> !node.getKey().equals(wanted.node()))
+            .map(node -> node.getValue().since())
+            .anyMatch(changed -> changed.isAfter(order.since()) && !changed.isAfter(now));
   }
 
   private static boolean stays(Plan plan) {

@@ -43,6 +43,11 @@ record ClusterState(
     return leads && record.node(node).standing() == Standing.MEMBER;
   }
 
+  /** A leader that is to be fenced stops its heartbeats and counts as lost, but its links work. */
+  boolean mayBeOnline(NodeName node) {
+    return isLedMember(node) || isFenceRequested(node);
+  }
+
   /** True if a fence of the node's current incarnation was requested, as a real test does. */
   boolean isFenceRequested(NodeName node) {
     return record

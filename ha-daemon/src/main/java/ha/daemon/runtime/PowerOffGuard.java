@@ -102,7 +102,7 @@ final class PowerOffGuard {
     }
     boolean test =
         evidence.trust() != LevelEvidence.Trust.TESTED
-            && store.cluster().isLedMember(level.node())
+            && store.cluster().mayBeOnline(level.node())
             && speaks.test(level.node());
     FenceResult result = send(guarded, mayBeOwn, target, deadline, wanted);
     if (test && result.off()) {

@@ -362,6 +362,15 @@ class DeviceIdentityTest {
   }
 
   @Test
+  void aRealTestOfTheLeaderIsProofToo() throws IOException {
+    requestFenceOfBob();
+    Member follower = start(ALICE, config(alice, bob));
+
+    assertConfirmed(follower.fence(BOB));
+    follower.untilShared(BOB, evidence -> evidence.identity().proof() == Proof.REAL_FENCE);
+  }
+
+  @Test
   void everyRealFenceMeasuresTheLatency() throws IOException {
     Duration latency = Duration.ofMillis(400);
     bob.bmc.faults(BmcFaults.of(faults -> faults.powerDropDelay = latency));
