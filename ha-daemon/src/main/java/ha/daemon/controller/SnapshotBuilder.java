@@ -85,7 +85,8 @@ final class SnapshotBuilder {
 
   /** An order to fence is about the life that the node had then. */
   private boolean isFulfilled(NodeName name, ClusterRecord.OverrideFact order) {
-    return OverrideLifter.isFulfilled(record.node(name), order);
+    return OverrideLifter.isFulfilled(record.node(name), order)
+        || OverrideLifter.isInterruptedTest(record, order, at);
   }
 
   /** A node that the record calls a member and that is none in this term is lost. */
