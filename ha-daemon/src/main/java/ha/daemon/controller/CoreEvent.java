@@ -58,7 +58,7 @@ public sealed interface CoreEvent {
    * The state that an earlier daemon left on this node since the last boot. It must be the first
    * event of a daemon, so that the first report to a leader includes it.
    */
-  record Inherited(List<Interrupted> interrupted, List<Leftover> leftovers)
+  record Inherited(List<Interrupted> interrupted, List<LeftoverResource> leftovers)
       implements ForController {
     public Inherited {
       interrupted = List.copyOf(interrupted);

@@ -6,15 +6,15 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 
-/** The {@link Leftover}s of one node. */
+/** The {@link LeftoverResource}s of one node. */
 final class Leftovers {
-  private final TreeMap<ResourceId, Leftover> all = new TreeMap<>();
+  private final TreeMap<ResourceId, LeftoverResource> all = new TreeMap<>();
 
-  Leftovers(Collection<Leftover> reported) {
+  Leftovers(Collection<LeftoverResource> reported) {
     reported.forEach(this::add);
   }
 
-  void add(Leftover leftover) {
+  void add(LeftoverResource leftover) {
     all.put(leftover.resource(), leftover);
   }
 
@@ -28,13 +28,13 @@ final class Leftovers {
     return all.isEmpty();
   }
 
-  List<Leftover> list() {
+  List<LeftoverResource> list() {
     return List.copyOf(all.values());
   }
 
   /** Removes and returns those that no probe can find: they are undefined, or have a new agent. */
-  List<Leftover> takeUndefined(IndexedDefinitions indexed) {
-    List<Leftover> undefined =
+  List<LeftoverResource> takeUndefined(IndexedDefinitions indexed) {
+    List<LeftoverResource> undefined =
         all.values().stream()
             .filter(l ->
                 indexed.primitive(l.resource()).filter(p -> p.agent().equals(l.agent())).isEmpty())

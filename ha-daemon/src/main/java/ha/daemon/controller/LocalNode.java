@@ -115,7 +115,7 @@ final class LocalNode {
       } else if (Interrupted.isRecordedBy(last)) {
         unresolved.add(last);
       } else {
-        leftovers.add(new Leftover(resource, last.agent()));
+        leftovers.add(new LeftoverResource(resource, last.agent()));
       }
     }
     history.clear();

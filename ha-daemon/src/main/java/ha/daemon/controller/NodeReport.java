@@ -27,7 +27,7 @@ public record NodeReport(
     SortedMap<String, String> attributes,
     boolean leaving,
     List<Arrival> arrivals,
-    List<Leftover> leftovers) {
+    List<LeftoverResource> leftovers) {
   public static final NodeReport EMPTY =
       new NodeReport(0, List.of(), List.of(), new TreeMap<>(), false, List.of());
 

@@ -235,6 +235,11 @@ final class Fencings {
     start(e, rules, out);
   }
 
+  /** The node of a request that has not ended. */
+  Optional<NodeName> target(long request) {
+    return Optional.ofNullable(open.get(request)).map(Fenced::node);
+  }
+
   /** The nodes that the leader is trying to power off. */
   Set<NodeName> targetsOfLeader() {
     Set<NodeName> nodes = new TreeSet<>();

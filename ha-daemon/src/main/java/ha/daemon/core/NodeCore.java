@@ -56,6 +56,7 @@ public final class NodeCore {
   private final ApiHandler handler;
   private final Calls calls = new Calls();
   private final Fencings fencings = new Fencings();
+  private final CompletedFences completed = new CompletedFences();
   private final FenceHandover handover;
   private final LedgerUpkeep ledgerUpkeep;
   private final DetectionReview detectionReview = new DetectionReview();
@@ -309,6 +310,10 @@ public final class NodeCore {
 
   private void fenceProgressed(CoreEvent.FenceProgressed e) {
     fencings.powerEnded(e).ifPresent(this::controller);
+    fencings
+        .target(e.request())
+        .flatMap(node -> completed.note(node, e))
+        .ifPresent(this::controller);
     Set<NodeName> targets = fencings.targetsOfLeader();
     Optional<AgreementEvent> news = fencings.progressed(e, out);
     if (Fencings.isOfLeader(e.request())) {
@@ -369,10 +374,12 @@ public final class NodeCore {
         agreement.isComing(e.node())
             ? Optional.of(e.node() + " is back: it is not fenced")
             : fencings.isFulfilling(e);
-    if (needless.isPresent()) {
-      FenceProgress withdrawn = new FenceProgress.Withdrawn(needless.get());
-      controller(new CoreEvent.FenceProgressed(e.request(), withdrawn));
-    } else {
+    List<FenceProgress> known =
+        needless.isPresent()
+            ? List.of(new FenceProgress.Withdrawn(needless.get()))
+            : completed.repeat(e);
+    known.forEach(progress -> controller(new CoreEvent.FenceProgressed(e.request(), progress)));
+    if (known.isEmpty()) {
       fencings.begin(e, peerFencing(), out);
     }
   }

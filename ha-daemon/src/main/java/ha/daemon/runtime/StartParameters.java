@@ -2,7 +2,7 @@ package ha.daemon.runtime;
 
 import ha.agents.AgentResult;
 import ha.agents.ResourceNotes;
-import ha.daemon.controller.Leftover;
+import ha.daemon.controller.LeftoverResource;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
 import ha.model.json.Json;
@@ -48,9 +48,10 @@ final class StartParameters {
    *
    * @throws IOException if the notes cannot be listed
    */
-  List<Leftover> leftovers() throws IOException {
+  List<LeftoverResource> leftovers() throws IOException {
     return remembered.all().entrySet().stream()
-        .map(note -> new Leftover(note.getKey(), Json.read(note.getValue(), Started.class).agent()))
+        .map(note ->
+            new LeftoverResource(note.getKey(), Json.read(note.getValue(), Started.class).agent()))
         .toList();
   }
 

@@ -135,7 +135,8 @@ final class Scenario {
     step(
         words[1],
         new CoreEvent.Inherited(
-            interrupted, cluster.on(node).stream().map(id -> new Leftover(id, agent)).toList()));
+            interrupted,
+            cluster.on(node).stream().map(id -> new LeftoverResource(id, agent)).toList()));
   }
 
   /** {@code reboot bob}: a new daemon, and nothing runs there. */

@@ -20,6 +20,7 @@ import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.FenceFact;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OwedPower;
 import ha.model.ledger.Position;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.policy.Scheduler;
@@ -97,6 +98,24 @@ final class PowerControlTest {
         .filteredOn(fence -> fence.node().equals(BOB))
         .hasSize(2)
         .allMatch(fence -> fence.mode() == FenceMode.OFF);
+  }
+
+  @Test
+  void aFenceThatIsConfirmedBetweenTwoTermsIsNotRepeated() {
+    Bus bus = cluster(ALICE, BOB, CAROL);
+    bus.silent.add(CAROL);
+    bus.pass(A_WHILE);
+    bus.silent.add(BOB);
+    bus.pass(A_WHILE);
+    report(bus, new FenceProgress.OffConfirmed("pdu", "off", LIFE, true));
+    bus.silent.remove(BOB);
+    bus.pass(A_WHILE);
+    ClusterRecord record = bus.core(ALICE).controller().record();
+    assertThat(OwedPower.isOwed(record, CAROL)).isTrue();
+
+    report(bus, new FenceProgress.OnEnded(true, "on"));
+    assertThat(OwedPower.isOwed(bus.core(ALICE).controller().record(), CAROL)).isFalse();
+    assertThat(bus.fenced).hasSize(1);
   }
 
   @Test

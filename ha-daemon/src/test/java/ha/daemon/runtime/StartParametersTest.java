@@ -3,7 +3,7 @@ package ha.daemon.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.AgentResult;
-import ha.daemon.controller.Leftover;
+import ha.daemon.controller.LeftoverResource;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
@@ -56,7 +56,8 @@ final class StartParametersTest {
   void nextDaemonFindsAStartedResourceUntilAProbeShowsThatItIsGone() throws Exception {
     var _ = given("start", Map.of());
     StartParameters next = new StartParameters(directory);
-    assertThat(next.leftovers()).containsExactly(new Leftover(ADDRESS, AgentRef.builtIn("ip")));
+    assertThat(next.leftovers())
+        .containsExactly(new LeftoverResource(ADDRESS, AgentRef.builtIn("ip")));
 
     next.ended(action("monitor", Map.of(), Map.of()), new AgentResult.NotRunning(""));
     assertThat(next.leftovers()).isEmpty();

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** A resource that an earlier incarnation left running and that has not been probed since. */
-public record Leftover(ResourceId resource, AgentRef agent) {
+public record LeftoverResource(ResourceId resource, AgentRef agent) {
 
   /** The history record for a resource that no probe will find: it is assumed to run. */
   OperationRecord asRunning() {

@@ -1,0 +1,64 @@
+package ha.daemon.core;
+
+import ha.daemon.controller.ControllerEvent.FenceProgress;
+import ha.daemon.controller.CoreEffect;
+import ha.daemon.controller.CoreEvent;
+import ha.model.NodeName;
+import ha.model.plan.PlannedAction.FenceMode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The newest confirmed fence of each node. If the term ends before a confirmation is recorded, the
+ * next term asks for the same fence again, which would cut the power of a booting node.
+ */
+final class CompletedFences {
+  private final Map<NodeName, Completed> newest = new HashMap<>();
+
+  private static final class Completed {
+    private final long request;
+    private final FenceProgress.OffConfirmed off;
+    private Optional<FenceProgress> end = Optional.empty();
+
+    /** The later request that waits for the end of this one. */
+    private Optional<Long> repeatedAs = Optional.empty();
+
+    Completed(long request, FenceProgress.OffConfirmed off) {
+      this.request = request;
+      this.off = off;
+    }
+  }
+
+  /**
+   * Notes the progress of a fence of that node; returns it for a request that repeats the fence.
+   */
+  Optional<CoreEvent.FenceProgressed> note(NodeName node, CoreEvent.FenceProgressed e) {
+    if (e.progress() instanceof FenceProgress.OffConfirmed off) {
+      newest.put(node, new Completed(e.request(), off));
+      return Optional.empty();
+    }
+    Completed fence = newest.get(node);
+    if (fence == null || fence.request != e.request()) {
+      return Optional.empty();
+    }
+    fence.end = Optional.of(e.progress());
+    return fence.repeatedAs.map(request -> new CoreEvent.FenceProgressed(request, e.progress()));
+  }
+
+  /** The progress so far if this request repeats a confirmed fence; otherwise empty. */
+  List<FenceProgress> repeat(CoreEffect.Fence e) {
+    Completed fence = newest.get(e.node());
+    if (fence == null
+        || e.mode() != FenceMode.REBOOT
+        || e.incarnation().newerThan(fence.off.life())) {
+      return List.of();
+    }
+    fence.repeatedAs = Optional.of(e.request());
+    List<FenceProgress> progress = new ArrayList<>(List.of(fence.off));
+    fence.end.ifPresent(progress::add);
+    return progress;
+  }
+}
