@@ -18,7 +18,6 @@ import ha.model.NodeName;
 import ha.model.ledger.OperatorOverride.FenceWanted;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -134,12 +133,12 @@ final class FenceTestCommand implements Callable<Integer> {
   private int switchOffAndOn(OrderRunner runner, FenceChecks before) {
     String reason =
         FenceWanted.TEST + node + (options.reason().isBlank() ? "" : ": " + options.reason());
-    Instant began = newestFence(runner).map(FenceRecord::ordered).orElse(Instant.MIN);
+    Optional<FenceRecord> earlier = newestFence(runner);
     int code =
         runner.runDisruptive(
             new Order.FenceOrder(node, FenceMode.REBOOT, reason),
             "Switch " + node + " off and on again, now?",
-            after -> ended(runner, began));
+            after -> ended(runner, earlier));
     if (code == ExitCode.OK && options.waits() && !context.json()) {
       FenceChecks after = measured(runner, before);
       context.show(after, page -> new FenceChecksView(after).resultOnto(page, before));
@@ -166,8 +165,9 @@ final class FenceTestCommand implements Callable<Integer> {
     return history.fencings().stream().filter(f -> f.node().equals(node)).findFirst();
   }
 
-  private Verdict ended(OrderRunner runner, Instant before) {
-    Optional<FenceRecord> fence = newestFence(runner).filter(f -> f.ordered().isAfter(before));
+  private Verdict ended(OrderRunner runner, Optional<FenceRecord> earlier) {
+    // A fence that was canceled keeps its entry in the history, and this one completes it.
+    Optional<FenceRecord> fence = newestFence(runner).filter(f -> !earlier.equals(Optional.of(f)));
     if (fence.isEmpty()) {
       return new Verdict(false, node + " was not fenced; see hactl fence history");
     }

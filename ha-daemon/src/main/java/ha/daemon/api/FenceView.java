@@ -14,6 +14,7 @@ import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.FenceFact;
+import ha.model.plan.PlannedAction;
 import ha.model.plan.Problem.Severity;
 import ha.model.snapshot.Standing;
 import java.time.Instant;
@@ -50,6 +51,16 @@ record FenceView(ApiView situation, Definitions definitions) {
         f.reason(),
         f.detail(),
         f.attempts());
+  }
+
+  /** True if the history may show an open fence of this member that nobody wants any more. */
+  static boolean isCanceled(ApiView situation, NodeName node) {
+    return situation.isSettled()
+        && situation.record().node(node).standing() == Standing.MEMBER
+        && situation.standing(node) == Standing.MEMBER
+        && !situation.isToBeFenced(node)
+        && situation.plan().actions().stream()
+            .noneMatch(a -> a instanceof PlannedAction.Fence fence && fence.node().equals(node));
   }
 
   List<FenceDeviceStatus> devices(NodeName node) {
@@ -167,7 +178,8 @@ record FenceView(ApiView situation, Definitions definitions) {
   private StatusProblem problem(FenceCheckResult proof) {
     NodeName node = proof.target();
     boolean awaited =
-        situation.record().isFenceOrdered(node, situation.record().node(node).incarnation());
+        situation.record().isFenceOrdered(node, situation.record().node(node).incarnation())
+            && !isCanceled(situation, node);
     return new StatusProblem(
         awaited ? Severity.ERROR : Severity.WARNING,
         Optional.empty(),

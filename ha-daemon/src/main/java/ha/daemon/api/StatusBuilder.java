@@ -143,6 +143,7 @@ record StatusBuilder(ApiView situation) {
         .filter(f -> f.node().equals(name) && f.incarnation().equals(fact.incarnation()))
         .findFirst()
         .filter(f -> f.state() != FenceFact.State.CONFIRMED)
+        .filter(_ -> !FenceView.isCanceled(situation, name))
         .filter(f ->
             fact.standing() == Standing.LOST
                 || fact.standing() == Standing.MEMBER

@@ -56,7 +56,7 @@ final class FenceCheckRounds implements DeviceIdentities.Checks {
   /** How often something has changed that calls for a new round. */
   private long changes;
 
-  /** How devices failed last that did so in a fencing, by device and node. */
+  /** The failures that were reported last, by device and node. */
   private final Map<String, Cause> failing = new HashMap<>();
 
   /** Good news of this round, unless something newer was told. */
@@ -211,6 +211,15 @@ final class FenceCheckRounds implements DeviceIdentities.Checks {
     }
   }
 
+  private synchronized void remember(NodeName node, NodeCheck.DeviceCheck found) {
+    String which = found.device() + "/" + node;
+    if (found.result().success()) {
+      failing.remove(which);
+    } else {
+      failing.put(which, found.result().cause());
+    }
+  }
+
   private void tell(NodeCheck checked) {
     heldBack.remove(checked.node());
     Instant at = wall.instant();
@@ -224,6 +233,7 @@ final class FenceCheckRounds implements DeviceIdentities.Checks {
               each.result().success(),
               at,
               each.result().toString());
+      remember(checked.node(), each);
       if (!proof.good()) {
         LOG.warn("{} would not fence {} now: {}", each.device(), checked.node(), proof.detail());
       }

@@ -146,6 +146,15 @@ final class IdentityViewTest extends HandlerScene {
         .contains("hactl fence password bob-bmc");
   }
 
+  @Test
+  void aCanceledTestIsNoLongerShownAsAFenceInProgress() {
+    commit(new LedgerEntry.FenceOrdered(AT, BOB, LIFE, "somebody asked for it"));
+    commit(new LedgerEntry.FenceFailed(AT, BOB, LIFE, "bob-bmc", "refused"));
+
+    assertThat(new StatusBuilder(leading()).build().node(BOB).orElseThrow().pending()).isEmpty();
+    assertThat(leading().problems()).isEmpty();
+  }
+
   private boolean isExplained(boolean alone) {
     return new FatalOrder(ALICE, BOB, LIFE, AT, alone).isExplained(record, inForce.orElseThrow());
   }
