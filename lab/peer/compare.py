@@ -30,7 +30,6 @@ import statistics
 import sys
 import time
 from datetime import datetime, timezone
-from typing import NamedTuple
 
 HERE = pathlib.Path(__file__).resolve().parent
 sys.dont_write_bytecode = True
@@ -38,15 +37,14 @@ sys.path[:0] = [str(HERE), str(HERE.parent)]
 
 import pacemaker  # noqa: E402
 import prepare  # noqa: E402
+from failover import Setup, inject, new_lab, one_survived  # noqa: E402
 from nslab import had  # noqa: E402
-from nslab.lab import VIRTUAL_IP, Lab  # noqa: E402
-from nslab.node import Node  # noqa: E402
+from nslab.lab import VIRTUAL_IP  # noqa: E402
 from nslab.power import Action  # noqa: E402
-from nslab.system import SetupError, Undo, interrupt_on_termination, require  # noqa: E402
+from nslab.system import SetupError, interrupt_on_termination, require  # noqa: E402
 from ping import Ping  # noqa: E402
 
 mono = time.monotonic
-REBOOT_DELAY_S = 2  # a fenced node comes back after the recovery that is being timed
 UNWATCHED_S = 0.6  # reading logs during a move would take a processor from it
 EXECUTES_START = r"executing - rsc:vip action:start"
 PEER_DELAY_S = 8  # with instant BMCs only the victim waits, so the value does not affect the figures
@@ -56,38 +54,6 @@ PACKAGES = {
     "/usr/lib/ocf/resource.d/pacemaker/Dummy": "pacemaker-resource-agents",
 }
 IPMI_PACKAGES = {"ipmi_sim": "openipmi", "ipmitool": "ipmitool", "fence_ipmilan": "fence-agents"}
-
-
-class Setup(NamedTuple):
-    """The BMCs and the fence delays of a row."""
-
-    slow: bool = False
-    victim_wins: bool = False  # the victim would win a split, so the survivor is the node with the fence delay
-
-
-def new_lab(name: str, arguments: argparse.Namespace) -> Lab:
-    lab = Lab(name, 2)
-    lab.keep = arguments.keep
-    if lab.keep:
-        print(f"Logs: {lab.directory}", file=sys.stderr)
-    for bmc in lab.bmcs.values():
-        bmc.boot_delay = REBOOT_DELAY_S
-    return lab
-
-
-def inject(lab: Lab, victim: Node, fault: str) -> tuple[float, Undo]:
-    """Returns the time of the fault, and a function that repairs it."""
-    start = mono()
-    if fault == "cut":
-        return start, victim.cut(lab.links)
-    victim.power_off()
-    return start, lambda: None
-
-
-def one_survived(lab: Lab, victim: Node, start: float) -> bool:
-    """True if the victim lost its power and the other node's BMC never got a power-off command."""
-    events = lab.power.since(start)
-    return any(e.action is Action.OFF for e in events) and {e.node for e in events} == {victim.name}
 
 
 class HadLog:

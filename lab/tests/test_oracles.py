@@ -3,11 +3,13 @@
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 from chaoslab import oracles
 from chaoslab.oracles import Acknowledgement, Run
 from chaoslab.records import WriterRecords
 from nslab.power import Action, Cause, PowerEvent
+from peer.failover import one_survived
 
 STEPS = {
     "command": (Action.OFF_COMMAND, Cause.BMC),
@@ -128,3 +130,21 @@ class MisplacedServicesTest(unittest.TestCase):
 
     def test_accepts_each_service_once(self) -> None:
         self.assertEqual(oracles.misplaced_services({"a": ["n1"], "vip": []}, ["a"]), [])
+
+
+class OneSurvivedTest(unittest.TestCase):
+    """The check of the comparison with Pacemaker."""
+
+    def check(self, text: str) -> bool:
+        lab, victim = mock.Mock(), mock.Mock()
+        lab.power.since.return_value, victim.name = history(text), "n2"
+        return one_survived(lab, victim, 0)
+
+    def test_accepts_a_fence_of_the_victim(self) -> None:
+        self.assertTrue(self.check("n2 command, n2 off, n2 on"))
+
+    def test_rejects_a_pending_command_for_the_survivor(self) -> None:
+        self.assertFalse(self.check("n2 command, n1 command, n2 off"))
+
+    def test_rejects_two_survivors(self) -> None:
+        self.assertFalse(self.check("n2 command"))
