@@ -103,11 +103,11 @@ final class RoughHour {
     }
     long endNanos = FORMED.plus(length).plus(FORMED).toNanos();
     boolean more = true;
-    while (more && oracle[0].violation().isEmpty()) {
+    while (more && oracle[0].verdict().violation().isEmpty()) {
       more = world.timeline().advance(endNanos);
     }
     return new Ending(
-        freezes, world.counters().of("fenced"), detection(world), oracle[0].violation());
+        freezes, world.counters().of("fenced"), detection(world), oracle[0].verdict().violation());
   }
 
   private static Duration between(Dice dice, Duration every) {

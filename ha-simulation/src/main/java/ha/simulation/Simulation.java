@@ -1,46 +1,50 @@
 package ha.simulation;
 
 import ha.daemon.controller.Controller.LeaderView;
-import ha.daemon.controller.Now;
 import ha.model.ledger.Position;
 import ha.model.plan.Plan;
-import ha.model.plan.Problem;
 import ha.simulation.cluster.Blueprint;
-import ha.simulation.cluster.Blueprint.Duty;
-import ha.simulation.cluster.Blueprint.Spread;
 import ha.simulation.cluster.BlueprintWriter;
+import ha.simulation.cluster.ConfigEditor.Change;
 import ha.simulation.fault.Fault;
 import ha.simulation.fault.FaultPlanner;
 import ha.simulation.fault.Injector;
 import ha.simulation.fault.Operators;
 import ha.simulation.oracle.Oracle;
+import ha.simulation.oracle.Verdict;
+import ha.simulation.oracle.Violation;
 import ha.simulation.time.Dice;
-import ha.simulation.world.Instance;
 import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedDaemon;
 import ha.simulation.world.World;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
-/** One run: a cluster comes up, is tormented, is left in peace, and has to be well again. */
+/** One run: a cluster boots, has one lasting outage, then random faults, and must recover. */
 final class Simulation {
   /** Within this the cluster must be well once everything is mended; see docs. */
   static final Duration LIVENESS = Duration.ofMinutes(4);
 
   private static final Duration TIDY = Duration.ofSeconds(10);
-  private static final Duration GLANCE = Duration.ofMillis(500);
+  private static final Duration STEADY = Duration.ofMillis(1500);
 
   private final long seed;
   private final World world;
-  private final Oracle oracle;
+  private final Verdict verdict;
+  private final Pacer pacer;
+  private final Health health;
   private final Operators operators;
   private final Injector injector;
   private final List<Fault> faults;
-  private final Duration chaosEnd;
+  private final Duration chaosLength;
+  private final Optional<OutageRun> outage;
   private final Dice dice;
-  private @Nullable Duration recovery;
+  private Duration recovery = Duration.ZERO;
 
   /**
    * What to simulate.
@@ -82,225 +86,184 @@ final class Simulation {
               made[0] = new Oracle(w);
               return made[0];
             });
-    this.oracle = made[0];
+    this.verdict = made[0].verdict();
+    this.pacer = new Pacer(world.timeline(), verdict);
+    this.health = new Health(world);
     this.operators = new Operators(world, all.split());
     this.injector = new Injector(world, operators);
     this.dice = all.split();
-    boolean early = faultDice.chance(0.15);
-    Duration begin = early ? Duration.ZERO : Duration.ofSeconds(35);
-    this.chaosEnd = begin.plus(faultDice.millis(20_000, 150_000));
+    // Without an outage, the random faults begin while the cluster is still forming.
+    this.outage =
+        faultDice.chance(0.15)
+            ? Optional.empty()
+            : Optional.of(new OutageRun(world, pacer, operators, all.split()));
+    this.chaosLength = faultDice.millis(20_000, 150_000);
     this.faults =
         order
             .schedule()
-            .orElseGet(() -> FaultPlanner.plan(faultDice, world.settings(), begin, chaosEnd));
+            .orElseGet(() -> FaultPlanner.plan(faultDice, world.settings(), chaosLength));
   }
 
-  Run run() {
+  /** The outage that this seed has drawn. */
+  Optional<Outage> outage() {
+    return outage.map(OutageRun::kind);
+  }
+
+  /** Runs only the first part: the boot, the outage and the recovery from it. */
+  Optional<Violation> runOutage() {
     for (Machine machine : world.machines()) {
       world.timeline().after(dice.millis(0, 3000), machine::powerOn);
     }
-    injector.schedule(faults);
-    advance(chaosEnd);
-    if (oracle.violation().isEmpty()) {
-      recover();
+    outage.ifPresent(this::run);
+    return verdict.violation();
+  }
+
+  Run run() {
+    boolean injected = runOutage().isEmpty();
+    if (injected) {
+      runRandomFaults();
     }
     return new Run(
         seed,
         world.machines().size(),
-        oracle.violation(),
+        verdict.violation(),
         world.trace().hash(),
         world.timeline().sequence(),
         world.timeline().now(),
-        recovery == null ? Duration.ZERO : recovery,
+        recovery,
         world.counters(),
-        faults,
+        injected ? faults : List.of(),
         world.trace().lines());
   }
 
-  private void advance(Duration until) {
-    long untilNanos = until.toNanos();
-    boolean more = true;
-    while (more && oracle.violation().isEmpty()) {
-      more = world.timeline().advance(untilNanos);
+  private void run(OutageRun lasting) {
+    pacer.require(LIVENESS, "the boot", steady(health::whyNotWell));
+    pacer.advance(dice.millis(3000, 12_000));
+    if (!pacer.isStopped()) {
+      lasting.run();
+    }
+    if (!pacer.isStopped()) {
+      injector.heal();
+      recover();
     }
   }
 
-  // ---- after the chaos -----------------------------------------------------------------------
-
-  private void recover() {
+  private void runRandomFaults() {
+    injector.schedule(faults);
+    pacer.advance(chaosLength);
+    if (pacer.isStopped()) {
+      return;
+    }
     injector.heal();
-    Duration healed = world.timeline().now();
-    Duration end = healed.plus(LIVENESS);
-    Duration firstTidy = healed.plusSeconds(5);
-    Duration nextTidy = firstTidy;
-    int well = 0;
-    while (oracle.violation().isEmpty() && world.timeline().now().compareTo(end) < 0) {
+    runWithoutBrokenMachine();
+    if (!pacer.isStopped() && recover()) {
+      quiet();
+    }
+  }
+
+  // ---- after the faults ----------------------------------------------------------------------
+
+  /** A machine that stays dead must not keep a healthy majority from running the services. */
+  private void runWithoutBrokenMachine() {
+    // Without a BMC, a node that died before it reported its watchdog cannot be fenced.
+    boolean canFence = world.blueprint().fencesBy("ipmi");
+    boolean formed = outage.isPresent();
+    if (world.machines().stream().anyMatch(Machine::isBroken) && canFence && formed) {
+      world.counters().count("recoveries with a dead node");
+      pacer.require(
+          LIVENESS,
+          "all but a dead node was repaired",
+          tidying(() -> hasMajority() ? health.whyNotRunning(Set.of()) : Optional.empty()));
+    }
+  }
+
+  private boolean hasMajority() {
+    return operators.isMajority(
+        world.machines().stream()
+            .filter(machine -> machine.isPowered() && !health.mustFenceItself(machine))
+            .map(Machine::name)
+            .collect(Collectors.toSet()));
+  }
+
+  /** Returns whether the cluster has recovered completely. */
+  private boolean recover() {
+    for (Machine machine : world.machines()) {
+      if (machine.isBroken()) {
+        machine.repair();
+        machine.powerOn();
+      }
+    }
+    Duration repaired = world.timeline().now();
+    pacer.require(LIVENESS, "all was repaired", tidying(health::whyNotWell));
+    operators.forgetPowerRequests();
+    boolean well = !pacer.isStopped() && health.whyNotWell().isEmpty();
+    recovery = well ? world.timeline().now().minus(repaired) : Duration.ZERO;
+    return well;
+  }
+
+  /** While the problem lasts, an administrator removes overrides and clears failures. */
+  private Supplier<Optional<String>> tidying(Supplier<Optional<String>> problem) {
+    // Until the first tidy-up, an earlier request may still be on its way.
+    Duration first = world.timeline().now().plusSeconds(5);
+    AtomicReference<Duration> next = new AtomicReference<>(first);
+    return steady(() -> {
       Duration now = world.timeline().now();
-      if (now.compareTo(nextTidy) >= 0) {
-        operators.tidyUp(dice.pick(world.machines()));
-        nextTidy = now.plus(TIDY);
+      if (now.compareTo(next.get()) >= 0) {
+        operators.tidyUp(dice.pick(world.machines().stream().filter(m -> !m.isBroken()).toList()));
+        next.set(now.plus(TIDY));
       }
-      advance(now.plus(GLANCE));
-      // Until it was tidied up, an order of the chaotic time may still be on its way.
-      boolean tidied = nextTidy.compareTo(firstTidy) > 0;
-      well = tidied && whyNotWell().isEmpty() ? well + 1 : 0;
-      if (well == 4) {
-        recovery = world.timeline().now().minus(healed);
-        break;
-      }
-    }
-    if (oracle.violation().isPresent() || (recovery == null && oracle.isMisled())) {
-      return;
-    }
-    if (recovery == null) {
-      oracle.report(
-          "LIVENESS",
-          "not well "
-              + LIVENESS.toSeconds()
-              + " s after all was mended: "
-              + whyNotWell().orElse("not for long"));
-      return;
-    }
-    quiet();
+      boolean waiting = now.compareTo(first) < 0 || operators.isWaiting();
+      return problem
+          .get()
+          .or(() -> waiting ? Optional.of("an order is not answered yet") : Optional.empty());
+    });
+  }
+
+  /** The problem counts as solved only after it has been absent for a while. */
+  private Supplier<Optional<String>> steady(Supplier<Optional<String>> problem) {
+    AtomicReference<Duration> lastSeen = new AtomicReference<>(world.timeline().now());
+    return () -> {
+      Optional<String> current = problem.get();
+      Duration now = world.timeline().now();
+      current.ifPresent(_ -> lastSeen.set(now));
+      boolean recent = now.minus(lastSeen.get()).compareTo(STEADY) <= 0;
+      return current.or(() -> recent ? Optional.of("not well for long") : Optional.empty());
+    };
   }
 
   /** All is well: nothing more is to be decided or fenced, and a write succeeds. */
   private void quiet() {
-    int fencesBefore = fences();
-    long operations = world.counters().of("operations");
-    advance(world.timeline().now().plusSeconds(2));
-    if (oracle.violation().isEmpty()) {
-      leader().ifPresent(this::askAgain);
+    long fences = world.fences();
+    pacer.advance(Duration.ofSeconds(2));
+    health.leader().ifPresent(this::askAgain);
+    long acknowledged = world.counters().of("applied stickiness");
+    Machine machine = dice.pick(world.machines());
+    operators.apply(machine, Change.STICKINESS, machine);
+    pacer.advance(Duration.ofSeconds(5));
+    if (world.counters().of("applied stickiness") == acknowledged) {
+      verdict.report("LIVENESS", "a change of the configuration is not acknowledged");
     }
-    long acknowledged = world.counters().of("orders 200");
-    operators.apply(dice.pick(world.machines()));
-    advance(world.timeline().now().plusSeconds(5));
-    if (oracle.violation().isEmpty() && world.counters().of("orders 200") == acknowledged) {
-      oracle.report("LIVENESS", "a change of the definitions is not acknowledged");
+    pacer.advance(Duration.ofSeconds(25));
+    if (world.fences() != fences) {
+      verdict.report("S8", "a node of a healthy cluster is fenced");
     }
-    advance(world.timeline().now().plusSeconds(25));
-    if (oracle.violation().isEmpty() && fences() != fencesBefore) {
-      oracle.report("S8", "a node of a healthy cluster is fenced");
-    }
-    Optional<String> ill = whyNotWell();
-    if (ill.isPresent()) {
-      // A plan may just be in the making, because time alone can change one.
-      advance(world.timeline().now().plus(SimulatedDaemon.LONGEST_PLAN));
-      ill = whyNotWell();
-    }
-    if (oracle.violation().isEmpty() && ill.isPresent()) {
-      oracle.report(
-          "LIVENESS",
-          "was well, and is not any more: "
-              + ill.get()
-              + " ("
-              + (world.counters().of("operations") - operations)
-              + " operations)");
-    }
+    // A plan may just be in the making, because time alone can change one.
+    pacer.require(SimulatedDaemon.LONGEST_PLAN, "it was well", health::whyNotWell);
   }
 
   /** What is settled stays so when the same question is asked again. */
   private void askAgain(SimulatedDaemon leader) {
-    if (view(leader).orElseThrow().settled()) {
+    if (Health.view(leader).orElseThrow().settled()) {
       Position asked = leader.core().controller().record().position();
       leader.wake();
-      advance(world.timeline().now().plus(SimulatedDaemon.LONGEST_PLAN));
+      pacer.advance(SimulatedDaemon.LONGEST_PLAN);
       if (!leader.core().controller().record().position().equals(asked)) {
         return; // Somebody has ordered something else meanwhile.
       }
-      Plan plan = view(leader).map(LeaderView::plan).orElse(Plan.EMPTY);
-      if (oracle.violation().isEmpty() && !plan.actions().isEmpty()) {
-        oracle.report("S10", "settled, yet the plan is " + PlanWords.of(plan));
+      Plan plan = Health.view(leader).map(LeaderView::plan).orElse(Plan.EMPTY);
+      if (!plan.actions().isEmpty()) {
+        verdict.report("S10", "settled, yet the plan is " + PlanWords.of(plan));
       }
     }
-  }
-
-  private int fences() {
-    return world.machines().stream().mapToInt(oracle::fencesOf).sum();
-  }
-
-  private Optional<SimulatedDaemon> leader() {
-    return world.machines().stream()
-        .flatMap(m -> m.daemon().stream())
-        .filter(d -> view(d).isPresent())
-        .filter(d -> !d.isPaused() && d.core().mayAct(d.machine().mono()))
-        .findFirst();
-  }
-
-  private static Optional<LeaderView> view(SimulatedDaemon daemon) {
-    return daemon
-        .core()
-        .controller()
-        .leaderView(new Now(daemon.machine().mono(), daemon.machine().wall(), true, false));
-  }
-
-  /** What keeps the cluster from being as it should be. */
-  private Optional<String> whyNotWell() {
-    Optional<SimulatedDaemon> leader = leader();
-    if (leader.isEmpty()) {
-      return Optional.of("nobody leads: " + waits());
-    }
-    LeaderView view = view(leader.get()).orElseThrow();
-    if (view.members().size() != world.machines().size()) {
-      return Optional.of("only " + view.members().keySet() + " are members");
-    }
-    for (Duty duty : world.blueprint().duties()) {
-      Optional<String> wrong = wrong(duty);
-      if (wrong.isPresent()) {
-        return Optional.of(
-            wrong.get()
-                + (view.settled() ? ", but the leader calls it settled" : "")
-                + "; plan: "
-                + PlanWords.of(view.plan())
-                + "; problems: "
-                + view.plan().problems().stream().map(Problem::text).toList());
-      }
-    }
-    if (!view.settled()) {
-      return Optional.of("not settled: " + PlanWords.of(view.plan()));
-    }
-    if (operators.isWaiting()) {
-      return Optional.of("an order is not answered yet");
-    }
-    return Operators.standing(leader.get().core().controller().record())
-        .map(order -> "an order stands: " + order)
-        .findFirst();
-  }
-
-  private String waits() {
-    StringBuilder text = new StringBuilder();
-    for (Machine machine : world.machines()) {
-      text.append(machine)
-          .append(": ")
-          .append(
-              machine
-                  .daemon()
-                  .map(d -> d.core().agreement().view().waitsFor())
-                  .orElse(machine.isPowered() ? "no daemon" : "no power"))
-          .append("; ");
-    }
-    return text.toString();
-  }
-
-  /** Machines that may run something. */
-  private long hosts() {
-    return (long) world.machines().size() - world.blueprint().definitions().witnesses().size();
-  }
-
-  private Optional<String> wrong(Duty duty) {
-    long up = 0;
-    long promoted = 0;
-    for (Machine machine : world.machines()) {
-      Instance instance = machine.truth().get(duty.id());
-      up += instance != null && instance.isUp() ? 1 : 0;
-      promoted += instance != null && instance.isUpPromoted() ? 1 : 0;
-    }
-    long wanted = duty.spread() == Spread.ONCE ? 1 : hosts();
-    if (up != wanted) {
-      return Optional.of(duty.id() + " runs " + up + " times, not " + wanted);
-    }
-    return duty.spread() == Spread.ONE_PROMOTED && promoted != 1
-        ? Optional.of(duty.id() + " is promoted " + promoted + " times")
-        : Optional.empty();
   }
 }

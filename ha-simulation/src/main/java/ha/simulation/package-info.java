@@ -2,8 +2,8 @@
  * Simulated clusters: real cores, real engine, real ledger, in virtual time, from one seed.
  *
  * <p>{@link ha.simulation.SimulateMain} is the command, {@link ha.simulation.Simulation} one run: a
- * chaotic time in which only safety counts, then everything is mended and the cluster has to find
- * back by itself.
+ * lasting outage with a deadline for the takeover, random faults during which only safety is
+ * checked, and a complete recovery after the repair.
  */
 @NullMarked
 package ha.simulation;

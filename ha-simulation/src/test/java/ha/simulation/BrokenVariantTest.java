@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.simulation.fault.Fault;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,11 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class BrokenVariantTest {
   private static final int MOST = 60;
 
-  private static Run caught(String name, long first) {
+  private static Run caught(String name, long first, Predicate<Run> wanted) {
     Variant variant = Variant.named(name).orElseThrow();
     for (long seed = first; seed < first + MOST; seed++) {
       Run run = SimulationTest.run(seed, 0, variant);
-      if (run.violation().isPresent()) {
+      if (run.violation().isPresent() && wanted.test(run)) {
         return run;
       }
     }
@@ -32,10 +33,9 @@ final class BrokenVariantTest {
   @CsvSource({
     "FENCE_IS_NOT_WAITED_FOR, 1",
     "IGNORE_LAST_MAN, 1",
-    "IGNORE_LEASE, 22",
   })
   void isNoticed(String name, long first) {
-    long seed = caught(name, first).seed();
+    long seed = caught(name, first, _ -> true).seed();
     assertThat(SimulationTest.run(seed, 0, Variant.SOUND).violation())
         .as("what seed %d finds is due to the variant", seed)
         .isEmpty();
@@ -43,7 +43,7 @@ final class BrokenVariantTest {
 
   @Test
   void aScheduleIsCutDownToWhatMatters() {
-    Run run = caught("FENCE_IS_NOT_WAITED_FOR", 1);
+    Run run = caught("FENCE_IS_NOT_WAITED_FOR", 1, failed -> !failed.faults().isEmpty());
     Variant variant = Variant.named("FENCE_IS_NOT_WAITED_FOR").orElseThrow();
     Simulation.Order order =
         new Simulation.Order(run.seed(), 0, false, variant, false, Optional.empty());

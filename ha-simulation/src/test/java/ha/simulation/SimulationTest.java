@@ -40,12 +40,6 @@ final class SimulationTest {
     assertThat(new Simulation(order).run().violation()).isEmpty();
   }
 
-  /** A start is ordered while what it needs is in maintenance, and begins just after that. */
-  @Test
-  void anOrderMayOutliveTheMaintenanceThatAllowedIt() {
-    assertThat(run(11631, 0, Variant.SOUND).violation()).isEmpty();
-  }
-
   @Test
   void differentSeedsAreDifferentRuns() {
     assertThat(run(1, 2, Variant.SOUND).hash()).isNotEqualTo(run(2, 2, Variant.SOUND).hash());

@@ -7,6 +7,7 @@ import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.definition.ResourceDefinition.Group;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.plan.PlannedAction;
 import ha.model.yaml.CronValidator;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
@@ -28,7 +29,8 @@ public record Blueprint(
     String yaml,
     Definitions definitions,
     List<Duty> duties,
-    List<Need> rules) {
+    List<Need> rules,
+    Hardware hardware) {
   private static final YamlReader READER = new YamlReader(CronValidator.SHAPE_ONLY);
 
   public Blueprint {
@@ -63,17 +65,48 @@ public record Blueprint(
   public record Need(String then, String first, boolean promoted, boolean sameNode) {}
 
   /** The blueprint of a text that {@link BlueprintWriter} wrote. */
-  static Blueprint of(String yaml, List<Need> rules) {
+  static Blueprint of(String yaml, List<Need> rules, Hardware hardware) {
     ReadResult read = read(yaml);
     Definitions definitions =
         read.definitions()
             .orElseThrow(() -> new IllegalStateException(read.findings() + "\n" + yaml));
+    List<NodeName> nodes = List.copyOf(definitions.nodes().keySet());
+    return new Blueprint(nodes, yaml, definitions, duties(definitions), rules, hardware);
+  }
+
+  /** The primitives of a configuration, in its order. */
+  public static List<Duty> duties(Definitions definitions) {
     List<Duty> duties = new ArrayList<>();
     for (ResourceDefinition resource : definitions.resources().values()) {
       collect(resource, resource.id().value(), Spread.ONCE, duties);
     }
-    return new Blueprint(
-        List.copyOf(definitions.nodes().keySet()), yaml, definitions, duties, rules);
+    return duties;
+  }
+
+  /** The service that a resource manages. {@code job0} and {@code job0-v7} manage the same one. */
+  public static String service(String resource) {
+    int version = resource.indexOf("-v");
+    return version < 0 ? resource : resource.substring(0, version);
+  }
+
+  /** The service that an operation acts on. */
+  public static String service(PlannedAction.Operation action) {
+    return service(action.resource().base());
+  }
+
+  /** Whether a service must not be active on two nodes. All that are added later are exclusive. */
+  public boolean isExclusive(String service) {
+    return duty(service).map(duty -> duty.spread() == Spread.ONCE).orElse(true);
+  }
+
+  /** Whether a fence device of this agent is configured. */
+  public boolean fencesBy(String agent) {
+    return definitions.fenceDevices().values().stream().anyMatch(d -> d.agent().equals(agent));
+  }
+
+  /** Whether the configuration leaves {@code fence-delay} at its default. */
+  public boolean hasDefaultFenceDelay() {
+    return !yaml.contains("fence-delay:");
   }
 
   private static void collect(
@@ -97,7 +130,7 @@ public record Blueprint(
   }
 
   /** The primitive with this base name. */
-  public Optional<Duty> duty(String base) {
+  private Optional<Duty> duty(String base) {
     return duties.stream().filter(d -> d.id().equals(base)).findFirst();
   }
 

@@ -2,14 +2,33 @@ package ha.simulation.cluster;
 
 import ha.simulation.cluster.Blueprint.Need;
 import ha.simulation.time.Dice;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Writes definitions of a small cluster: which resources, how many nodes and how fast, by chance.
  */
 public final class BlueprintWriter {
   private static final List<String> NAMES = List.of("alice", "bob", "carol", "dave", "erin");
+
+  /** The second choice keeps changing: its timeout falls within a minute, and faults raise it. */
+  static final List<List<String>> TIMES =
+      List.of(
+          List.of("heartbeat: 100ms", "detection: 1s", "lease: 800ms"),
+          List.of(
+              "detection: 2s",
+              "detection-least: 600ms",
+              "detection-most: 5s",
+              "detection-patience: 15s"),
+          List.of("heartbeat: 200ms", "detection: 2s", "lease: 1600ms"),
+          List.of("heartbeat: 1s", "detection: 8s", "lease: 6s"));
+
+  /** Values of {@code fence-delay} for clusters whose BMCs cut the power immediately. */
+  static final List<String> SHORT_DELAYS = List.of("2s", "5s");
+
+  private static final String BMC = "%s-bmc";
 
   private final StringBuilder text = new StringBuilder();
   private final List<Need> needs = new ArrayList<>();
@@ -20,103 +39,119 @@ public final class BlueprintWriter {
   }
 
   /**
-   * A cluster by chance.
+   * A random cluster.
    *
-   * @param size how many nodes; 0: by chance
+   * @param size the number of nodes; 0: random
    */
   public static Blueprint write(Dice dice, int size) {
-    BlueprintWriter writer = new BlueprintWriter(dice);
     int nodes = size > 0 ? size : dice.pick(List.of(2, 2, 2, 3, 3, 4, 5));
-    writer.cluster();
-    writer.nodes(nodes);
-    writer.resources(nodes);
-    return Blueprint.of(writer.text.toString(), writer.needs);
+    return new BlueprintWriter(dice).random(nodes, false);
   }
 
-  /** The same, with these lines for its times. */
+  /** A random cluster with instant BMCs and these timing settings. */
   public static Blueprint timed(Dice dice, int size, List<String> times) {
     BlueprintWriter writer = new BlueprintWriter(dice);
     int nodes = size > 0 ? size : dice.pick(List.of(2, 3, 5));
-    writer.cluster(times);
-    writer.nodes(nodes);
+    writer.cluster(times, List.of("1s", "2s"));
+    writer.line("nodes:");
+    writer.members(nodes, List.of(BMC));
     writer.resources(nodes);
-    return Blueprint.of(writer.text.toString(), writer.needs);
+    return Blueprint.of(writer.text.toString(), writer.needs, Hardware.PLAIN);
   }
 
-  /** Two nodes by chance, and a third that only votes. */
+  /** A random cluster of two nodes and a witness. */
   public static Blueprint withWitness(Dice dice) {
-    BlueprintWriter writer = new BlueprintWriter(dice);
-    writer.cluster();
-    writer.line("nodes:\n  carol: {links: [10.0.0.3], kind: witness}");
-    writer.members(2);
-    writer.resources(2);
-    return Blueprint.of(writer.text.toString(), writer.needs);
+    return new BlueprintWriter(dice).random(2, true);
   }
 
-  /** {@code yaml} with a line more, which says nothing new, or with another wish. */
-  public static String changed(String yaml, long number, Dice dice) {
-    String stickiness = dice.pick(List.of("0", "1", "50", "200"));
-    return yaml.replaceAll("stickiness: [0-9]+", "stickiness: " + stickiness)
-        + "# change "
-        + number
-        + "\n";
+  private Blueprint random(int nodes, boolean witness) {
+    List<String> levels = levels(nodes > 2 || witness);
+    boolean resets = !levels.equals(List.of(BMC));
+    boolean defaultDelay = dice.chance(0.6);
+    Hardware hardware =
+        new Hardware(
+            Duration.ofSeconds(defaultDelay ? dice.pick(List.of(0, 1, 3, 6, 10)) : 0),
+            resets ? Optional.of(Duration.ofSeconds(dice.between(3, 10))) : Optional.empty(),
+            resets || dice.chance(0.5));
+    cluster(dice.pick(TIMES), defaultDelay ? List.of() : SHORT_DELAYS);
+    line("nodes:");
+    if (witness) {
+      line("  carol: {links: [10.0.0.3], kind: witness}");
+    }
+    members(nodes, levels);
+    if (dice.chance(resets ? 0.6 : 0.1)) {
+      // Without clones a node can be idle, and an idle node keeps feeding its watchdog.
+      line("resources:");
+      line(job("job0"));
+    } else {
+      resources(nodes);
+    }
+    return Blueprint.of(text.toString(), needs, hardware);
   }
 
-  /** In a third of them it changes all the time: it falls within a minute, and rises by faults. */
-  private void cluster() {
-    cluster(
-        dice.pick(
-            List.of(
-                List.of("heartbeat: 100ms", "detection: 1s", "lease: 800ms"),
-                List.of(
-                    "detection: 2s",
-                    "detection-least: 600ms",
-                    "detection-most: 5s",
-                    "detection-patience: 15s"),
-                List.of("heartbeat: 200ms", "detection: 2s", "lease: 1600ms"))));
+  /** The fencing levels of each node. The watchdog alone is not enough for two nodes. */
+  private List<String> levels(boolean majority) {
+    if (dice.chance(majority ? 0.55 : 0.8)) {
+      return List.of(BMC);
+    }
+    String reset = majority && dice.chance(0.65) ? "self" : "slots";
+    return dice.chance(0.7) ? List.of(reset) : List.of(BMC, reset);
   }
 
-  private void cluster(List<String> times) {
+  private void cluster(List<String> times, List<String> fenceDelays) {
     text.append("cluster:\n  name: simulated\n");
     times.forEach(time -> line("  " + time));
     line("  startup-wait: %s".formatted(dice.pick(List.of("5s", "10s", "20s"))));
-    line("  fence-delay: %s".formatted(dice.pick(List.of("1s", "2s"))));
+    if (!fenceDelays.isEmpty()) {
+      line("  fence-delay: %s".formatted(dice.pick(fenceDelays)));
+    }
     line("  no-quorum-policy: %s".formatted(dice.pick(List.of("stop", "stop", "freeze"))));
     line("defaults: {resources: {stickiness: %d}}".formatted(dice.pick(List.of(1, 1, 100))));
+  }
+
+  /** A resource that migrates live and that no constraint names. */
+  static String job(String service) {
+    return ("  %s: {agent: dummy, with: {service: %1$s}, live-migration: true, operations: {start:"
+            + " {timeout: 8s}, stop: {timeout: 8s}, monitor: {interval: 3s, timeout: 5s},"
+            + " migrate_to: {timeout: 8s}, migrate_from: {timeout: 8s}}}")
+        .formatted(service);
   }
 
   private void line(String line) {
     text.append(line).append('\n');
   }
 
-  private void nodes(int count) {
-    line("nodes:");
-    members(count);
-  }
-
   private static String node(int index) {
     return index < NAMES.size() ? NAMES.get(index) : "node%02d".formatted(index + 1);
   }
 
-  private void members(int count) {
+  private void members(int count, List<String> levels) {
     for (int i = 0; i < count; i++) {
       String preference = dice.chance(0.2) ? ", preference: 1" : "";
+      String fence = String.join(", ", levels).replace("%s", node(i));
       line(
-          "  %s: {links: [10.0.0.%d], fence: [%s-bmc]%s}"
-              .formatted(node(i), i + 1, node(i), preference));
+          "  %s: {links: [10.0.0.%d], fence: [%s], votes: 1%s}"
+              .formatted(node(i), i + 1, fence, preference));
     }
-    text.append("fence-devices:\n");
-    for (int i = 0; i < count; i++) {
+    line("fence-devices:");
+    for (int i = 0; i < count && levels.contains(BMC); i++) {
       line(
           "  %s-bmc: {agent: ipmi, address: 10.0.9.%d, user: ha, password-file: secrets/bmc}"
               .formatted(node(i), i + 1));
+    }
+    if (levels.contains("self")) {
+      line("  self: {agent: watchdog}");
+    }
+    if (levels.contains("slots")) {
+      line("  slots: {agent: disk, device: /dev/shared}");
     }
   }
 
   private void resources(int nodes) {
     List<String> constraints = new ArrayList<>();
     text.append("resources:\n");
-    int singles = 1 + dice.below(3);
+    line(job("job0"));
+    int singles = 1 + dice.below(2);
     for (int i = 0; i < singles; i++) {
       single("web" + i, nodes);
     }

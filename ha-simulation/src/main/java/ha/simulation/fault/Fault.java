@@ -6,7 +6,7 @@ import java.util.Locale;
 /**
  * One thing that goes wrong, or that a person does.
  *
- * @param at since the simulation began
+ * @param at since the random faults began
  * @param a the machine it is about
  * @param b another one, where two are needed
  * @param span how long it lasts
@@ -16,7 +16,9 @@ public record Fault(Kind kind, Duration at, int a, int b, Duration span, long sa
   /** What can happen. */
   public enum Kind {
     POWER_LOSS(3),
+    STAYS_DEAD(1),
     DAEMON_KILL(3),
+    KILL_DURING_START(2),
     DAEMON_PAUSE(4),
     PAUSE_MIDWAY(3),
     MACHINE_FREEZE(3),
@@ -25,6 +27,8 @@ public record Fault(Kind kind, Duration at, int a, int b, Duration span, long sa
     CUT_ONE_WAY(3),
     ISOLATE(4),
     ISOLATE_ONE_WAY(2),
+    REJECT(2),
+    MIGRATION_TARGET_CUT(2),
     FLAP(2),
     ALL_LINKS(3),
     LOSS(2),
@@ -37,6 +41,8 @@ public record Fault(Kind kind, Duration at, int a, int b, Duration span, long sa
     BMC_CUT(2),
     BMC_LATE(2),
     BMC_FORGETFUL(2),
+    BMC_FALSE_OFF(3),
+    FENCE_DISK_CUT(2),
     DIES_HAVING_FENCED(3),
     START_FAILS(2),
     START_HALF_DONE(2),
@@ -65,8 +71,15 @@ public record Fault(Kind kind, Duration at, int a, int b, Duration span, long sa
     RESTART_RESOURCE(1),
     CLEANUP(2),
     APPLY(4),
+    ADD_RESOURCE(2),
+    RENAME_RESOURCE(2),
+    REMOVE_RESOURCE(1),
+    CHANGE_WHILE_AWAY(1),
+    CHANGE_TIMING(2),
+    CHANGE_VOTES(1),
     LEAVE(3),
     FENCE_ORDERED(1),
+    FENCE_OFF(1),
     CONFIRM_OFF(2),
     CONFIRM_FALSELY(1);
 

@@ -20,12 +20,11 @@ public final class FaultPlanner {
   }
 
   /** Faults in the order of their moments, all before {@code end}. */
-  public static List<Fault> plan(
-      Dice dice, ClusterSettings settings, Duration begin, Duration end) {
-    return new FaultPlanner(dice, settings).plan(begin, end);
+  public static List<Fault> plan(Dice dice, ClusterSettings settings, Duration end) {
+    return new FaultPlanner(dice, settings).plan(end);
   }
 
-  private List<Fault> plan(Duration begin, Duration end) {
+  private List<Fault> plan(Duration end) {
     List<Kind> enabled = new ArrayList<>();
     double share = dice.pick(List.of(0.15, 0.3, 0.5, 0.8));
     for (Kind kind : Kind.values()) {
@@ -36,7 +35,7 @@ public final class FaultPlanner {
     }
     List<Fault> faults = new ArrayList<>();
     long meanMillis = dice.pick(List.of(500L, 1500L, 4000L, 9000L));
-    Duration at = begin;
+    Duration at = Duration.ZERO;
     while (!enabled.isEmpty()) {
       boolean close = dice.chance(0.3);
       at = at.plus(dice.millis(0, close ? 300 : 2 * meanMillis));
@@ -59,15 +58,17 @@ public final class FaultPlanner {
           SLOW_STEP,
           CUT,
           CUT_ONE_WAY,
+          REJECT,
           ALL_LINKS,
           ISOLATE,
           ISOLATE_ONE_WAY -> {
-        // Around detection, and well beyond it.
+        // Around the detection timeout, well beyond it, and beyond the default fence delay.
         long detection = settings.detection().toMillis();
-        long base = dice.pick(List.of(detection / 2, detection, 3 * detection, 12 * detection));
+        long base = dice.pick(List.of(detection / 2, detection, 3 * detection, 12_000L, 25_000L));
         yield dice.millis(base / 2, base * 3 / 2);
       }
       case DAEMON_KILL -> dice.millis(200, dice.chance(0.2) ? 40_000 : 3000);
+      case KILL_DURING_START -> dice.millis(100, 1500);
       case POWER_LOSS, ALL_POWER_LOSS, BOOT_APART -> dice.millis(1000, 40_000);
       case DISK_SLOW, DISK_FULL, DEVICE_HELD -> dice.millis(500, 15_000);
       case LEAVE -> dice.millis(1000, 30_000);

@@ -17,36 +17,35 @@ public final class Injector {
   private final World world;
   private final Operators operators;
   private final Map<Integer, MemoryDisk> backups = new TreeMap<>();
-  private boolean healed;
+  private int repairs;
 
   public Injector(World world, Operators operators) {
     this.world = world;
     this.operators = operators;
   }
 
-  /** Puts the whole schedule on the timeline. */
+  /** Puts the whole schedule on the timeline, starting now. */
   public void schedule(List<Fault> faults) {
-    faults.forEach(fault -> world.timeline().at(fault.at().toNanos(), () -> inject(fault)));
-    boolean restores = faults.stream().anyMatch(f -> f.kind() == Fault.Kind.DISK_RESTORED);
-    if (restores) {
-      for (int seconds = 10; seconds < 200; seconds += 17) {
-        world.timeline().at(Duration.ofSeconds(seconds).toNanos(), this::backUp);
-      }
+    faults.forEach(fault -> after(fault.at(), () -> inject(fault)));
+    if (faults.stream().anyMatch(f -> f.kind() == Fault.Kind.DISK_RESTORED)) {
+      backUp();
     }
   }
 
+  /** Keeps an early copy of each disk, or a later one with a last-man record. */
   private void backUp() {
     for (Machine machine : world.machines()) {
-      if (!backups.containsKey(machine.index()) && machine.daemon().isPresent()) {
-        backups.put(machine.index(), machine.backup());
-      }
+      machine
+          .daemon()
+          .filter(daemon ->
+              !backups.containsKey(machine.index())
+                  || daemon.core().agreement().view().lastMan().isPresent())
+          .ifPresent(_ -> backups.put(machine.index(), machine.backup()));
     }
+    after(Duration.ofSeconds(3), this::backUp);
   }
 
   private void inject(Fault fault) {
-    if (healed) {
-      return;
-    }
     note(fault);
     world.counters().count("fault " + fault.kind().text());
     if (fault.kind().isOrder()) {
@@ -57,6 +56,10 @@ public final class Injector {
     Machine b = other(fault);
     switch (fault.kind()) {
       case POWER_LOSS -> powerLoss(a, fault.span());
+      case STAYS_DEAD -> staysDead(a);
+      case KILL_DURING_START -> killDuringStart(fault.span());
+      case MIGRATION_TARGET_CUT -> cutMigrationTarget(fault);
+      case REJECT -> reject(fault, a);
       case ALL_POWER_LOSS -> allPowerLoss(fault);
       case BOOT_APART -> bootApart(fault);
       case DAEMON_KILL -> a.killDaemon(fault.span());
@@ -78,6 +81,18 @@ public final class Injector {
         a.bmc().cut(b, true);
         after(fault.span(), () -> a.bmc().cut(b, false));
       }
+      case BMC_FALSE_OFF -> a.bmc().fail(MachinePower.Fault.FALSE_OFF, endNanos(fault));
+      case FENCE_DISK_CUT -> {
+        world.sharedDisk().cut(a, true);
+        after(fault.span(), () -> world.sharedDisk().cut(a, false));
+      }
+      default -> injectLocal(fault, a);
+    }
+  }
+
+  /** Faults of the agents, the disk and the clock of one machine. */
+  private void injectLocal(Fault fault, Machine a) {
+    switch (fault.kind()) {
       case START_FAILS -> agents(fault, a, Trouble.Kind.START_FAILS);
       case START_HALF_DONE -> agents(fault, a, Trouble.Kind.START_HALF_DONE);
       case START_HANGS -> agents(fault, a, Trouble.Kind.START_HANGS);
@@ -116,17 +131,19 @@ public final class Injector {
     return world.machine(fault.a() + shift);
   }
 
-  private static long endNanos(Fault fault) {
-    return fault.at().plus(fault.span()).toNanos();
+  private long endNanos(Fault fault) {
+    return world.timeline().now().plus(fault.span()).toNanos();
   }
 
+  /** The next repair cancels the action. */
   private void after(Duration span, Runnable what) {
+    int before = repairs;
     world
         .timeline()
         .after(
             span,
             () -> {
-              if (!healed) {
+              if (before == repairs) {
                 what.run();
               }
             });
@@ -137,6 +154,26 @@ public final class Injector {
   private void powerLoss(Machine machine, Duration span) {
     machine.powerOff("lost");
     after(span, machine::powerOn);
+  }
+
+  /** At most one machine is broken at a time. */
+  private void staysDead(Machine machine) {
+    if (world.machines().stream().noneMatch(Machine::isBroken)) {
+      machine.breakDown();
+    }
+  }
+
+  /** The next start of a resource outlives the daemon that began it. */
+  private void killDuringStart(Duration restart) {
+    world.setTrap((machine, action) -> {
+      boolean starts = action.operation().equals("start");
+      if (starts) {
+        // Only this start is slow, so that the next daemon finds its agent still running.
+        machine.trouble().set(Trouble.Kind.START_HANGS, "", world.timeline().nowNanos() + 1);
+        after(Duration.ofMillis(10), () -> machine.killDaemon(restart));
+      }
+      return starts;
+    });
   }
 
   /** The whole room is dark; machines come back one after the other. */
@@ -197,6 +234,35 @@ public final class Injector {
         }
       }
     }
+  }
+
+  /** The machine rejects incoming packets. Its outgoing packets are rejected or dropped. */
+  private void reject(Fault fault, Machine machine) {
+    Network network = world.network();
+    for (Machine other : world.machines()) {
+      if (other != machine) {
+        network.reject(other, machine);
+        after(fault.span(), () -> network.accept(other, machine));
+        if (fault.chosen(2, 0) == 0) {
+          network.reject(machine, other);
+          after(fault.span(), () -> network.accept(machine, other));
+        } else {
+          cutFor(machine, other, fault.span(), false);
+        }
+      }
+    }
+  }
+
+  /** The target of the next live migration loses its cluster links. */
+  private void cutMigrationTarget(Fault fault) {
+    world.setTrap((source, action) -> {
+      boolean migrates = action.operation().equals("migrate_to");
+      if (migrates) {
+        Machine target = world.machine(action.migrationTarget().orElseThrow());
+        world.machines().forEach(other -> cutFor(target, other, fault.span(), true));
+      }
+      return migrates;
+    });
   }
 
   /** Nobody hears anybody, and the links do not all come back in the same millisecond. */
@@ -270,11 +336,13 @@ public final class Injector {
   // ---- the end -------------------------------------------------------------------------------
 
   /**
-   * Mends everything: from now on nothing fails any more. Who was fenced is for the cluster to
-   * switch on.
+   * Repairs everything except a broken machine. The cluster itself must power on the machines that
+   * it has fenced.
    */
   public void heal() {
-    healed = true;
+    repairs++;
+    world.clearTraps();
+    world.sharedDisk().heal();
     world.trace().note("fault", "everything is mended");
     world.network().heal();
     for (Machine machine : world.machines()) {

@@ -8,54 +8,83 @@ import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.membership.ledger.Electorate;
+import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
+import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.OwedPower;
 import ha.model.ledger.Revision;
+import ha.model.ledger.StaysOff;
 import ha.model.plan.PlannedAction.FenceMode;
+import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.Blueprint.Duty;
-import ha.simulation.cluster.BlueprintWriter;
+import ha.simulation.cluster.ConfigEditor;
+import ha.simulation.cluster.ConfigEditor.Change;
 import ha.simulation.time.Dice;
 import ha.simulation.world.Machine;
+import ha.simulation.world.SimulatedDaemon;
+import ha.simulation.world.Weakness;
 import ha.simulation.world.World;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** People with {@code hactl}: they order, and remember what was acknowledged. */
 public final class Operators {
   private static final String AUTHOR = "root@";
+  private static final String WHY = "simulated";
 
   private final World world;
-  private final Dice dice;
+  private final ConfigEditor editor;
+  private final List<Definitions> submitted = new ArrayList<>();
+  private final Set<Machine> keptOff = new HashSet<>();
   private String yaml;
-  private long changes;
   private long round;
   private int unanswered;
 
   public Operators(World world, Dice dice) {
     this.world = world;
-    this.dice = dice;
+    this.editor = new ConfigEditor(dice);
     this.yaml = world.blueprint().yaml();
+    submitted.add(world.blueprint().definitions());
+  }
+
+  /** Whether these nodes have a majority under every configuration that may be active. */
+  public boolean isMajority(Set<NodeName> nodes) {
+    return submitted.stream().allMatch(d -> Electorate.of(d).hasQuorum(nodes, _ -> false));
+  }
+
+  private List<Duty> duties(Machine at) {
+    return commanding(at)
+        .daemon()
+        .map(daemon -> Blueprint.duties(daemon.definitions()))
+        .filter(duties -> !duties.isEmpty())
+        .orElse(world.blueprint().duties());
   }
 
   void order(Fault fault) {
     Machine at = world.machine(fault.b());
     Machine about = world.machine(fault.a());
-    List<Duty> duties = world.blueprint().duties();
+    List<Duty> duties = duties(at);
     ResourceId resource = new ResourceId(duties.get(fault.chosen(duties.size(), 1)).handle());
     Optional<Instant> never = Optional.empty();
-    String why = "simulated";
+    String why = WHY;
     switch (fault.kind()) {
-      case STANDBY -> order(at, new Order.StandbyOrder(about.name(), true, never, why));
+      case STANDBY -> standby(at, about);
       case UNSTANDBY -> order(at, new Order.StandbyOrder(about.name(), false, never, why));
       case MIGRATE -> {
         boolean somewhere = fault.chosen(3, 0) > 0;
@@ -78,17 +107,114 @@ public final class Operators {
           order(at, new Order.TargetRoleOrder(resource, Role.STARTED, never, why));
       case RESTART_RESOURCE -> order(at, new Order.RestartOrder(resource, why));
       case CLEANUP -> order(at, new Order.CleanupOrder(Optional.empty(), Optional.empty(), why));
-      case APPLY -> apply(at);
       case LEAVE -> leave(about, fault.span());
       case FENCE_ORDERED -> order(at, new Order.FenceOrder(about.name(), FenceMode.REBOOT, why));
+      case FENCE_OFF -> fenceOff(at, about);
       case CONFIRM_OFF -> {
         if (!about.isPowered()) {
           confirm(at, about);
         }
       }
       case CONFIRM_FALSELY -> confirm(at, about);
+      default -> configure(fault, at, about);
+    }
+  }
+
+  private void configure(Fault fault, Machine at, Machine about) {
+    switch (fault.kind()) {
+      case APPLY -> apply(at, Change.STICKINESS, about);
+      case ADD_RESOURCE -> apply(at, Change.ADD, about);
+      case RENAME_RESOURCE -> apply(at, Change.RENAME, about);
+      case REMOVE_RESOURCE -> apply(at, Change.REMOVE, about);
+      case CHANGE_TIMING -> apply(at, Change.TIMING, about);
+      case CHANGE_VOTES -> apply(at, Change.VOTES, about);
+      case CHANGE_WHILE_AWAY -> changeWhileAway(fault, at, about);
       default -> throw new IllegalStateException("no order: " + fault);
     }
+  }
+
+  /** As during a manual upgrade: the daemon is stopped in maintenance and its resources stay. */
+  private void changeWhileAway(Fault fault, Machine at, Machine away) {
+    Change change = fault.chosen(3, 0) == 0 ? Change.REMOVE : Change.RENAME;
+    maintenance(at, away, true);
+    later(Duration.ofSeconds(2), () -> leave(away, fault.span()));
+    later(Duration.ofSeconds(4), () -> apply(at, change, away));
+    later(Duration.ofSeconds(6), () -> apply(at, Change.ADD, away));
+    later(fault.span().plusSeconds(25), () -> maintenance(at, away, false));
+  }
+
+  /** The next tidy-up cancels the action. */
+  private void later(Duration delay, Runnable action) {
+    long planned = round;
+    world
+        .timeline()
+        .after(
+            delay,
+            () -> {
+              if (planned == round) {
+                action.run();
+              }
+            });
+  }
+
+  /** {@code hactl standby NODE}. */
+  public void standby(Machine at, Machine about) {
+    order(at, new Order.StandbyOrder(about.name(), true, Optional.empty(), WHY));
+  }
+
+  /** {@code hactl maintenance on|off NODE}. */
+  public void maintenance(Machine at, Machine about, boolean on) {
+    Optional<NodeName> node = Optional.of(about.name());
+    order(at, new Order.MaintenanceOrder(node, Optional.empty(), on, Optional.empty(), WHY));
+  }
+
+  /** {@code hactl migrate RESOURCE --to NODE}. */
+  public void migrate(Machine at, ResourceId resource, Machine to) {
+    Optional<Duration> minute = Optional.of(Duration.ofMinutes(1));
+    order(at, new Order.MigrateOrder(resource, Optional.of(to.name()), minute, WHY));
+  }
+
+  /** {@code hactl fence test NODE}. */
+  public void testFence(Machine at, Machine about) {
+    order(at, new Order.FenceTestOrder(about.name(), WHY));
+  }
+
+  /** {@code hactl fence now NODE --off}. */
+  public void fenceOff(Machine at, Machine off) {
+    // The request names the incarnation on record, and does not apply to a later one.
+    Optional<Incarnation> life = off.daemon().map(SimulatedDaemon::life);
+    keepOff(
+        at,
+        off,
+        new Order.FenceOrder(off.name(), FenceMode.OFF, WHY),
+        daemon ->
+            life.equals(off.daemon().map(SimulatedDaemon::life))
+                && life.stream()
+                    .allMatch(
+                        daemon.core().controller().record().node(off.name()).incarnation()
+                            ::equals));
+  }
+
+  /** {@code hactl fence confirm NODE}. */
+  public void confirm(Machine at, Machine off) {
+    // The word counts from when it is given, whoever takes it down and when.
+    world.observer().vouched(off);
+    keepOff(at, off, new Order.FenceConfirmOrder(off.name(), "I looked"), _ -> !off.isPowered());
+  }
+
+  private void keepOff(Machine at, Machine off, Order order, Predicate<SimulatedDaemon> applies) {
+    Optional<SimulatedDaemon> asked = commanding(at).daemon();
+    long power = off.powerNumber();
+    asked.ifPresent(_ -> keptOff.add(off));
+    call(
+        at,
+        Endpoints.ORDER,
+        new OrderRequest(order),
+        reply -> {
+          if (reply.status() == 200 && off.powerNumber() == power) {
+            asked.filter(applies).ifPresent(daemon -> world.observer().keptOff(off, daemon));
+          }
+        });
   }
 
   private void maintenance(Machine at, Machine about, ResourceId resource, int what, boolean on) {
@@ -109,51 +235,32 @@ public final class Operators {
     }
   }
 
-  private void confirm(Machine at, Machine off) {
-    // The word counts from when it is given, whoever takes it down and when.
-    world.observer().vouched(off);
-    call(
-        at,
-        Endpoints.ORDER,
-        new OrderRequest(new Order.FenceConfirmOrder(off.name(), "I looked")),
-        reply -> {
-          if (reply.status() == 200) {
-            off.leaveToPeople();
-          }
-        });
+  /**
+   * Whether the manual leaves it to an administrator to power the machine on: the administrator
+   * asked for it to stay off, the status reports that the power-on failed, it was fenced too often,
+   * or a maintenance that cannot be ended without a leader suspends it.
+   */
+  private boolean isLeftToPeople(Machine machine) {
+    return keptOff.contains(machine)
+        || world.machines().stream()
+            .flatMap(other -> other.daemon().stream())
+            .map(daemon -> daemon.core().controller())
+            .anyMatch(c ->
+                OwedPower.staysOff(c.record(), machine.name()).isPresent()
+                    || StaysOff.byLimit(c.record(), machine.name(), machine.wall())
+                    || (c.leader().isEmpty() && c.record().override("maintenance").isPresent()));
   }
 
-  /**
-   * What the cluster leaves to people: a node that it could not switch on, or was told to let be,
-   * as during maintenance.
-   */
-  private static boolean isLeftToPeople(Machine machine, ClusterRecord record) {
-    boolean vouched =
-        record.fences().reversed().stream()
-            .filter(f -> f.node().equals(machine.name()))
-            .findFirst()
-            .filter(f -> f.by().startsWith(AUTHOR))
-            .isPresent();
-    return machine.isFenced()
-        && (vouched
-            || machine.isLeftToPeople()
-            || record.override("maintenance").isPresent()
-            || OwedPower.staysOff(record, machine.name()).isPresent());
+  /** The cluster is healthy: no earlier request can keep a machine off any more. */
+  public void forgetPowerRequests() {
+    keptOff.clear();
   }
 
   /** Whatever was ordered and would keep something from running is taken back. */
   public void tidyUp(Machine at) {
     round++;
     unanswered = 0;
-    if (world.machines().stream().noneMatch(Machine::isPowered)) {
-      at.powerOn(); // Somebody has to press one button.
-    }
-    at.daemon()
-        .map(daemon -> daemon.core().controller().record())
-        .ifPresent(record ->
-            world.machines().stream()
-                .filter(machine -> isLeftToPeople(machine, record))
-                .forEach(Machine::powerOn));
+    world.machines().stream().filter(this::isLeftToPeople).forEach(Machine::powerOn);
     String why = "all is well again";
     Optional<Instant> never = Optional.empty();
     order(at, new Order.MaintenanceOrder(Optional.empty(), Optional.empty(), false, never, why));
@@ -169,7 +276,7 @@ public final class Operators {
             order(at, new Order.MaintenanceOrder(node, Optional.empty(), false, never, why));
           }
         });
-    for (Duty duty : world.blueprint().duties()) {
+    for (Duty duty : duties(at)) {
       ResourceId resource = new ResourceId(duty.handle());
       order(at, new Order.TargetRoleOrder(resource, Role.STARTED, never, why));
       order(
@@ -196,17 +303,22 @@ public final class Operators {
   }
 
   /** Orders that keep the cluster from what it would do otherwise, and are to be taken back. */
-  public static Stream<OperatorOverride> standing(ClusterRecord record) {
+  public static Stream<OperatorOverride> standing(ClusterRecord record, Definitions definitions) {
+    Set<ResourceId> configured =
+        Blueprint.duties(definitions).stream()
+            .map(d -> new ResourceId(d.handle()))
+            .collect(Collectors.toSet());
     return record.overrides().stream()
         .map(ClusterRecord.OverrideFact::override)
         .filter(override ->
             switch (override) {
-              case OperatorOverride.Move ignored -> true;
+              case OperatorOverride.Move order -> configured.contains(order.resource());
               case OperatorOverride.Standby ignored -> true;
               case OperatorOverride.ClusterMaintenance ignored -> true;
               case OperatorOverride.NodeMaintenance ignored -> true;
-              case OperatorOverride.Unmanaged ignored -> true;
-              case OperatorOverride.TargetRole order -> order.role() == Role.STOPPED;
+              case OperatorOverride.Unmanaged order -> configured.contains(order.resource());
+              case OperatorOverride.TargetRole order ->
+                  order.role() == Role.STOPPED && configured.contains(order.resource());
               case OperatorOverride ignored -> false;
             });
   }
@@ -219,10 +331,15 @@ public final class Operators {
         new Order.MigrateOrder(move.resource(), Optional.empty(), Optional.of(soon), "shorter"));
   }
 
-  /** New definitions; the text counts as the operator's newest. */
-  public void apply(Machine at) {
-    String next = BlueprintWriter.changed(yaml, ++changes, dice);
-    yaml = next;
+  /** Applies a change to the last configuration that was acknowledged. */
+  public void apply(Machine at, Change change, Machine about) {
+    String next = editor.edit(yaml, change, about.name());
+    world.library().definitions(next).ifPresent(submitted::add);
+    world.trace().note("people", "apply on " + at + ": " + change);
+    if (change == Change.RENAME && world.has(Weakness.APPLY_IGNORES_RENAME)) {
+      world.machines().forEach(m -> m.daemon().ifPresent(daemon -> daemon.appendUnchecked(next)));
+      return;
+    }
     ApplyRequest request = new ApplyRequest("ha.yaml", next, false, Optional.empty(), "simulated");
     call(
         at,
@@ -231,6 +348,7 @@ public final class Operators {
         reply -> {
           if (reply.status() == 200) {
             ApplyAnswer answer = Json.read(reply.body(), ApplyAnswer.class);
+            answer.revision().ifPresent(_ -> acknowledged(next, change));
             world.trace().note("people", "acknowledged: revision " + answer.revision());
             answer
                 .revision()
@@ -238,6 +356,11 @@ public final class Operators {
                 .ifPresent(world.observer()::acknowledged);
           }
         });
+  }
+
+  private void acknowledged(String text, Change change) {
+    yaml = text;
+    world.counters().count("applied " + change.name().toLowerCase(Locale.ROOT));
   }
 
   private void order(Machine at, Order order) {

@@ -1,86 +1,114 @@
 package ha.simulation.oracle;
 
+import ha.membership.ledger.Electorate;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.Turns;
+import ha.model.definition.ClusterSettings;
 import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedDaemon;
+import ha.simulation.world.World;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Who fences whom. */
+/** Rule S8: fencing is bounded, and two nodes do not power each other off. */
 final class Fences {
-  /** Commands that take longer were stuck in a controller that has a fault of its own. */
-  private static final Duration AT_ONCE = Duration.ofMillis(200);
+  /** The manual's limit for each node and hour. No run lasts longer than an hour. */
+  private static final int MAX_POWER_OFFS = 10;
 
-  private final TreeMap<Integer, Integer> counts = new TreeMap<>();
-  private final TreeMap<Integer, Long> lastNanos = new TreeMap<>();
+  /** The longest BMC latency that the manual allows with the default {@code fence-delay}. */
+  private static final Duration MAX_LATENCY = Duration.ofSeconds(10);
+
+  private final World world;
+  private final Verdict verdict;
+  private final Map<Machine, Integer> powerOffs = new HashMap<>();
+  private final Map<Machine, Cut> lastCuts = new HashMap<>();
+  private final Map<Machine, Fencer> fencers = new HashMap<>();
   private final TreeMap<Incarnation, Long> tookPart = new TreeMap<>();
   private final TreeMap<Incarnation, Long> letIn = new TreeMap<>();
 
-  /** For so long at least a fencer waits for what comes of its order. */
-  private static final Duration PATIENCE = Duration.ofSeconds(8);
+  /** A power cut. {@code slow}: the BMC took longer than the manual allows. */
+  private record Cut(Machine by, long atNanos, boolean slow) {}
 
-  int count(Machine machine) {
-    return counts.getOrDefault(machine.index(), 0);
+  /** The settings with which a node last requested a fence. */
+  private record Fencer(Duration allowedLatency, Optional<NodeName> otherOfTwo) {}
+
+  Fences(World world, Verdict verdict) {
+    this.world = world;
+    this.verdict = verdict;
   }
 
   /** A daemon's present life is in an open term. */
-  void tookPart(SimulatedDaemon daemon, long nowNanos) {
-    tookPart.putIfAbsent(daemon.life(), nowNanos);
+  void tookPart(SimulatedDaemon daemon) {
+    tookPart.putIfAbsent(daemon.life(), world.timeline().nowNanos());
   }
 
   /** A term with these lives is open for one of its members; the others may not know it yet. */
-  void opened(SimulatedDaemon daemon, Collection<Incarnation> members, long nowNanos) {
-    tookPart(daemon, nowNanos);
-    members.forEach(life -> letIn.putIfAbsent(life, nowNanos));
+  void opened(SimulatedDaemon daemon, Collection<Incarnation> members) {
+    tookPart(daemon);
+    members.forEach(life -> letIn.putIfAbsent(life, world.timeline().nowNanos()));
   }
 
-  private long since(SimulatedDaemon daemon) {
-    return tookPart.getOrDefault(daemon.life(), Long.MAX_VALUE);
-  }
-
-  /** What is wrong with that a machine's power goes, if its fencer has let it in meanwhile. */
-  Optional<String> letIn(Machine machine, Machine by, long orderedNanos, long nowNanos) {
-    boolean together =
-        machine.daemon().isPresent()
-            && by.daemon().isPresent()
-            && since(by.daemon().get()) < orderedNanos
-            && letIn.getOrDefault(machine.daemon().get().life(), Long.MAX_VALUE) > orderedNanos
-            && machine
-                .daemon()
-                .get()
-                .life()
-                .equals(by.daemon().get().core().agreement().view().members().get(machine.name()));
-    return together && nowNanos - orderedNanos < PATIENCE.toNanos()
-        ? Optional.of(by + " let " + machine + " in while its order to switch it off was out")
-        : Optional.empty();
-  }
-
-  /** What is wrong with an order to fence. */
-  Optional<String> ordered(SimulatedDaemon by, NodeName node) {
-    return tookPart.containsKey(by.life())
-        ? Optional.empty()
-        : Optional.of(
-            by.machine()
-                + " fences "
-                + node
-                + ", although its life "
-                + by.life()
-                + " was in no term yet");
-  }
-
-  /** What is wrong with that the power was cut, on a command given at a moment. */
-  Optional<String> fenced(Machine machine, Machine by, long orderedNanos, long nowNanos) {
-    counts.merge(machine.index(), 1, Integer::sum);
-    boolean byOneFenced = lastNanos.getOrDefault(by.index(), -1L) >= orderedNanos;
-    boolean atOnce = nowNanos - orderedNanos < AT_ONCE.toNanos();
-    if (atOnce) {
-      lastNanos.put(machine.index(), nowNanos);
+  void ordered(SimulatedDaemon by, NodeName node) {
+    if (!tookPart.containsKey(by.life())) {
+      verdict.report(
+          "S8",
+          "%s fences %s, although its life %s was in no term yet"
+              .formatted(by.machine(), node, by.life()));
     }
-    return atOnce && byOneFenced
-        ? Optional.of(machine + " and " + by + " have fenced each other")
-        : Optional.empty();
+    ClusterSettings settings = by.definitions().cluster();
+    Duration allowed =
+        world.blueprint().hasDefaultFenceDelay()
+            ? MAX_LATENCY
+            : Turns.toleratedLatency(settings.fenceDelay(), settings.heartbeat());
+    Optional<NodeName> other = Electorate.of(by.definitions()).otherOfTwo(by.machine().name());
+    fencers.put(by.machine(), new Fencer(allowed, other));
+  }
+
+  /** A BMC cuts the machine's power, on a command that was sent at {@code orderedNanos}. */
+  void fenced(Machine machine, Machine by, long orderedNanos) {
+    long now = world.timeline().nowNanos();
+    Duration took = Duration.ofNanos(now - orderedNanos);
+    if (took.compareTo(MAX_LATENCY) <= 0 && wasLetIn(machine, by, orderedNanos)) {
+      report(by + " let " + machine + " in while its order to switch it off was out");
+    }
+    if (powerOffs.merge(machine, 1, Integer::sum) > MAX_POWER_OFFS) {
+      report(machine + " was powered off more than " + MAX_POWER_OFFS + " times in an hour");
+    }
+    Fencer fencer = fencers.getOrDefault(by, new Fencer(MAX_LATENCY, Optional.empty()));
+    Cut cut = new Cut(by, now, took.compareTo(fencer.allowedLatency()) > 0);
+    lastCuts.put(machine, cut);
+    Cut other = lastCuts.get(by);
+    boolean pair = fencer.otherOfTwo().equals(Optional.of(machine.name()));
+    if (other == null || other.by() != machine || other.atNanos() < orderedNanos || !pair) {
+      return;
+    }
+    if (cut.slow() || other.slow()) {
+      verdict.excuse(Limit.SLOW_BMC);
+    } else {
+      report(machine + " and " + by + " have fenced each other");
+    }
+  }
+
+  private void report(String text) {
+    if (!verdict.isMisled()) {
+      verdict.report("S8", text);
+    }
+  }
+
+  /** Whether the fencer has made the machine a member after it sent the power-off. */
+  private boolean wasLetIn(Machine machine, Machine by, long orderedNanos) {
+    if (machine.daemon().isEmpty() || by.daemon().isEmpty()) {
+      return false;
+    }
+    Incarnation life = machine.daemon().get().life();
+    SimulatedDaemon fencer = by.daemon().get();
+    return tookPart.getOrDefault(fencer.life(), Long.MAX_VALUE) < orderedNanos
+        && letIn.getOrDefault(life, Long.MAX_VALUE) > orderedNanos
+        && life.equals(fencer.core().agreement().view().members().get(machine.name()));
   }
 }

@@ -14,26 +14,24 @@ import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord.Status;
 import ha.model.snapshot.Snapshot;
 import ha.policy.Scheduler;
-import ha.simulation.cluster.Blueprint.Need;
-import ha.simulation.cluster.Blueprint.Spread;
+import ha.simulation.cluster.Blueprint;
 import ha.simulation.world.Instance;
 import ha.simulation.world.Machine;
 import ha.simulation.world.Outcome;
 import ha.simulation.world.SimulatedDaemon;
 import ha.simulation.world.World;
 import ha.simulation.world.WorldObserver;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Checks the rules as things happen; keeps the first violation. */
 public final class Oracle implements WorldObserver {
-  private static final Duration ORDERS_UNDER_WAY = Duration.ofSeconds(3);
   private static final int DECISIONS_PER_CHECK = 16;
   private static final String PROMOTED = "!promoted";
 
@@ -45,48 +43,27 @@ public final class Oracle implements WorldObserver {
   private final TreeSet<String> known = new TreeSet<>();
   private final TreeSet<String> suspended = new TreeSet<>();
   private final Maintenances maintenances = new Maintenances();
-  private final Fences fences = new Fences();
-  private final LeftAlone leftAlone;
-  private Optional<Violation> violation = Optional.empty();
+  private final Verdict verdict;
+  private final Fences fences;
+  private final KeptOff keptOff;
+  private final Ordering ordering;
   private ClusterRecord newest = ClusterRecord.EMPTY;
-  private boolean misled;
   private long decisions;
 
   public Oracle(World world) {
     this.world = world;
-    this.leftAlone = new LeftAlone(world.blueprint(), ORDERS_UNDER_WAY);
+    this.verdict = new Verdict(world);
+    this.fences = new Fences(world, verdict);
+    this.keptOff = new KeptOff(verdict);
+    this.ordering = new Ordering(world, verdict);
   }
 
-  /** The first rule that did not hold. */
-  public Optional<Violation> violation() {
-    return violation;
+  public Verdict verdict() {
+    return verdict;
   }
 
-  /** A rule did not hold; only the first time counts. */
-  public void report(String rule, String text) {
-    if (violation.isEmpty()) {
-      world.trace().note("ORACLE", rule + ": " + text);
-      violation = Optional.of(new Violation(rule, text, world.timeline().now()));
-    }
-  }
-
-  /** Whether a person, or an old disk, called a running machine off: then all is possible. */
-  public boolean isMisled() {
-    return misled;
-  }
-
-  /** How often a machine was fenced so far. */
-  public int fencesOf(Machine machine) {
-    return fences.count(machine);
-  }
-
-  private boolean isOnce(String base) {
-    return world.blueprint().duty(base).map(d -> d.spread() == Spread.ONCE).orElse(false);
-  }
-
-  /** Whether the record may have two futures: an older disk, or a machine falsely called off. */
-  private boolean mayFork() {
-    return misled || world.machines().stream().anyMatch(Machine::isDiskTampered);
+  private void report(String rule, String text) {
+    verdict.report(rule, text);
   }
 
   // ---- S1: exclusive -------------------------------------------------------------------------
@@ -110,13 +87,14 @@ public final class Oracle implements WorldObserver {
     }
     if (byHand) {
       suspended.add(resource);
+      verdict.excuse(Limit.MANUAL_START);
     } else if (active.size() <= 1) {
       suspended.remove(resource);
     }
-    if (misled || suspended.contains(resource)) {
+    if (verdict.isMisled() || suspended.contains(resource)) {
       return;
     }
-    if (active.size() > 1 && isOnce(resource)) {
+    if (active.size() > 1 && world.blueprint().isExclusive(resource)) {
       report("S1", resource + " is active on " + active);
     }
     if (promoted.size() > 1) {
@@ -129,7 +107,7 @@ public final class Oracle implements WorldObserver {
   @Override
   public void operationBegins(
       SimulatedDaemon daemon, Term term, PlannedAction.Operation action, boolean retreat) {
-    String base = action.resource().base();
+    String base = Blueprint.service(action);
     boolean begins =
         switch (action.operation()) {
           case "start", "promote", "migrate_from" -> true;
@@ -149,15 +127,17 @@ public final class Oracle implements WorldObserver {
     takenOver(daemon.machine(), action, base);
     // What arrives by a migration runs already; the looking was due before it was sent.
     if (!action.operation().equals("migrate_from")) {
-      probed(daemon, term, base);
+      probed(daemon, term, action.resource().base());
     }
-    needed(daemon.machine(), action, base);
+    if (action.operation().equals("start") && !verdict.isMisled()) {
+      ordering.starts(daemon, base, newestRecord());
+    }
     String what = action.operation().equals("promote") ? base + PROMOTED : base;
     holders.add(what, daemon.machine());
   }
 
   private void ofItsTerm(SimulatedDaemon daemon, Term term, PlannedAction.Operation action) {
-    if (mayFork()) {
+    if (verdict.mayFork()) {
       return;
     }
     Term newest = leaders.isEmpty() ? Term.NONE : leaders.lastKey();
@@ -192,9 +172,13 @@ public final class Oracle implements WorldObserver {
 
   private void takenOver(Machine machine, PlannedAction.Operation action, String base) {
     boolean promotes = action.operation().equals("promote");
-    boolean exclusive = promotes || (isOnce(base) && action.operation().equals("start"));
+    boolean exclusive =
+        promotes || (world.blueprint().isExclusive(base) && action.operation().equals("start"));
     String what = promotes ? base + PROMOTED : base;
-    if (exclusive && !misled && !suspended.contains(base) && holders.isElsewhere(what, machine)) {
+    if (exclusive
+        && !verdict.isMisled()
+        && !suspended.contains(base)
+        && holders.isElsewhere(what, machine)) {
       report(
           "S2",
           action.operation()
@@ -253,40 +237,12 @@ public final class Oracle implements WorldObserver {
     return node + " " + life + " " + base;
   }
 
-  private void needed(Machine machine, PlannedAction.Operation action, String base) {
-    if (!action.operation().equals("start") || misled) {
-      return;
-    }
-    long now = world.timeline().nowNanos();
-    for (Need need : world.blueprint().rules()) {
-      if (need.then().equals(base)
-          && !isMet(need, machine)
-          && !leftAlone.excuses(need, machine.name(), newestRecord(), now)) {
-        report("S7", base + " starts on " + machine + " without " + need.first());
-      }
-    }
-  }
-
-  /** Or was until lately: whoever plans cannot have been told yet. */
-  private boolean isMet(Need need, Machine machine) {
-    long ordered = world.timeline().nowNanos() - ORDERS_UNDER_WAY.toNanos();
-    long lost = ordered - world.settings().range().most().toNanos();
-    return world.machines().stream()
-        .filter(m -> !need.sameNode() || m == machine)
-        .flatMap(m -> m.lately(need.first(), lost).stream())
-        .anyMatch(i -> isUp(i, need) || i.isDeadUnseen(ordered));
-  }
-
-  private static boolean isUp(Instance instance, Need need) {
-    return need.promoted() ? instance.isUpPromoted() : instance.isUp();
-  }
-
   @Override
   public void ordered(SimulatedDaemon daemon, PlannedAction.Operation action, boolean retreat) {
     boolean looks = action.operation().equals("monitor");
     long now = world.timeline().nowNanos();
     boolean forbidden =
-        maintenances.isKnown(daemon.machine(), newestRecord(), ORDERS_UNDER_WAY, now);
+        maintenances.isKnown(daemon.machine(), newestRecord(), Ordering.ORDERS_UNDER_WAY, now);
     if (forbidden && !looks && !retreat) {
       report(
           "S11",
@@ -309,7 +265,7 @@ public final class Oracle implements WorldObserver {
 
   @Override
   public void operationEnded(Machine machine, PlannedAction.Operation action, Outcome outcome) {
-    String base = action.resource().base();
+    String base = Blueprint.service(action);
     Instance instance = machine.instance(base);
     boolean stopped = action.operation().equals("stop") && outcome.isOk();
     boolean absent = outcome.is(OcfExitCode.NOT_RUNNING);
@@ -333,7 +289,8 @@ public final class Oracle implements WorldObserver {
     machine.instance(base).looked(world.timeline().nowNanos());
     // A look that could not tell counts, too: what it leaves open is taken for running.
     if (outcome.status() == Status.DONE || action.operation().equals("monitor")) {
-      machine.daemon().ifPresent(d -> known.add(knowledge(machine.name(), d.life(), base)));
+      String name = action.resource().base();
+      machine.daemon().ifPresent(d -> known.add(knowledge(machine.name(), d.life(), name)));
     }
   }
 
@@ -342,6 +299,7 @@ public final class Oracle implements WorldObserver {
   @Override
   public void born(SimulatedDaemon daemon) {
     maintenances.forget(daemon.machine());
+    keptOff.release(daemon.machine());
   }
 
   @Override
@@ -351,7 +309,8 @@ public final class Oracle implements WorldObserver {
       return;
     }
     newest = newestRecord();
-    if (!mayFork()) {
+    keptOff.applied(daemon.machine(), record.position(), world.timeline().nowNanos());
+    if (!verdict.mayFork()) {
       records.compare(daemon, record).ifPresent(text -> report("S4", text));
     }
     maintenances.learnt(daemon.machine(), record, world.timeline().nowNanos());
@@ -360,7 +319,7 @@ public final class Oracle implements WorldObserver {
   @Override
   public void termBegan(SimulatedDaemon daemon) {
     AgreementView view = daemon.core().agreement().view();
-    fences.opened(daemon, view.members().values(), world.timeline().nowNanos());
+    fences.opened(daemon, view.members().values());
     boolean leads = view.mayAct() && view.leader().equals(Optional.of(daemon.machine().name()));
     if (!leads) {
       return;
@@ -368,23 +327,33 @@ public final class Oracle implements WorldObserver {
     Term term = daemon.core().controller().term();
     String who = daemon.machine() + " (life " + daemon.life() + ")";
     boolean twice = !leaders.computeIfAbsent(term, t -> who).equals(who);
-    misled |= (twice && mayFork()) || (view.members().size() == 1 && isToldOff(daemon.machine()));
-    if (twice && !misled) {
+    if (view.members().size() == 1 && cannotSeePeer(daemon.machine())) {
+      verdict.excuse(Limit.RESTORED_LAST_MAN);
+    }
+    if (twice && !verdict.mayFork()) {
       report("S5", leaders.get(term) + " and " + who + " both lead term " + term);
     }
     world.counters().count("terms");
     members.put(term, view.members());
-    if (!mayFork()) {
+    if (!verdict.mayFork()) {
       records
           .lacks(daemon.core().controller().record())
           .ifPresent(text -> report("S4", who + " leads term " + term + " " + text));
     }
   }
 
-  /** Whether an older disk tells a machine that leads alone that others, which run, are off. */
-  private boolean isToldOff(Machine leader) {
+  /** Whether a restored machine cannot read the power of a peer that is running. */
+  private boolean cannotSeePeer(Machine leader) {
+    boolean hasBmc = world.blueprint().fencesBy("ipmi");
     return leader.isDiskTampered()
-        && world.machines().stream().anyMatch(m -> m != leader && m.isPowered());
+        && world.machines().stream()
+            .filter(peer -> peer != leader && peer.isPowered())
+            .anyMatch(peer -> !hasBmc || !peer.bmc().answers(leader));
+  }
+
+  @Override
+  public void restored(Machine machine) {
+    verdict.excuse(Limit.RESTORED_STATE);
   }
 
   @Override
@@ -395,19 +364,21 @@ public final class Oracle implements WorldObserver {
   @Override
   public void left(SimulatedDaemon daemon, boolean recorded) {
     if (recorded) {
-      TreeSet<String> kept = new TreeSet<>();
-      daemon
-          .machine()
-          .truth()
-          .forEach((resource, instance) -> {
-            if (instance.isActive() && !instance.isByHand()) {
-              world.counters().count("left something running");
-              kept.add(resource);
-              kept.add(resource + PROMOTED);
-            }
-          });
-      holders.removeAllBut(kept, daemon.machine());
+      holders.removeAllBut(active(daemon.machine()), daemon.machine());
     }
+  }
+
+  private static Set<String> active(Machine machine) {
+    Set<String> active = new TreeSet<>();
+    machine
+        .truth()
+        .forEach((resource, instance) -> {
+          if (instance.isActive() && !instance.isByHand()) {
+            active.add(resource);
+            active.add(resource + PROMOTED);
+          }
+        });
+    return active;
   }
 
   // ---- fencing: S8 ---------------------------------------------------------------------------
@@ -417,24 +388,45 @@ public final class Oracle implements WorldObserver {
     boolean itself = daemon.machine().name().equals(node);
     ClusterRecord record = daemon.core().controller().record();
     if (daemon.life().equals(record.members().get(daemon.machine().name()))) {
-      fences.tookPart(daemon, world.timeline().nowNanos());
+      fences.tookPart(daemon);
     }
-    fences.ordered(daemon, node).ifPresent(text -> report("S8", text));
+    fences.ordered(daemon, node);
     world.counters().count(itself ? "fence orders of oneself" : "fence orders of others");
   }
 
   @Override
   public void fenced(Machine machine, Machine by, long orderedNanos) {
+    fences.fenced(machine, by, orderedNanos);
+  }
+
+  @Override
+  public void keptOff(Machine machine, SimulatedDaemon acceptedBy) {
     long now = world.timeline().nowNanos();
-    fences
-        .letIn(machine, by, orderedNanos, now)
-        .filter(text -> !misled)
-        .ifPresent(text -> report("S8", text));
-    boolean pair = world.machines().size() == 2;
-    fences
-        .fenced(machine, by, orderedNanos, now)
-        .filter(text -> pair)
-        .ifPresent(text -> report("S8", text));
+    if (acceptedBy.core().controller().leader().isEmpty()) {
+      keptOff.acceptedWithoutLeader(machine, acceptedBy.machine(), now);
+      return;
+    }
+    List<SimulatedDaemon> running =
+        world.machines().stream().flatMap(m -> m.daemon().stream()).toList();
+    keptOff.recorded(machine, newestRecord().position(), running);
+    running.forEach(
+        d -> keptOff.applied(d.machine(), d.core().controller().record().position(), now));
+  }
+
+  @Override
+  public void poweredOn(Machine machine, Machine by, long orderedNanos) {
+    keptOff.poweredOn(machine, by, orderedNanos);
+  }
+
+  @Override
+  public void poweredOnByHand(Machine machine) {
+    keptOff.release(machine);
+  }
+
+  /** The machine still holds whatever is really active there, so a takeover violates S2. */
+  @Override
+  public void presumedReset(Machine machine) {
+    holders.removeAllBut(active(machine), machine);
   }
 
   @Override
@@ -445,7 +437,7 @@ public final class Oracle implements WorldObserver {
   @Override
   public void vouched(Machine machine) {
     if (machine.isPowered()) {
-      misled = true;
+      verdict.excuse(Limit.FALSE_CONFIRMATION);
     } else {
       holders.removeAll(machine);
     }
@@ -466,7 +458,7 @@ public final class Oracle implements WorldObserver {
                       .map(d -> d.resource() + " " + d.kind() + d.to().map(n -> " " + n).orElse(""))
                       .toList());
     }
-    leftAlone.decided(plan, newestRecord(), world.timeline().nowNanos());
+    ordering.decided(plan, newestRecord());
     decisions++;
     if (decisions % DECISIONS_PER_CHECK == 0) {
       Plan again = Scheduler.decide(definitions, snapshot, at);

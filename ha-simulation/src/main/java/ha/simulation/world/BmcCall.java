@@ -4,39 +4,34 @@ import ha.fencing.FenceAttempt;
 import ha.fencing.FenceEffect;
 import ha.fencing.FenceEvent;
 import ha.fencing.device.Cause;
-import ha.fencing.device.FenceResult;
+import ha.model.Turns;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * One call of a simulated BMC by a daemon, as the IPMI client makes it: power is read first; who is
- * on is ordered off only if somebody still wants that, and read until it is off.
+ * One call of a simulated BMC, modeled after {@code IpmiOperation}. To fence, it reads the power,
+ * sends the power-off if that is still wanted, and then reads until it gets off three times in a
+ * row.
  */
-final class BmcCall {
+final class BmcCall extends PowerCall {
   private static final Duration BETWEEN_READS = Duration.ofMillis(250);
-  private static final Duration ORDER_AGAIN = Duration.ofSeconds(10);
+  private static final Duration ORDER_AGAIN = Turns.LATENESS;
+  private static final Duration BETWEEN_CONFIRMATIONS = Duration.ofMillis(20);
+  private static final int CONFIRMATIONS = 3;
   private static final Duration ON_AGAIN = Duration.ofSeconds(5);
 
-  private final World world;
-  private final SimulatedDaemon daemon;
-  private final Machine target;
-  private final FenceEffect.Call call;
-  private final Consumer<FenceEvent> fencer;
-  private final long beganNanos;
   private long orderedNanos;
   private int orders;
-  private boolean over;
+  private int offReadings;
+  private boolean seenOn;
+  private boolean accepted;
 
-  BmcCall(World world, SimulatedDaemon daemon, FenceEffect.Call call, Consumer<FenceEvent> fencer) {
-    this.world = world;
-    this.daemon = daemon;
-    this.target = world.machine(call.target().node());
-    this.call = call;
-    this.fencer = fencer;
-    this.beganNanos = world.timeline().nowNanos();
+  BmcCall(SimulatedDaemon daemon, FenceEffect.Call call, Consumer<FenceEvent> fencer) {
+    super(daemon, call, fencer);
   }
 
+  @Override
   void begin() {
     daemon.later(
         call.within(), () -> end(orders > 0 ? Cause.TIMEOUT : Cause.UNREACHABLE, "no answer"));
@@ -52,18 +47,18 @@ final class BmcCall {
   }
 
   private void read() {
-    if (!over) {
+    if (!isOver()) {
       ask(MachinePower.Command.STATUS, this::taken);
     }
   }
 
   private void taken(Optional<MachinePower.Reply> reply) {
-    if (over) {
+    if (isOver()) {
       return;
     }
     boolean on = reply.equals(Optional.of(MachinePower.Reply.IS_ON));
-    boolean off = reply.equals(Optional.of(MachinePower.Reply.IS_OFF));
-    if (off) {
+    boolean off = reply.filter(MachinePower.Reply::saysOff).isPresent();
+    if (reply.equals(Optional.of(MachinePower.Reply.IS_OFF))) {
       target.readOff();
       world.observer().readOff(target);
     }
@@ -83,20 +78,26 @@ final class BmcCall {
   }
 
   private void switchOff(boolean on, boolean off) {
-    if (off) {
-      end(orders > 0 ? Cause.OFF_CONFIRMED : Cause.ALREADY_OFF, "off, read back");
-    } else if (!on && world.has(Weakness.FENCE_TRUSTS_SILENCE)) {
+    seenOn |= on;
+    // Without a change from on to off, only an answer shows that the BMC has the command.
+    boolean counts = off && orders > 0 && (seenOn || accepted);
+    offReadings = counts ? offReadings + 1 : 0;
+    if (offReadings == CONFIRMATIONS || (off && world.has(Weakness.FENCE_TRUSTS_ONE_READING))) {
+      end(seenOn ? Cause.OFF_CONFIRMED : Cause.ALREADY_OFF, "off, read back");
+    } else if (counts) {
+      daemon.later(BETWEEN_CONFIRMATIONS, this::read);
+    } else if (!on && !off && world.has(Weakness.FENCE_TRUSTS_SILENCE)) {
       end(Cause.ALREADY_OFF, "does not answer");
-    } else if (!on && orders == 0) {
+    } else if (!on && !off && orders == 0) {
       end(Cause.UNREACHABLE, "no answer");
-    } else if (orders == 0 || (orders == 1 && isPast(ORDER_AGAIN))) {
-      fencer.accept(new FenceEvent.AboutToOrder(call.number()));
+    } else if (orders == 0 || off || (orders == 1 && isPast(ORDER_AGAIN))) {
+      askPermission();
     } else {
       daemon.later(BETWEEN_READS, this::read);
     }
   }
 
-  /** The fencer's last word before an order to switch off. */
+  @Override
   void mayOrder(boolean wanted) {
     if (wanted) {
       order(MachinePower.Command.OFF);
@@ -123,6 +124,7 @@ final class BmcCall {
     ask(
         command,
         reply -> {
+          accepted = reply.isPresent();
           boolean trusts =
               command == MachinePower.Command.OFF && world.has(Weakness.FENCE_TRUSTS_COMMAND);
           if (reply.isPresent() && trusts) {
@@ -139,22 +141,5 @@ final class BmcCall {
 
   private void ask(MachinePower.Command command, Consumer<Optional<MachinePower.Reply>> then) {
     target.bmc().ask(daemon.machine(), command, reply -> daemon.post(() -> then.accept(reply)));
-  }
-
-  /** Answers the fencer, once. */
-  void end(Cause cause, String detail) {
-    if (!over) {
-      over = true;
-      fencer.accept(
-          new FenceEvent.Answered(
-              call.number(),
-              new FenceAttempt(
-                  call.level(),
-                  call.device().id(),
-                  call.step(),
-                  daemon.machine().wall(),
-                  Duration.ofNanos(world.timeline().nowNanos() - beganNanos),
-                  FenceResult.failed(cause, detail))));
-    }
   }
 }

@@ -28,7 +28,7 @@ final class Cores {
     Blueprint.Library library = world.library();
     Optional<String> recorded = recorded(store.durable());
     String yaml = recorded.orElse(world.blueprint().yaml());
-    Definitions definitions = library.definitions(yaml).orElseThrow();
+    Definitions definitions = definitions(world, store);
     AgreementConfig config =
         new AgreementConfig(
             machine.name(),
@@ -47,6 +47,12 @@ final class Cores {
         new NodeCore.Seed(recorded.isPresent() ? "" : yaml, "root@" + machine),
         machine.mono(),
         machine.wall());
+  }
+
+  /** The configuration with which a daemon starts. */
+  static Definitions definitions(World world, LedgerStore store) {
+    String yaml = recorded(store.durable()).orElse(world.blueprint().yaml());
+    return world.library().definitions(yaml).orElseThrow();
   }
 
   private static Electorate electorate(World world, Machine machine, Definitions definitions) {

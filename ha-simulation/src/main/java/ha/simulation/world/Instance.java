@@ -5,6 +5,7 @@ public final class Instance {
   private boolean active;
   private boolean promoted;
   private int rising;
+  private long detachedStart;
   private int promoting;
   private boolean byHand;
   private boolean died;
@@ -12,7 +13,26 @@ public final class Instance {
 
   /** Whether it may touch its data: from the begin of a start to the end of a stop. */
   public boolean isActive() {
+    return active || rising > 0 || detachedStart != 0;
+  }
+
+  /** Whether a monitor finds it. A detached start is invisible until it completes. */
+  boolean isVisible() {
     return active || rising > 0;
+  }
+
+  /** The agent of a start was killed, but the service keeps starting in the background. */
+  void detach(long number) {
+    rising--;
+    detachedStart = number;
+  }
+
+  /** Completes that start, unless a stop has ended it. */
+  void completeDetached(long number) {
+    if (detachedStart == number) {
+      detachedStart = 0;
+      active = true;
+    }
   }
 
   /** Whether it runs, all the way. */
@@ -86,6 +106,7 @@ public final class Instance {
   }
 
   void down() {
+    detachedStart = 0;
     active = false;
     promoted = false;
     byHand = false;

@@ -5,6 +5,7 @@ import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.simulation.cluster.Blueprint;
 import ha.simulation.time.Dice;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,22 +18,27 @@ import org.jspecify.annotations.Nullable;
 
 /** A host: power, clocks, a disk, a daemon that an init system starts, and what really runs. */
 public final class Machine {
+  static final String FENCED_TWICE = "fenced during a reset";
+
   private static final Duration RESTART = Duration.ofSeconds(2);
 
   private final SimulatedBlackBox blackBox = new SimulatedBlackBox();
+  private final RunDirectory runDirectory = new RunDirectory();
   private final World world;
   private final NodeName name;
   private final int index;
   private final Dice dice;
   private final MachinePower bmc;
   private final Rig rig;
+  private final Optional<WatchdogTimer> watchdog;
   private final TreeMap<String, Instance> truth = new TreeMap<>();
   private SortedMap<String, Instance> truthAtLoss = new TreeMap<>();
   private long offNanos;
   private MemoryDisk disk = new MemoryDisk();
   private boolean powered;
   private long powerNumber;
-  private boolean leftToPeople;
+  private boolean broken;
+  private boolean resetting;
   private long daemonNumber;
   private long frozenUntilNanos;
   private long clockOriginNanos;
@@ -56,6 +62,10 @@ public final class Machine {
     this.dice = dice;
     this.bmc = new MachinePower(world, this, dice.split());
     this.rig = new Rig(world, this, dice.split());
+    this.watchdog =
+        world.blueprint().definitions().witnesses().contains(name)
+            ? Optional.empty()
+            : world.blueprint().hardware().watchdog().map(t -> new WatchdogTimer(world, this, t));
     this.drift = 1 + (dice.between(-100, 100) / 1e6);
     this.wallOffset = dice.millis(-2000, 2000);
   }
@@ -66,6 +76,10 @@ public final class Machine {
 
   SimulatedBlackBox blackBox() {
     return blackBox;
+  }
+
+  RunDirectory runDirectory() {
+    return runDirectory;
   }
 
   public int index() {
@@ -84,6 +98,10 @@ public final class Machine {
     return rig;
   }
 
+  Optional<WatchdogTimer> watchdog() {
+    return watchdog;
+  }
+
   public boolean isPowered() {
     return powered;
   }
@@ -96,7 +114,7 @@ public final class Machine {
     return daemon == other;
   }
 
-  /** What is true, by base name of the resource. */
+  /** What is true, by service. */
   public SortedMap<String, Instance> truth() {
     return Collections.unmodifiableSortedMap(truth);
   }
@@ -108,7 +126,7 @@ public final class Machine {
   }
 
   Instance instance(ResourceId resource) {
-    return truth.computeIfAbsent(resource.base(), r -> new Instance());
+    return instance(Blueprint.service(resource.base()));
   }
 
   /** The instance of a primitive. */
@@ -121,7 +139,8 @@ public final class Machine {
     return diskTampered;
   }
 
-  long powerNumber() {
+  /** Changes whenever the machine gains or loses power. */
+  public long powerNumber() {
     return powerNumber;
   }
 
@@ -214,29 +233,41 @@ public final class Machine {
 
   // ---- power ---------------------------------------------------------------------------------
 
-  /** Power comes; after the firmware's checks the daemon starts. */
+  /** A person or the mains powers the machine on. */
   public void powerOn() {
-    if (powered) {
+    if (!powered) {
+      world.observer().poweredOnByHand(this);
+      boot();
+    }
+  }
+
+  /** The machine loses power and cannot be powered on until it is repaired. */
+  public void breakDown() {
+    powerOff("broken");
+    broken = true;
+  }
+
+  /** The machine can be powered on again. */
+  public void repair() {
+    broken = false;
+  }
+
+  public boolean isBroken() {
+    return broken;
+  }
+
+  /** The daemon starts after the firmware's checks. */
+  void boot() {
+    if (broken) {
       return;
     }
     powered = true;
     fenced = false;
-    leftToPeople = false;
     powerNumber++;
     clockOriginNanos = dice.between(0, Duration.ofDays(20).toNanos());
     sleptNanos = 0;
     note("power on");
     startDaemonAfter(dice.millis(1500, 9000));
-  }
-
-  /** Whether a person is to switch it on, and the record may not say so. */
-  public boolean isLeftToPeople() {
-    return leftToPeople;
-  }
-
-  /** Somebody has told the cluster that this machine is off, and sees to its power. */
-  public void leaveToPeople() {
-    leftToPeople = !isPowered();
   }
 
   /** Whether it is without power because another machine fenced it. */
@@ -246,8 +277,18 @@ public final class Machine {
 
   /** Another machine has its power cut. */
   void fence() {
+    if (resetting) {
+      world.counters().count(FENCED_TWICE);
+    }
     powerOff("fenced");
     fenced = true;
+  }
+
+  /** The watchdog restarts the machine. */
+  void reset() {
+    powerOff("reset by its watchdog");
+    boot();
+    resetting = true;
   }
 
   /** Power goes, now. */
@@ -259,8 +300,11 @@ public final class Machine {
     offNanos = world.timeline().nowNanos();
     truthAtLoss = new TreeMap<>(truth);
     powered = false;
+    resetting = false;
     powerNumber++;
     frozenUntilNanos = 0;
+    watchdog.ifPresent(WatchdogTimer::disarm);
+    runDirectory.clear();
     if (daemon != null) {
       daemon.die(true);
       daemon = null;
@@ -302,6 +346,7 @@ public final class Machine {
       return;
     }
     daemon = begun.get();
+    resetting = false;
     daemon.begin();
     long left = frozenUntilNanos - world.timeline().nowNanos();
     if (left > 0) {
@@ -423,6 +468,7 @@ public final class Machine {
       disk = old;
       diskTampered = true;
       note("an old disk is restored");
+      world.observer().restored(this);
     }
   }
 

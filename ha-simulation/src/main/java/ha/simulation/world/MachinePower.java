@@ -1,5 +1,6 @@
 package ha.simulation.world;
 
+import ha.model.Durations;
 import ha.simulation.time.Dice;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -18,9 +19,12 @@ public final class MachinePower {
   private final Dice dice;
   private final Map<Fault, Long> faults = new EnumMap<>(Fault.class);
   private final Set<Integer> cutFrom = new TreeSet<>();
+  private final Set<Integer> justMisled = new TreeSet<>();
+  private final Duration latency;
   private int healed;
   private int forgotten;
   private int ons;
+  private int pendingOffs;
   private long busyUntilNanos;
 
   /** How it can fail. */
@@ -36,7 +40,9 @@ public final class MachinePower {
     /** Says yes at once, and switches off seconds later, unless told to switch on by then. */
     LATE,
     /** Says yes, and does only what it is told a second time. */
-    FORGETFUL
+    FORGETFUL,
+    /** Reports a running machine as off, but never twice in a row to the same node. */
+    FALSE_OFF
   }
 
   /** What it can be told. */
@@ -50,13 +56,21 @@ public final class MachinePower {
   enum Reply {
     ACCEPTED,
     IS_ON,
-    IS_OFF
+    IS_OFF,
+    FALSELY_OFF;
+
+    boolean saysOff() {
+      return this == IS_OFF || this == FALSELY_OFF;
+    }
   }
 
   MachinePower(World world, Machine machine, Dice dice) {
     this.world = world;
     this.machine = machine;
     this.dice = dice;
+    // The command takes up to 100 ms to arrive, which is part of the latency.
+    long longest = Math.max(0, world.blueprint().hardware().bmcLatency().toMillis() - 100);
+    this.latency = dice.chance(0.7) ? Duration.ofMillis(longest) : dice.millis(0, longest);
   }
 
   /** Fails so until a moment. */
@@ -79,6 +93,19 @@ public final class MachinePower {
     faults.clear();
     cutFrom.clear();
     healed++;
+  }
+
+  /** Whether the BMC has accepted a power-off that it has not yet carried out. */
+  public boolean hasPendingOff() {
+    return pendingOffs > 0;
+  }
+
+  /** Whether the BMC answers this machine promptly. */
+  public boolean answers(Machine from) {
+    return !cutFrom.contains(from.index())
+        && !has(Fault.DEAD)
+        && !has(Fault.MUTE)
+        && !has(Fault.SLOW);
   }
 
   private boolean has(Fault fault) {
@@ -106,15 +133,8 @@ public final class MachinePower {
                   }
                   return;
                 }
-                int onsBefore = ons;
-                if (command == Command.OFF && has(Fault.LATE)) {
-                  world
-                      .timeline()
-                      .after(dice.millis(500, 8000), () -> late(before, onsBefore, from, ordered));
-                } else {
-                  carryOut(command, from, ordered);
-                }
-                Reply reply = reply(command);
+                accept(command, from, ordered);
+                Reply reply = reply(command, from);
                 if (answered) {
                   world.timeline().after(back, () -> answer.accept(Optional.of(reply)));
                 }
@@ -125,10 +145,25 @@ public final class MachinePower {
     }
   }
 
-  private void late(int before, int onsBefore, Machine from, long ordered) {
-    if (before == healed && onsBefore == ons) {
-      carryOut(Command.OFF, from, ordered);
+  /** A power-on cancels a power-off that the BMC has accepted but not yet carried out. */
+  private void accept(Command command, Machine from, long orderedNanos) {
+    Duration delay = has(Fault.LATE) ? Durations.max(latency, dice.millis(500, 8000)) : latency;
+    if (command != Command.OFF || delay.isZero() || !machine.isPowered()) {
+      carryOut(command, from, orderedNanos);
+      return;
     }
+    int onsBefore = ons;
+    pendingOffs++;
+    world
+        .timeline()
+        .after(
+            delay,
+            () -> {
+              pendingOffs--;
+              if (onsBefore == ons) {
+                carryOut(command, from, orderedNanos);
+              }
+            });
   }
 
   /** One thing after the other: who is slow has a queue. */
@@ -159,16 +194,29 @@ public final class MachinePower {
       }
       case ON -> {
         ons++;
-        machine.powerOn();
+        if (!machine.isPowered() && !machine.isBroken()) {
+          world.observer().poweredOn(machine, from, orderedNanos);
+          machine.boot();
+        }
       }
       case STATUS -> {}
     }
   }
 
-  private Reply reply(Command command) {
+  private Reply reply(Command command, Machine from) {
     return switch (command) {
       case OFF, ON -> Reply.ACCEPTED;
-      case STATUS -> machine.isPowered() ? Reply.IS_ON : Reply.IS_OFF;
+      case STATUS -> machine.isPowered() ? readRunning(from) : Reply.IS_OFF;
     };
+  }
+
+  private Reply readRunning(Machine from) {
+    if (justMisled.remove(from.index()) || !has(Fault.FALSE_OFF) || dice.chance(0.3)) {
+      return Reply.IS_ON;
+    }
+    justMisled.add(from.index());
+    world.counters().count("false readings");
+    machine.note("its BMC falsely reports off to " + from);
+    return Reply.FALSELY_OFF;
   }
 }

@@ -16,11 +16,13 @@ import java.util.Map;
  */
 public final class Network {
   private static final Duration RETRY = Duration.ofMillis(200);
+  private static final Duration PORT_PROBES = Duration.ofMillis(110);
   private static final Duration GIVE_UP = Duration.ofSeconds(12);
 
   private final World world;
   private final Dice dice;
   private final Map<Integer, Integer> cuts = new HashMap<>();
+  private final Map<Integer, Integer> rejects = new HashMap<>();
   private final Map<String, Stream> streams = new HashMap<>();
   private double loss;
   private double duplication;
@@ -65,8 +67,21 @@ public final class Network {
     cuts.computeIfPresent(path(from, to), (p, n) -> n <= 1 ? null : n - 1);
   }
 
+  /** Cuts one direction with a firewall rule that answers "port unreachable". */
+  public void reject(Machine from, Machine to) {
+    cut(from, to);
+    rejects.merge(path(from, to), 1, Integer::sum);
+  }
+
+  /** Removes one such rule. */
+  public void accept(Machine from, Machine to) {
+    mend(from, to);
+    rejects.computeIfPresent(path(from, to), (p, n) -> n <= 1 ? null : n - 1);
+  }
+
   /** Mends all. */
   public void heal() {
+    rejects.clear();
     cuts.clear();
     loss = 0;
     duplication = 0;
@@ -100,7 +115,17 @@ public final class Network {
       Duration delay = delay();
       if (!lost && isOpen(from.machine(), to)) {
         world.timeline().after(delay, () -> arrives(from, to, event));
+      } else if (!lost && to.isPowered() && rejects.containsKey(path(from.machine(), to))) {
+        from.later(delay.plus(PORT_PROBES), () -> rejected(from, to));
       }
+    }
+  }
+
+  /** The links report a closed port only if they hear nothing from that node meanwhile. */
+  private void rejected(SimulatedDaemon sender, Machine host) {
+    Machine from = sender.machine();
+    if (rejects.containsKey(path(from, host)) && !isOpen(host, from)) {
+      sender.step(new CoreEvent.ForAgreement(new AgreementEvent.ProcessGone(host.name())));
     }
   }
 

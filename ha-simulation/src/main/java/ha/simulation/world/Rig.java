@@ -2,6 +2,7 @@ package ha.simulation.world;
 
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OcfExitCode;
+import ha.simulation.cluster.Blueprint;
 import ha.simulation.time.Dice;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -48,6 +49,7 @@ final class Rig {
     Run run = new Run(action);
     running.add(run);
     begin(action);
+    world.operationBegan(machine, action);
     Duration held = held(action);
     Duration span = duration(action).plus(held);
     boolean hangs = hangs(action) || held.compareTo(action.timeout()) > 0;
@@ -56,7 +58,7 @@ final class Rig {
 
   /** How long what is stopped can still write: its agent says "stopped" only after that. */
   private Duration held(PlannedAction.Operation action) {
-    String base = action.resource().base();
+    String base = Blueprint.service(action);
     return action.operation().equals("stop") && machine.instance(base).isActive()
         ? trouble.left(Trouble.Kind.DEVICE_HELD, base, world.timeline().nowNanos())
         : Duration.ZERO;
@@ -76,7 +78,7 @@ final class Rig {
     running.remove(run);
     Outcome outcome = hangs ? broken(run) : finish(run);
     world.observer().operationEnded(machine, run.action, outcome);
-    world.observer().activityChanged(run.action.resource().base());
+    world.observer().activityChanged(Blueprint.service(run.action));
     whenDone.accept(reported(run.action, outcome));
   }
 
@@ -101,7 +103,7 @@ final class Rig {
       if (run.power == machine.powerNumber()) {
         machine.note("ends a stray " + run.action.operation() + " of " + run.action.resource());
         broken(run);
-        world.observer().activityChanged(run.action.resource().base());
+        world.observer().activityChanged(Blueprint.service(run.action));
       }
     }
   }
@@ -117,7 +119,7 @@ final class Rig {
   }
 
   private boolean has(Trouble.Kind kind, PlannedAction.Operation action) {
-    return trouble.has(kind, action.resource().base(), world.timeline().nowNanos());
+    return trouble.has(kind, Blueprint.service(action), world.timeline().nowNanos());
   }
 
   private boolean hangs(PlannedAction.Operation action) {
@@ -136,7 +138,7 @@ final class Rig {
       case "promote" -> instance.beginPromotion();
       default -> {}
     }
-    world.observer().activityChanged(action.resource().base());
+    world.observer().activityChanged(Blueprint.service(action));
   }
 
   /** Killed at its deadline, or with its daemon's successor: half of its work may be done. */
@@ -145,7 +147,7 @@ final class Rig {
     Instance instance = machine.instance(action.resource());
     boolean done = dice.chance(0.5);
     switch (action.operation()) {
-      case "start" -> instance.endBegun(done);
+      case "start" -> interruptStart(action, instance, done);
       case "promote" -> instance.endPromotion(done);
       case "stop" -> {
         if (dice.chance(0.2)) {
@@ -167,13 +169,27 @@ final class Rig {
     return Outcome.TIMED_OUT;
   }
 
+  /** A service that has already detached from its agent keeps starting. */
+  private void interruptStart(PlannedAction.Operation action, Instance instance, boolean done) {
+    if (done || dice.chance(0.3)) {
+      instance.endBegun(done);
+      return;
+    }
+    long number = world.nextNumber();
+    instance.detach(number);
+    world.counters().count("detached starts");
+    machine.note(action.resource() + " keeps starting without its agent");
+    world.timeline().after(dice.millis(2000, 15_000), () -> instance.completeDetached(number));
+  }
+
   private Outcome finish(Run run) {
     PlannedAction.Operation action = run.action;
     Instance instance = machine.instance(action.resource());
     return switch (action.operation()) {
       case "start" -> start(action, instance);
       case "stop" -> {
-        if (has(Trouble.Kind.STOP_FAILS, action) && instance.isActive()) {
+        if (has(Trouble.Kind.STOP_ALWAYS_FAILS, action)
+            || (has(Trouble.Kind.STOP_FAILS, action) && instance.isActive())) {
           yield Outcome.FAILED;
         }
         instance.down();
@@ -206,6 +222,9 @@ final class Rig {
     }
     boolean fails = has(Trouble.Kind.START_FAILS, action);
     instance.endBegun(!fails);
+    if (!fails && has(Trouble.Kind.CRASHES, action)) {
+      world.timeline().after(dice.millis(200, 2000), () -> dies(Blueprint.service(action)));
+    }
     return fails ? Outcome.FAILED : Outcome.OK;
   }
 
@@ -213,7 +232,7 @@ final class Rig {
     if (has(Trouble.Kind.LOOK_UNKNOWN, action)) {
       return Outcome.UNKNOWN;
     }
-    if (!instance.isActive()) {
+    if (!instance.isVisible()) {
       return notRunning();
     }
     return instance.isUpPromoted() ? Outcome.done(OcfExitCode.RUNNING_PROMOTED) : Outcome.OK;
@@ -236,8 +255,9 @@ final class Rig {
         here.isUp()
             && target.isPowered()
             && target.powerNumber() == run.targetPower
-            && world.network().isOpen(machine, target)
-            && world.network().isOpen(target, machine);
+            && (world.blueprint().hardware().migrationNetwork()
+                || (world.network().isOpen(machine, target)
+                    && world.network().isOpen(target, machine)));
     if (possible) {
       here.down();
       target.instance(action.resource()).up();

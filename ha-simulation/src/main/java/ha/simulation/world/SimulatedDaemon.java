@@ -14,8 +14,11 @@ import ha.membership.ledger.LedgerStore;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.Term;
+import ha.model.definition.Definitions;
 import ha.model.json.JsonText;
+import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
+import ha.model.plan.PlannedAction.FenceMode;
 import ha.simulation.time.Dice;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,7 +45,7 @@ public final class SimulatedDaemon {
   private final SimulatedExecutor executor;
   private final SimulatedFencing fences;
   private final SimulatedDisk disk;
-  private final Duration tick;
+  private final Optional<SelfFencing> selfFencing;
   private final Dice thinking;
   private final long longestPlanMillis;
   private final Deque<Runnable> inbox = new ArrayDeque<>();
@@ -57,6 +60,7 @@ public final class SimulatedDaemon {
   private Optional<MonoTime> calmUntil = Optional.empty();
 
   private Incarnation life;
+  private Definitions definitions;
   private @Nullable JsonText firstReport;
   private boolean stopped;
   private boolean dead;
@@ -73,7 +77,8 @@ public final class SimulatedDaemon {
     this.executor = new SimulatedExecutor(world, this, dice.split());
     this.fences = new SimulatedFencing(world, this);
     this.disk = new SimulatedDisk(world, this, store, dice.split());
-    this.tick = world.settings().heartbeat().dividedBy(2);
+    this.definitions = Cores.definitions(world, store);
+    this.selfFencing = machine.watchdog().map(timer -> new SelfFencing(this, timer));
     this.thinking = dice.split();
     this.longestPlanMillis =
         thinking.chance(0.3) ? thinking.between(20, LONGEST_PLAN.toMillis()) : 2;
@@ -99,8 +104,28 @@ public final class SimulatedDaemon {
     machine.note("daemon starts as life " + life);
     world.counters().count("daemon starts");
     world.observer().born(this);
+    if (disk.hasCurrentLastMan()) {
+      deliver(new CoreEvent.ForAgreement(new AgreementEvent.LastManIsCurrent()));
+    }
+    deliver(machine.runDirectory().inheritance(world));
+    use(definitions);
     machine.blackBox().open(machine.wall()).ifPresent(this::deliver);
     tick();
+  }
+
+  private void use(Definitions current) {
+    definitions = current;
+    fences.use(current);
+    selfFencing.ifPresent(watchdog -> watchdog.use(current));
+  }
+
+  /** The configuration that the daemon's edges use. */
+  public Definitions definitions() {
+    return definitions;
+  }
+
+  World world() {
+    return world;
   }
 
   public Machine machine() {
@@ -151,6 +176,10 @@ public final class SimulatedDaemon {
         step(new CoreEvent.Tick());
         calmUntil = core.agreement().calmUntil();
       }
+      if (!dead && !isPaused()) {
+        selfFencing.ifPresent(SelfFencing::tick);
+      }
+      Duration tick = definitions.cluster().heartbeat().dividedBy(2);
       world.timeline().after(tick.plus(dice.millis(0, 2)), this::tick);
     }
   }
@@ -301,28 +330,36 @@ public final class SimulatedDaemon {
         ApiReply reply = ApiReply.ok(e.what().answer().apply(List.of()));
         later(Duration.ZERO, () -> step(new CoreEvent.FactsGathered(e.number(), reply)));
       }
-      case CoreEffect.GatherFacts _, CoreEffect.DefinitionsChanged _, CoreEffect.ToTell _ -> {}
-      case CoreEffect.NodeOff _, CoreEffect.CheckFencing _, CoreEffect.WatchdogsKnown _ -> {}
+      case CoreEffect.GatherFacts _, CoreEffect.ToTell _, CoreEffect.NodeOff _ -> {}
+      case CoreEffect.DefinitionsChanged e -> use(e.definitions());
+      case CoreEffect.CheckFencing e -> fences.check(e);
+      case CoreEffect.WatchdogsKnown e -> fences.know(e);
       case CoreEffect.Noted e -> machine.blackBox().write(e, life, machine.wall());
       case CoreEffect.WakeAt e -> wakeAt(e.moment());
       case CoreEffect.EndEverything e -> {
         disowned = true;
         machine.note("is disowned: " + e.reason());
       }
-      case CoreEffect.Exit e -> {
-        machine.note(
-            "daemon leaves (" + (e.recorded() ? "recorded" : "unrecorded") + "): " + e.detail());
-        world.observer().left(this, e.recorded());
-        machine.daemonEnded(disowned);
-      }
+      case CoreEffect.Exit e -> exit(e);
       case CoreEffect.StopsFailed e -> machine.note("could not be stopped: " + e.resources());
-      case CoreEffect.GiveUp ignored -> {
-        machine.note("daemon ends without goodbye");
-        machine.daemonEnded(false);
-      }
+      case CoreEffect.GiveUp ignored -> giveUp();
       case CoreEffect.OfAgreement(AgreementEffect.Say e) -> machine.note("| " + e.sentence());
       case CoreEffect.Say e -> machine.note("| " + e.sentence());
     }
+  }
+
+  private void exit(CoreEffect.Exit e) {
+    machine.note(
+        "daemon leaves (" + (e.recorded() ? "recorded" : "unrecorded") + "): " + e.detail());
+    world.observer().left(this, e.recorded());
+    selfFencing.ifPresent(watchdog -> watchdog.leave(e.recorded()));
+    machine.daemonEnded(disowned);
+  }
+
+  private void giveUp() {
+    machine.note("daemon ends without goodbye");
+    selfFencing.ifPresent(watchdog -> watchdog.leave(false));
+    machine.daemonEnded(false);
   }
 
   private void elsewhere(CoreEffect.Elsewhere effect) {
@@ -346,6 +383,16 @@ public final class SimulatedDaemon {
   }
 
   private CoreEffect.Fence spoilt(CoreEffect.Fence e) {
+    if (world.has(Weakness.PEER_FENCE_REBOOTS) && e.request() < 0 && e.mode() == FenceMode.OFF) {
+      return new CoreEffect.Fence(
+          e.request(),
+          e.node(),
+          e.incarnation(),
+          FenceMode.REBOOT,
+          e.delay(),
+          e.turns(),
+          e.reason());
+    }
     return world.has(Weakness.NO_FENCE_DELAY)
         ? CoreEffect.Fence.now(e.request(), e.node(), e.incarnation(), e.mode(), e.reason())
         : e;
@@ -398,6 +445,12 @@ public final class SimulatedDaemon {
     long id = ++callNumbers;
     calls.put(id, answer);
     deliver(new CoreEvent.Called(id, call));
+  }
+
+  /** Records a configuration without the checks of {@code apply}. Only a leader accepts it. */
+  public void appendUnchecked(String yaml) {
+    LedgerEntry entry = new LedgerEntry.DefinitionsApplied(machine.wall(), yaml, "root", "");
+    deliver(new CoreEvent.ForAgreement(new AgreementEvent.Append(Long.MAX_VALUE, List.of(entry))));
   }
 
   /** Somebody stops the daemon in an orderly way. */

@@ -3,13 +3,17 @@ package ha.simulation.world;
 import ha.daemon.controller.CoreEvent;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
+import ha.membership.ledger.DiskWrite;
+import ha.membership.ledger.LastMan;
 import ha.membership.ledger.LedgerStore;
 import ha.membership.ledger.MemoryDisk;
+import ha.membership.ledger.Meta;
 import ha.simulation.time.Dice;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 
 /** One daemon's writes: one after the other, each taking its time. */
 final class SimulatedDisk {
@@ -20,12 +24,19 @@ final class SimulatedDisk {
   private final Deque<AgreementEffect.Persist> waiting = new ArrayDeque<>();
   private boolean busy;
   private long writes;
+  private Optional<LastMan> lastMan;
 
   SimulatedDisk(World world, SimulatedDaemon daemon, LedgerStore store, Dice dice) {
     this.world = world;
     this.daemon = daemon;
     this.store = store;
     this.dice = dice;
+    this.lastMan = store.durable().meta().lastMan();
+  }
+
+  /** Whether the stored last-man record was written since this boot. */
+  boolean hasCurrentLastMan() {
+    return daemon.machine().runDirectory().isCurrent(lastMan);
   }
 
   void persist(AgreementEffect.Persist effect) {
@@ -63,6 +74,11 @@ final class SimulatedDisk {
       return;
     }
     AgreementEffect.Persist effect = waiting.remove();
+    if (effect.write() instanceof DiskWrite.SaveMeta(Meta meta)
+        && !meta.lastMan().equals(lastMan)) {
+      lastMan = meta.lastMan();
+      daemon.machine().runDirectory().storing(lastMan);
+    }
     try {
       store.perform(effect.write());
       if (!world.has(Weakness.DISK_ANSWERS_EARLY)) {

@@ -130,6 +130,7 @@ final class SimulatedExecutor {
       note(action, "begins" + (order.withoutLeader() ? " (retreat)" : ""));
       world.observer().operationBegins(daemon, order.term(), action, order.withoutLeader());
     }
+    daemon.machine().runDirectory().beginning(action);
     MonoTime began = daemon.machine().mono();
     Instant wall = daemon.machine().wall();
     daemon
@@ -144,6 +145,7 @@ final class SimulatedExecutor {
     note(action, "ends: " + outcome.status() + " " + outcome.exitCode());
     Duration took = daemon.machine().mono().since(began);
     Finished end = new Finished(job.request(), outcome.result(), "", wall, took, "");
+    daemon.machine().runDirectory().ended(action, outcome, end.record());
     step(new ExecutorEvent.Ended(job, end));
     daemon.later(dice.millis(0, 4), () -> step(new ExecutorEvent.Released(job, Optional.empty())));
   }

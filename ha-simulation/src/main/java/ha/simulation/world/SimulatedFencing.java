@@ -1,5 +1,7 @@
 package ha.simulation.world;
 
+import static java.util.Objects.requireNonNull;
+
 import ha.daemon.controller.ControllerEvent.FenceProgress;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
@@ -10,21 +12,30 @@ import ha.fencing.FenceMachine;
 import ha.fencing.FenceOutcome;
 import ha.fencing.FenceOutcome.Ending;
 import ha.fencing.FenceRequest;
+import ha.fencing.FenceTopology;
 import ha.fencing.FencerSettings;
 import ha.fencing.device.Cause;
+import ha.fencing.device.FenceDevice;
+import ha.fencing.device.Target;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.AgreementEvent.PeerPowerChecked.Power;
 import ha.model.DeviceId;
+import ha.model.Durations;
+import ha.model.Incarnation;
 import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.detection.TimesInForce;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
-/** One daemon's fencing: the real machine, and simulated BMCs. */
+/** One daemon's fencing: the real machine, and simulated devices. */
 final class SimulatedFencing {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration MOMENT = Duration.ofMillis(1);
@@ -32,11 +43,57 @@ final class SimulatedFencing {
   private final World world;
   private final SimulatedDaemon daemon;
   private final FenceMachine machine = new FenceMachine(FencerSettings.DEFAULT);
-  private final Map<Long, BmcCall> calls = new TreeMap<>();
+  private final Map<Long, PowerCall> calls = new TreeMap<>();
+  private final ResetDevices resets;
+  private final DeviceChecks checks;
+  private final Map<DeviceId, SimulatedDevice> devices = new TreeMap<>();
 
   SimulatedFencing(World world, SimulatedDaemon daemon) {
     this.world = world;
     this.daemon = daemon;
+    this.resets = new ResetDevices(daemon);
+    this.checks = new DeviceChecks(daemon, this);
+  }
+
+  /** Builds the devices again, as the daemon does for each new configuration. */
+  void use(Definitions definitions) {
+    Duration lease = TimesInForce.longestLease(definitions);
+    definitions.fenceDevices().forEach((id, d) -> devices.put(id, new SimulatedDevice(d, lease)));
+    checks.soon();
+  }
+
+  void know(CoreEffect.WatchdogsKnown known) {
+    resets.know(known);
+    checks.soon();
+  }
+
+  List<List<SimulatedDevice>> levels(NodeName node) {
+    return FenceTopology.levels(daemon.definitions(), node).stream()
+        .map(ids -> ids.stream().map(id -> requireNonNull(devices.get(id))).toList())
+        .toList();
+  }
+
+  void check(CoreEffect.CheckFencing order) {
+    checks.check(order.node());
+  }
+
+  /** Finds out whether the device could fence the node. Nothing is switched. */
+  void check(SimulatedDevice device, NodeName node, Consumer<Boolean> good) {
+    if (device.isBmc()) {
+      readPower(node, reply -> good.accept(reply.isPresent()));
+    } else {
+      good.accept(resets.obstacle(device, new Target(node, Incarnation.UNKNOWN)).isEmpty());
+    }
+  }
+
+  private void readPower(NodeName node, Consumer<Optional<MachinePower.Reply>> then) {
+    world
+        .machine(node)
+        .bmc()
+        .ask(
+            daemon.machine(),
+            MachinePower.Command.STATUS,
+            reply -> daemon.post(() -> then.accept(reply)));
   }
 
   void fence(CoreEffect.Fence order) {
@@ -61,7 +118,7 @@ final class SimulatedFencing {
                 order.node(),
                 order.incarnation(),
                 order.mode(),
-                List.of(List.of(new BmcDevice(new DeviceId(order.node() + "-bmc")))),
+                levels(order.node()).stream().map(List::<FenceDevice>copyOf).toList(),
                 order.delay(),
                 order.turns(),
                 TIMEOUT.plus(order.delay()),
@@ -70,36 +127,51 @@ final class SimulatedFencing {
 
   /** No proof to the oracle: nothing may be taken over on this alone. */
   void read(AgreementEffect.ReadPower asked) {
-    AgreementEvent off = new AgreementEvent.PowerIsOff(asked.node(), asked.incarnation());
-    world
-        .machine(asked.node())
-        .bmc()
-        .ask(
-            daemon.machine(),
-            MachinePower.Command.STATUS,
-            reply -> {
-              if (reply.equals(Optional.of(MachinePower.Reply.IS_OFF))) {
-                world.counters().count("read as off early");
-                daemon.post(() -> daemon.step(new CoreEvent.ForAgreement(off)));
-              }
-            });
+    MonoTime deadline = daemon.machine().mono().plus(asked.within());
+    readSustained(
+        asked.node(),
+        asked.sustained(),
+        power -> {
+          if (power == Power.OFF && daemon.machine().mono().before(deadline)) {
+            world.counters().count("read as off early");
+            tell(new AgreementEvent.PowerIsOff(asked.node(), asked.incarnation()));
+          }
+        });
   }
 
   void checkPeer(AgreementEffect.CheckPeerPower asked) {
-    world
-        .machine(asked.node())
-        .bmc()
-        .ask(
-            daemon.machine(),
-            MachinePower.Command.STATUS,
-            reply -> {
-              Power power =
-                  reply
-                      .map(r -> r == MachinePower.Reply.IS_OFF ? Power.OFF : Power.ON)
-                      .orElse(Power.UNKNOWN);
-              AgreementEvent answer = new AgreementEvent.PeerPowerChecked(asked.node(), power);
-              daemon.post(() -> daemon.step(new CoreEvent.ForAgreement(answer)));
-            });
+    readSustained(
+        asked.node(),
+        FencerSettings.DEFAULT.sustained(),
+        power -> tell(new AgreementEvent.PeerPowerChecked(asked.node(), power)));
+  }
+
+  private void tell(AgreementEvent event) {
+    daemon.step(new CoreEvent.ForAgreement(event));
+  }
+
+  /** As {@code Fencer.readSustained}: off only if three or more readings over that time agree. */
+  private void readSustained(NodeName node, Duration time, Consumer<Power> then) {
+    if (levels(node).stream().anyMatch(level -> level.getFirst().isBmc())) {
+      Duration pause = Durations.min(time.dividedBy(2), FencerSettings.DEFAULT.watchInterval());
+      readRepeatedly(node, 1 + time.dividedBy(pause), pause, then);
+    } else {
+      daemon.later(MOMENT, () -> then.accept(Power.UNKNOWN));
+    }
+  }
+
+  private void readRepeatedly(NodeName node, long times, Duration pause, Consumer<Power> then) {
+    readPower(
+        node,
+        reply -> {
+          if (reply.filter(MachinePower.Reply::saysOff).isEmpty()) {
+            then.accept(reply.isPresent() ? Power.ON : Power.UNKNOWN);
+          } else if (times == 1) {
+            then.accept(Power.OFF);
+          } else {
+            daemon.later(pause, () -> readRepeatedly(node, times - 1, pause, then));
+          }
+        });
   }
 
   void cancel(CoreEffect.CancelFence order) {
@@ -124,7 +196,12 @@ final class SimulatedFencing {
   private void carryOut(FenceEffect effect) {
     switch (effect) {
       case FenceEffect.Call call -> {
-        BmcCall begun = new BmcCall(world, daemon, call, this::said);
+        SimulatedDevice device = (SimulatedDevice) call.device();
+        Consumer<FenceEvent> fencer = event -> said(call.target().node(), event);
+        PowerCall begun =
+            device.isBmc()
+                ? new BmcCall(daemon, call, fencer)
+                : new ResetCall(daemon, call, fencer, device, resets);
         calls.put(call.number(), begun);
         begun.begin();
       }
@@ -150,7 +227,7 @@ final class SimulatedFencing {
     }
   }
 
-  private Optional<BmcCall> call(long number) {
+  private Optional<PowerCall> call(long number) {
     return Optional.ofNullable(calls.get(number));
   }
 
@@ -160,7 +237,10 @@ final class SimulatedFencing {
         : FenceOutcomes.finished(outcome);
   }
 
-  private void said(FenceEvent event) {
+  private void said(NodeName target, FenceEvent event) {
+    if (event instanceof FenceEvent.Answered answer) {
+      checks.attempted(target, answer.attempt());
+    }
     daemon.later(Duration.ZERO, () -> step(event));
   }
 

@@ -11,7 +11,11 @@ public final class Trouble {
     START_FAILS,
     START_HALF_DONE,
     START_HANGS,
+    /** The service dies shortly after each start. */
+    CRASHES,
     STOP_FAILS,
+    /** The stop fails even if the service is not running. */
+    STOP_ALWAYS_FAILS,
     STOP_HANGS,
     /** What was stopped is in use for so long yet; the agent waits for that. */
     DEVICE_HELD,

@@ -14,6 +14,8 @@ public enum Weakness {
   FENCE_IS_NOT_WAITED_FOR,
   /** A fence counts as done when the device accepted the command. */
   FENCE_TRUSTS_COMMAND,
+  /** One reading of off confirms a fence, even before a power-off was sent. */
+  FENCE_TRUSTS_ONE_READING,
   /** A device that does not answer is taken for one of a node without power. */
   FENCE_TRUSTS_SILENCE,
   /** A fence answers with what was read at an earlier fencing. */
@@ -39,5 +41,15 @@ public enum Weakness {
   /** An operation that timed out is reported as not begun. */
   TIMEOUT_IS_CANCELLED,
   /** A fence that was called off counts as done. */
-  CANCEL_FENCE_CONFIRMS
+  CANCEL_FENCE_CONFIRMS,
+  /** The watchdog is fed although a migrating or forgotten resource may be on the node. */
+  WATCHDOG_IGNORES_ARRIVALS,
+  /** A resource is renamed without regard to the copy that runs under its old name. */
+  APPLY_IGNORES_RENAME,
+  /** A new daemon does not know which operations the death of the last one interrupted. */
+  FORGET_INTERRUPTED,
+  /** The planner does not know that a resource has already caused a fence of a node. */
+  FORGET_CAUSED_FENCES,
+  /** The survivor of two nodes reboots a peer that is to stay off. */
+  PEER_FENCE_REBOOTS
 }

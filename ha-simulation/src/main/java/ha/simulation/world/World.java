@@ -5,6 +5,9 @@ import ha.membership.agreement.Unsafe;
 import ha.model.NodeName;
 import ha.model.definition.ClusterSettings;
 import ha.model.plan.Plan;
+import ha.model.plan.PlannedAction;
+import ha.model.snapshot.NodeState;
+import ha.model.snapshot.Snapshot;
 import ha.policy.Scheduler;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.time.Dice;
@@ -13,6 +16,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /** All there is in one simulation. One thread. */
@@ -29,7 +34,9 @@ public final class World {
   private final Trace trace;
   private final WorldObserver observer;
   private final Network network;
+  private final SharedDisk sharedDisk = new SharedDisk();
   private final List<Machine> machines = new ArrayList<>();
+  private final List<BiPredicate<Machine, PlannedAction.Operation>> traps = new ArrayList<>();
   private long numbers;
 
   /**
@@ -74,8 +81,19 @@ public final class World {
     return network;
   }
 
+  public SharedDisk sharedDisk() {
+    return sharedDisk;
+  }
+
   public Counters counters() {
     return counters;
+  }
+
+  /** The fences so far. A reset and a power-off of the same incarnation are one fence. */
+  public long fences() {
+    return counters.of("fenced")
+        + counters.of("watchdog resets")
+        - counters.of(Machine.FENCED_TWICE);
   }
 
   public Trace trace() {
@@ -101,16 +119,31 @@ public final class World {
     return observer;
   }
 
-  Blueprint.Library library() {
+  public Blueprint.Library library() {
     return library;
   }
 
-  boolean has(Weakness weakness) {
+  /** Whether this edge is broken on purpose. */
+  public boolean has(Weakness weakness) {
     return weaknesses.contains(weakness);
   }
 
   Set<Unsafe> unsafe() {
     return unsafe;
+  }
+
+  /** Calls {@code trap} whenever an agent starts an operation, until it returns true. */
+  public void setTrap(BiPredicate<Machine, PlannedAction.Operation> trap) {
+    traps.add(trap);
+  }
+
+  /** Removes the traps that have not been triggered. */
+  public void clearTraps() {
+    traps.clear();
+  }
+
+  void operationBegan(Machine machine, PlannedAction.Operation action) {
+    traps.removeIf(trap -> trap.test(machine, action));
   }
 
   long nextNumber() {
@@ -119,11 +152,25 @@ public final class World {
 
   /** The engine, watched. */
   Decider decider() {
-    return (definitions, snapshot, at) -> {
+    return (definitions, facts, at) -> {
+      Snapshot snapshot = has(Weakness.FORGET_CAUSED_FENCES) ? withoutCausedFences(facts) : facts;
       Plan plan = Scheduler.decide(definitions, snapshot, at);
       counters.count("decisions");
       observer.decided(definitions, snapshot, at, plan);
       return plan;
     };
+  }
+
+  private static Snapshot withoutCausedFences(Snapshot snapshot) {
+    TreeMap<NodeName, NodeState> nodes = new TreeMap<>(snapshot.nodes());
+    nodes.replaceAll((name, node) ->
+        new NodeState(
+            name,
+            node.standing(),
+            node.attributes(),
+            node.history(),
+            node.failures().stream().filter(failure -> !failure.causedFence()).toList(),
+            node.fenceWanted()));
+    return new Snapshot(snapshot.quorate(), nodes, snapshot.tickets());
   }
 }

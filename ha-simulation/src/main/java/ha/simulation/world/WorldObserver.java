@@ -40,6 +40,21 @@ public interface WorldObserver {
   /** A machine's power goes by a fence command that another one had given at that moment. */
   void fenced(Machine machine, Machine by, long orderedNanos);
 
+  /** A BMC powers a machine on, by a command that another machine sent at that moment. */
+  void poweredOn(Machine machine, Machine by, long orderedNanos);
+
+  /** A machine is powered on without the cluster. */
+  void poweredOnByHand(Machine machine);
+
+  /** A machine's state directory is replaced by an older copy. */
+  void restored(Machine machine);
+
+  /** A daemon has accepted an administrator's request that a machine is to stay off. */
+  void keptOff(Machine machine, SimulatedDaemon acceptedBy);
+
+  /** A fencer has waited for a machine's watchdog, and treats the machine as reset. */
+  void presumedReset(Machine machine);
+
   /** A fencer read that the machine is off. */
   void readOff(Machine machine);
 

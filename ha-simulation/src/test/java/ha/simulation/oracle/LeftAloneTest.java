@@ -15,6 +15,7 @@ import ha.model.plan.PlannedAction;
 import ha.model.plan.Reason;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.Blueprint.Need;
+import ha.simulation.cluster.Hardware;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -55,7 +56,8 @@ final class LeftAloneTest {
               YAML,
               Blueprint.read(YAML).definitions().orElseThrow(),
               List.of(),
-              List.of(NEED)),
+              List.of(NEED),
+              Hardware.PLAIN),
           Duration.ofSeconds(3));
 
   private static Plan startsApp() {

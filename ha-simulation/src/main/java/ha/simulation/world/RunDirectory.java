@@ -1,0 +1,81 @@
+package ha.simulation.world;
+
+import ha.daemon.controller.CoreEvent;
+import ha.daemon.controller.Interrupted;
+import ha.daemon.controller.LeftoverResource;
+import ha.membership.ledger.LastMan;
+import ha.model.ResourceId;
+import ha.model.history.OperationOutcome;
+import ha.model.plan.PlannedAction;
+import ha.model.snapshot.OcfExitCode;
+import ha.model.snapshot.OperationRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The notes that outlive a daemon but not a reboot. They follow the rules of the daemon's {@code
+ * OperationJournal}, {@code StartParameters} and {@code LastManMarker}.
+ */
+final class RunDirectory {
+  private final Map<ResourceId, Interrupted> unfinished = new TreeMap<>();
+  private final Map<ResourceId, LeftoverResource> started = new TreeMap<>();
+
+  private Optional<LastMan> lastMan = Optional.empty();
+
+  void clear() {
+    lastMan = Optional.empty();
+    unfinished.clear();
+    started.clear();
+  }
+
+  /** Keeps a copy of a last-man record that a daemon is about to store. */
+  void storing(Optional<LastMan> record) {
+    lastMan = record;
+  }
+
+  /** Whether the stored last-man record was written since this boot. */
+  boolean isCurrent(Optional<LastMan> stored) {
+    return stored.isPresent() && stored.equals(lastMan);
+  }
+
+  /** The first event of a new daemon. */
+  CoreEvent inheritance(World world) {
+    return new CoreEvent.Inherited(
+        world.has(Weakness.FORGET_INTERRUPTED) ? List.of() : List.copyOf(unfinished.values()),
+        world.has(Weakness.APPLY_IGNORES_RENAME) ? List.of() : List.copyOf(started.values()));
+  }
+
+  void beginning(PlannedAction.Operation action) {
+    String operation = action.operation();
+    if (Interrupted.changesResource(operation)) {
+      unfinished.put(
+          action.resource(), new Interrupted(action.resource(), action.agent(), operation));
+    }
+    if (operation.equals("start") || operation.equals("migrate_from")) {
+      remember(action);
+    }
+  }
+
+  void ended(PlannedAction.Operation action, Outcome outcome, OperationRecord result) {
+    boolean known =
+        Interrupted.changesResource(result.operation())
+            ? !Interrupted.needsStop(result)
+            : OperationOutcome.of(result) == OperationOutcome.AS_EXPECTED;
+    if (known) {
+      unfinished.remove(result.resource());
+    }
+    boolean probe = action.key().probes();
+    boolean absent = outcome.is(OcfExitCode.NOT_RUNNING) && action.resource().equals(action.base());
+    if (probe && (outcome.isOk() || outcome.is(OcfExitCode.RUNNING_PROMOTED))) {
+      remember(action);
+    } else if ((probe && absent) || (action.operation().equals("stop") && outcome.isOk())) {
+      started.remove(action.base());
+    }
+  }
+
+  private void remember(PlannedAction.Operation action) {
+    started.put(action.base(), new LeftoverResource(action.base(), action.agent()));
+  }
+}

@@ -1,0 +1,62 @@
+package ha.simulation.world;
+
+import ha.fencing.watchdog.Countdown;
+import java.time.Duration;
+
+/** A machine's hardware watchdog. It keeps counting while the machine is frozen. */
+final class WatchdogTimer implements Countdown {
+  private static final long DISARMED = Long.MAX_VALUE;
+
+  private final World world;
+  private final Machine machine;
+  private final Duration timeout;
+  private long expiryNanos = DISARMED;
+  private boolean scheduled;
+  private long openedInBoot = -1;
+
+  WatchdogTimer(World world, Machine machine, Duration timeout) {
+    this.world = world;
+    this.machine = machine;
+    this.timeout = timeout;
+  }
+
+  Duration timeout() {
+    return timeout;
+  }
+
+  /** Registers a new daemon, and returns whether another one has run since the last boot. */
+  boolean reopen() {
+    boolean again = openedInBoot == machine.powerNumber();
+    openedInBoot = machine.powerNumber();
+    return again;
+  }
+
+  @Override
+  public void feed() {
+    expiryNanos = world.timeline().nowNanos() + timeout.toNanos();
+    schedule();
+  }
+
+  @Override
+  public boolean disarm() {
+    expiryNanos = DISARMED;
+    return true;
+  }
+
+  private void schedule() {
+    if (!scheduled && expiryNanos != DISARMED) {
+      scheduled = true;
+      world.timeline().at(expiryNanos, this::check);
+    }
+  }
+
+  private void check() {
+    scheduled = false;
+    if (world.timeline().nowNanos() < expiryNanos) {
+      schedule();
+      return;
+    }
+    world.counters().count("watchdog resets");
+    machine.reset();
+  }
+}
