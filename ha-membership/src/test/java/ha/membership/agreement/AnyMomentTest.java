@@ -70,10 +70,12 @@ final class AnyMomentTest {
       first.crash();
       two.run(Duration.ofSeconds(2));
       first.start();
-      assertThat(two.runUntil(() -> two.together(two.all()), Duration.ofSeconds(10)))
+      assertThat(two.runUntil(() -> two.together(two.all()), Turns.LATENESS.plusSeconds(10)))
           .as("seed " + seed + "\n" + two.picture())
           .isPresent();
-      assertThat(first.all(AgreementEffect.RestorePeer.class)).hasSize(1);
+      assertThat(first.all(AgreementEffect.RestorePeer.class))
+          .as("after 1 s, and once more while the power-off may be pending")
+          .hasSize(2);
       assertThat(two.violations).isEmpty();
 
       // Once both were together and no order can come late any more, nothing is owed.
