@@ -2,6 +2,7 @@ package ha.daemon.api;
 
 import ha.api.ResourceStatus.State;
 import ha.api.StatusProblem;
+import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
@@ -15,6 +16,7 @@ import ha.model.ledger.OwedPower;
 import ha.model.plan.Problem.Severity;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +28,7 @@ import java.util.TreeMap;
  * and a node that is off.
  */
 record RedundancyWarnings(ApiView situation, Definitions definitions) {
+  private static final Duration NEW_TERM = Duration.ofSeconds(2);
 
   List<StatusProblem> problems() {
     List<StatusProblem> found = new ArrayList<>();
@@ -37,6 +40,7 @@ record RedundancyWarnings(ApiView situation, Definitions definitions) {
                 .forEach(look -> found.add(degraded(node, look))));
     if (situation.leading().isPresent()) {
       definitions.nodes().values().stream().flatMap(n -> off(n).stream()).forEach(found::add);
+      situation.reports().keySet().forEach(node -> shortWatchdog(node).ifPresent(found::add));
       definitions.resources().values().stream()
           .flatMap(r -> unpromoted(r).stream())
           .forEach(found::add);
@@ -84,6 +88,28 @@ record RedundancyWarnings(ApiView situation, Definitions definitions) {
         "hactl init, which shows the hactl join to type on "
             + name
             + "; or take it out of the definitions");
+  }
+
+  /** When the leader fails, no member may feed its watchdog until the next term opens. */
+  private Optional<StatusProblem> shortWatchdog(NodeName node) {
+    Duration needed = definitions.cluster().range().most().plus(NEW_TERM);
+    return situation
+        .record()
+        .node(node)
+        .resetWithin()
+        .filter(timeout -> timeout.compareTo(needed) < 0)
+        .map(timeout ->
+            new StatusProblem(
+                Severity.WARNING,
+                Optional.empty(),
+                Optional.of(node),
+                "watchdog-timeout %s of %s is too short for the failure detection timeout"
+                    .formatted(Durations.text(timeout), node),
+                Optional.empty(),
+                "a failure of the leader may reset this node too",
+                Optional.empty(),
+                "set watchdog-timeout to at least %s in had.yaml on %s, then restart had there"
+                    .formatted(Durations.text(needed), node)));
   }
 
   /** Copies run, and none of them does what they are there for. */

@@ -37,6 +37,19 @@ final class RedundancyWarningsTest extends HandlerScene {
   }
 
   @Test
+  void aWatchdogThatExpiresBeforeANewLeaderIsElectedIsReported() {
+    commit(
+        new LedgerEntry.NodeWatched(
+            AT, BOB, new Incarnation(1), Optional.of(Duration.ofSeconds(7))));
+    assertThat(problems()).noneMatch(text -> text.contains("watchdog-timeout"));
+
+    commit(
+        new LedgerEntry.NodeWatched(
+            AT, BOB, new Incarnation(1), Optional.of(Duration.ofSeconds(6))));
+    assertThat(problems()).anyMatch(text -> text.startsWith("watchdog-timeout 6s of bob"));
+  }
+
+  @Test
   void whatNobodyPromotesIsNotWell() {
     inForce =
         read(YAML + "  store: {agent: stateful, promotable: {promoted-max: 1}, interleave: true}");
