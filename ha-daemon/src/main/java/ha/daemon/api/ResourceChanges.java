@@ -6,6 +6,7 @@ import ha.daemon.controller.DaemonAbsence;
 import ha.daemon.controller.NodeReport;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.AgentRef;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Primitive;
@@ -13,6 +14,7 @@ import ha.model.history.InstanceState;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.Removal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,16 @@ import java.util.stream.Stream;
 final class ResourceChanges {
   /** A primitive, and whether it runs as copies. */
   private record Defined(Primitive primitive, boolean cloned) {}
+
+  /** What a resource runs, whatever its name is. */
+  private record Service(AgentRef agent, List<SortedMap<String, String>> parameters) {
+    /** Without the ids of the sets, which depend on the place in the file. */
+    static Service of(Defined defined) {
+      Primitive primitive = defined.primitive();
+      return new Service(
+          primitive.agent(), primitive.parameters().stream().map(set -> set.values()).toList());
+    }
+  }
 
   private final ApiView situation;
   private final SortedMap<ResourceId, Defined> before;
@@ -87,15 +99,9 @@ final class ResourceChanges {
     } else if (old.cloned() != next.cloned()) {
       return Optional.of("moves " + id + (next.cloned() ? " into" : " out of") + " a clone");
     }
-    boolean same =
-        old.primitive().agent().equals(next.primitive().agent())
-            && parameters(old).equals(parameters(next));
-    return same ? Optional.empty() : Optional.of("changes the agent or the parameters of " + id);
-  }
-
-  /** Without the ids of the sets, which depend on the place in the file. */
-  private static List<SortedMap<String, String>> parameters(Defined defined) {
-    return defined.primitive().parameters().stream().map(set -> set.values()).toList();
+    return Service.of(old).equals(Service.of(next))
+        ? Optional.empty()
+        : Optional.of("changes the agent or the parameters of " + id);
   }
 
   /** The removals to record with the new configuration: its own, and earlier unfinished ones. */
@@ -106,7 +112,7 @@ final class ResourceChanges {
     for (Removal earlier : situation.record().removals()) {
       List<ResourceId> removed =
           earlier.removed().stream()
-              .filter(id -> !after.containsKey(id))
+              .filter(id -> !after.containsKey(id) || (before.containsKey(id) && isUnsettled()))
               .filter(id -> known.contains(id.value()) || hasUnaccountedNode())
               .toList();
       List<ResourceId> since =
@@ -117,8 +123,38 @@ final class ResourceChanges {
     }
     all.add(
         new Removal(before.keySet().stream().filter(id -> !after.containsKey(id)).toList(), added));
+    all.addAll(renamesAmongExistingNames());
     all.removeIf(removal -> removal.removed().isEmpty());
     return all;
+  }
+
+  /** Services that pass from one name to another, although one of the names stays or existed. */
+  private List<Removal> renamesAmongExistingNames() {
+    Map<Service, List<ResourceId>> names = new HashMap<>();
+    after.forEach((id, defined) ->
+        names.computeIfAbsent(Service.of(defined), _ -> new ArrayList<>()).add(id));
+    List<Removal> renames = new ArrayList<>();
+    before.forEach((id, defined) -> {
+      Service service = Service.of(defined);
+      List<ResourceId> now = names.getOrDefault(service, List.of());
+      // Without parameters, nothing shows that two resources are the same service.
+      if (!service.parameters().isEmpty() && !now.contains(id)) {
+        List<ResourceId> heirs =
+            now.stream().filter(heir -> after.containsKey(id) || before.containsKey(heir)).toList();
+        if (!heirs.isEmpty()) {
+          renames.add(new Removal(List.of(id), heirs));
+        }
+      }
+    });
+    return renames;
+  }
+
+  /** Whether a resource may still run with the parameters of an earlier configuration. */
+  private boolean isUnsettled() {
+    return !situation.isSettled()
+        || hasUnaccountedNode()
+        || situation.definitions().stream()
+            .anyMatch(d -> d.nodes().keySet().stream().anyMatch(n -> situation.isHandsOff(n, d)));
   }
 
   /** For the preview: the starts that have to wait for the end of a maintenance. */

@@ -45,14 +45,18 @@ final class RemovedResources {
       view.record().removals().forEach(this::search);
     }
     return orphansByAdded.getOrDefault(action.resource().base(), List.of()).stream()
-        .filter(orphan -> stopsOrphans() || isSameService(orphan, action))
+        .filter(orphan -> !orphan.resource().base().equals(action.resource().base()))
+        .filter(orphan -> (stopsOrphans() && !isDefined(orphan)) || isSameService(orphan, action))
         .findFirst()
         .map(orphan ->
             new HeldBack(
                 action,
                 "it may be a new name for "
                     + orphan.resource()
-                    + ", which was removed from the configuration and may still run on "
+                    + (isDefined(orphan)
+                        ? ", which was redefined"
+                        : ", which was removed from the configuration")
+                    + " and may still run on "
                     + orphan.node(),
                 remedy(orphan)));
   }
@@ -84,6 +88,11 @@ final class RemovedResources {
         .toList();
   }
 
+  /** Its name now stands for another service. */
+  private boolean isDefined(Orphan orphan) {
+    return view.indexed().flatMap(indexed -> indexed.primitive(orphan.resource())).isPresent();
+  }
+
   private boolean stopsOrphans() {
     return !view.definitions()
         .clusterOption(OptionNames.Cluster.STOP_ORPHAN_RESOURCES)
@@ -93,9 +102,13 @@ final class RemovedResources {
   /** Orphans that are meant to keep running must not hold back every new resource forever. */
   private static boolean isSameService(Orphan orphan, PlannedAction.Operation action) {
     String digest = Fingerprint.of(action.parameters());
-    return orphan.history().stream()
-        .anyMatch(op ->
-            op.agent().equals(action.agent()) && op.given().parametersDigest().equals(digest));
+    // An earlier probe says nothing about what was started since.
+    List<OperationRecord> starts =
+        orphan.history().stream().filter(op -> op.operation().equals("start")).toList();
+    return (starts.isEmpty() ? orphan.history() : starts)
+        .stream()
+            .anyMatch(op ->
+                op.agent().equals(action.agent()) && op.given().parametersDigest().equals(digest));
   }
 
   private String remedy(Orphan orphan) {

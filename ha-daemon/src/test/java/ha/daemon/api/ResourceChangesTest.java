@@ -95,6 +95,16 @@ final class ResourceChangesTest extends HandlerScene {
   }
 
   @Test
+  void recordsARenameToANameThatExists() throws Refusal {
+    apply("web: {agent: dummy, with: {state: /x}}\n  www: {agent: dummy, with: {state: /y}}");
+    apply("web: {agent: dummy, with: {state: /y}}\n  www: {agent: dummy, with: {state: /x}}");
+
+    assertThat(record.removals())
+        .containsExactly(
+            new Removal(List.of(WEB), List.of(WWW)), new Removal(List.of(WWW), List.of(WEB)));
+  }
+
+  @Test
   void resourceAddedLaterWaitsForOneThatIsStillActive() throws Refusal {
     apply("db: {agent: dummy}");
     apply("www: {agent: dummy}");

@@ -62,6 +62,7 @@ final class Scenario {
       case "dies" -> dies(new ResourceId(words[1]), new NodeName(words[3]));
       case "problems" -> problems();
       case "rename" -> rename(words[1], words[2]);
+      case "swap" -> swap(words[1], words[2]);
       case "restart" -> restart(words);
       case "reboot" -> reboot(new NodeName(words[1]));
       case "holding" -> names.forEach(n -> say(n + ": " + cluster.node(n).holding()));
@@ -111,6 +112,14 @@ final class Scenario {
         constraints.isEmpty() ? "" : "constraints:\n" + String.join("\n", constraints) + "\n";
     return Samples.yaml(names, "resources:\n" + String.join("\n", resources) + "\n" + ordered)
         .replace("{name: test}", "{name: test" + settings + "}");
+  }
+
+  /** {@code swap web www}: the two have exchanged their services, as the API records it. */
+  private void swap(String one, String two) {
+    List<ResourceId> first = List.of(new ResourceId(one));
+    List<ResourceId> second = List.of(new ResourceId(two));
+    List<Removal> removals = List.of(new Removal(first, second), new Removal(second, first));
+    commit(new LedgerEntry.DefinitionsApplied(wall(), yaml(), "root", "", removals));
   }
 
   /** {@code rename web www}: applies that change as the API does. */
