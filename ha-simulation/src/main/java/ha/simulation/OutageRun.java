@@ -3,6 +3,7 @@ package ha.simulation;
 import ha.membership.ledger.MemoryDisk;
 import ha.model.Incarnation;
 import ha.model.ResourceId;
+import ha.model.Role;
 import ha.model.definition.ClusterSettings;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.ConfigEditor.Change;
@@ -308,9 +309,25 @@ final class OutageRun {
   }
 
   /** The daemon pauses between the command to start and its execution, and loses its lease. */
-  private void pauseBeforeStart(Machine host) {
-    host.pauseMidway(world.settings().range().most().plusSeconds(1));
-    takeOver(host, () -> host.kill(JOB), MONITOR_AND_STOP);
+  private void pauseBeforeStart(Machine at) {
+    Duration pause = world.settings().range().most().plusSeconds(1);
+    operators.setRole(at, new ResourceId(JOB), Role.STOPPED);
+    pacer.advance(MONITOR_AND_STOP);
+    // Without a working BMC, only the lease keeps the daemon from starting the resource.
+    long unfencedNanos = world.timeline().now().plus(pause).plusSeconds(2).toNanos();
+    for (Machine host : health.hosts()) {
+      host.pauseMidway(pause);
+      host.bmc().fail(MachinePower.Fault.DEAD, unfencedNanos);
+    }
+    operators.setRole(at, new ResourceId(JOB), Role.STARTED);
+    pacer.await(
+        MARGIN,
+        () ->
+            health.hosts().stream().flatMap(m -> m.daemon().stream()).anyMatch(d -> d.isPaused())
+                ? Optional.empty()
+                : Optional.of("no daemon has paused"));
+    health.hosts().forEach(host -> host.pauseMidway(Duration.ZERO));
+    pacer.require(takeoverTime().plus(pause), outage.toString(), this::running);
     observe(1);
   }
 

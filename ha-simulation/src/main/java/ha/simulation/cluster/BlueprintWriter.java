@@ -1,5 +1,6 @@
 package ha.simulation.cluster;
 
+import ha.model.Durations;
 import ha.simulation.cluster.Blueprint.Need;
 import ha.simulation.time.Dice;
 import java.time.Duration;
@@ -68,12 +69,15 @@ public final class BlueprintWriter {
     List<String> levels = levels(nodes > 2 || witness);
     boolean resets = !levels.equals(List.of(BMC));
     boolean defaultDelay = dice.chance(0.6);
+    List<String> times = dice.pick(TIMES);
+    // The manual requires a watchdog that outlasts the longest detection timeout by 2 s.
+    Duration watchdog = longestDetection(times).plusSeconds(dice.between(2, 9));
     Hardware hardware =
         new Hardware(
             Duration.ofSeconds(defaultDelay ? dice.pick(List.of(0, 1, 3, 6, 10)) : 0),
-            resets ? Optional.of(Duration.ofSeconds(dice.between(3, 10))) : Optional.empty(),
+            resets ? Optional.of(watchdog) : Optional.empty(),
             resets || dice.chance(0.5));
-    cluster(dice.pick(TIMES), defaultDelay ? List.of() : SHORT_DELAYS);
+    cluster(times, defaultDelay ? List.of() : SHORT_DELAYS);
     line("nodes:");
     if (witness) {
       line("  carol: {links: [10.0.0.3], kind: witness}");
@@ -87,6 +91,13 @@ public final class BlueprintWriter {
       resources(nodes);
     }
     return Blueprint.of(text.toString(), needs, hardware);
+  }
+
+  private static Duration longestDetection(List<String> times) {
+    return times.stream()
+        .filter(line -> line.matches("detection(-most)?: .*"))
+        .map(line -> Durations.parse(line.substring(line.indexOf(' ') + 1)))
+        .reduce(Duration.ZERO, Durations::max);
   }
 
   /** The fencing levels of each node. The watchdog alone is not enough for two nodes. */

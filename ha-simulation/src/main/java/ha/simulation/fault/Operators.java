@@ -101,10 +101,8 @@ public final class Operators {
         maintenance(at, about, resource, what, true);
         world.timeline().after(fault.span(), () -> maintenance(at, about, resource, what, false));
       }
-      case STOP_RESOURCE ->
-          order(at, new Order.TargetRoleOrder(resource, Role.STOPPED, never, why));
-      case START_RESOURCE ->
-          order(at, new Order.TargetRoleOrder(resource, Role.STARTED, never, why));
+      case STOP_RESOURCE -> setRole(at, resource, Role.STOPPED);
+      case START_RESOURCE -> setRole(at, resource, Role.STARTED);
       case RESTART_RESOURCE -> order(at, new Order.RestartOrder(resource, why));
       case CLEANUP -> order(at, new Order.CleanupOrder(Optional.empty(), Optional.empty(), why));
       case LEAVE -> leave(about, fault.span());
@@ -155,6 +153,11 @@ public final class Operators {
                 action.run();
               }
             });
+  }
+
+  /** {@code hactl start|stop RESOURCE}. */
+  public void setRole(Machine at, ResourceId resource, Role role) {
+    order(at, new Order.TargetRoleOrder(resource, role, Optional.empty(), WHY));
   }
 
   /** {@code hactl standby NODE}. */

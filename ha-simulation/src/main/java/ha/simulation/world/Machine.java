@@ -291,6 +291,11 @@ public final class Machine {
     resetting = true;
   }
 
+  /** Its daemon has become a member, which completes a reset. */
+  void joined() {
+    resetting = false;
+  }
+
   /** Power goes, now. */
   public void powerOff(String why) {
     if (!powered) {
@@ -346,7 +351,6 @@ public final class Machine {
       return;
     }
     daemon = begun.get();
-    resetting = false;
     daemon.begin();
     long left = frozenUntilNanos - world.timeline().nowNanos();
     if (left > 0) {

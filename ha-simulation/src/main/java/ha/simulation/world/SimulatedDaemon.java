@@ -294,6 +294,7 @@ public final class SimulatedDaemon {
     }
     world.observer().stepped(this);
     if (newTerm && !dead) {
+      machine.joined();
       world.observer().termBegan(this);
     }
   }

@@ -89,7 +89,7 @@ public final class World {
     return counters;
   }
 
-  /** The fences so far. A reset and a power-off of the same incarnation are one fence. */
+  /** The fences so far. A reset and a power-off before the node has rejoined are one fence. */
   public long fences() {
     return counters.of("fenced")
         + counters.of("watchdog resets")
