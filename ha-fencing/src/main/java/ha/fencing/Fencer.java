@@ -15,6 +15,7 @@ import ha.model.MonoTime;
 import ha.model.NodeName;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -222,25 +223,27 @@ public final class Fencer implements AutoCloseable {
   }
 
   /**
-   * The power state of a node by one level of devices: on if any device says so, off only if all
-   * say so in several readings over the given time and their settle time. Blocks.
+   * Reads a node's power by one level of devices. The result is on if any device says so, and off
+   * only if all say so in several readings over the given time and their settle time. Blocks.
    */
-  public static PowerState readSustained(
+  public static FenceResult readSustained(
       Target target, List<FenceDevice> devices, Duration time, Deadline deadline) {
     OffReadings readings = new OffReadings();
     Duration pause = devices.stream().map(FenceDevice::settle).reduce(time, Durations::max);
     while (true) {
       List<FenceResult> results = read(target, devices, deadline);
       if (!results.stream().allMatch(FenceResult::off)) {
-        boolean on = results.stream().anyMatch(result -> result.power() == PowerState.ON);
-        return on ? PowerState.ON : PowerState.UNKNOWN;
+        return results.stream()
+            .filter(result -> !result.off())
+            .max(Comparator.comparing(result -> result.power() == PowerState.ON))
+            .orElseThrow();
       }
       readings.add(true, new MonoTime(System.nanoTime()));
       if (readings.areSustained(time, devices)) {
-        return PowerState.OFF;
+        return results.getFirst();
       }
       if (deadline.passed()) {
-        return PowerState.UNKNOWN;
+        return FenceResult.failed(Cause.TIMEOUT, "off was read, but not for long enough");
       }
       LockSupport.parkNanos(
           Durations.min(pause.dividedBy(2), FencerSettings.DEFAULT.watchInterval()).toNanos());

@@ -82,6 +82,10 @@ final class DeviceIdentities implements AutoCloseable {
     this.exchange = new EvidenceExchange(self, store, loop);
   }
 
+  boolean isSelf(NodeName node) {
+    return node.equals(self);
+  }
+
   EvidenceStore store() {
     return store;
   }

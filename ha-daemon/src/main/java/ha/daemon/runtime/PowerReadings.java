@@ -32,7 +32,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -136,6 +138,7 @@ final class PowerReadings {
       NodeName node, List<FenceDevice> devices, List<DeviceCheck> first) {
     Optional<PowerLevel> power = powerLevel(node, devices);
     List<DeviceCheck> checks = power.map(level -> learn(level, devices, first)).orElse(first);
+    power.filter(_ -> all(checks, PowerState.OFF)).ifPresent(level -> acquit(level, devices));
     Optional<String> objection = objection(node, devices);
     if (objection.isPresent()) {
       proven.remove(level(node, devices));
@@ -231,25 +234,45 @@ final class PowerReadings {
     if (took == null || took.multipliedBy(4).compareTo(within) > 0 || settles) {
       return false;
     }
-    PowerState power = Fencer.readSustained(target, devices, sustained, Deadline.after(within));
+    PowerState power =
+        Fencer.readSustained(target, devices, sustained, Deadline.after(within)).power();
     LOG.info("{} misses heartbeats; its power is {}", target.node(), power);
     return power == PowerState.OFF;
+  }
+
+  /** A device that keeps reporting off while a node runs is not that node's BMC. */
+  private void acquit(PowerLevel level, List<FenceDevice> devices) {
+    DeviceFault.Kind kind = DeviceFault.Kind.STOPPED_SENDER;
+    boolean suspected =
+        identities
+            .store()
+            .get(level)
+            .fault()
+            .filter(fault -> fault.kind() == kind && identities.isSelf(fault.other()))
+            .isPresent();
+    // Checks, because the plain readings of a suspected device are refused.
+    BooleanSupplier off = () -> all(ask(level.node(), List.of(devices)), PowerState.OFF);
+    if (suspected && IntStream.range(0, 2).allMatch(_ -> off.getAsBoolean())) {
+      identities.store().update(level, evidence -> evidence.without(kind));
+    }
   }
 
   /** The power of a node by the first level that switches power and answers. Blocks. */
   Power power(NodeName node, List<List<FenceDevice>> levels) {
     Target target = new Target(node, Incarnation.UNKNOWN);
+    Power found = Power.UNKNOWN;
     for (List<FenceDevice> devices : levels) {
+      if (!devices.stream().allMatch(this::switchesPower)) {
+        continue;
+      }
       Duration limit =
           devices.stream().map(FenceDevice::settle).reduce(CHECK_TIMEOUT, Duration::plus);
-      PowerState power =
-          devices.stream().allMatch(this::switchesPower)
-              ? Fencer.readSustained(target, devices, SUSTAINED, Deadline.after(limit))
-              : PowerState.UNKNOWN;
-      if (power != PowerState.UNKNOWN) {
-        return power == PowerState.ON ? Power.ON : Power.OFF;
+      FenceResult result = Fencer.readSustained(target, devices, SUSTAINED, Deadline.after(limit));
+      if (result.power() != PowerState.UNKNOWN) {
+        return result.off() ? Power.OFF : Power.ON;
       }
+      found = result.cause().lasting() || result.cause() == Cause.BUSY ? Power.REFUSED : found;
     }
-    return Power.UNKNOWN;
+    return found;
   }
 }

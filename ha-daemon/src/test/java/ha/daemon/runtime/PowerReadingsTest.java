@@ -2,6 +2,8 @@ package ha.daemon.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.identity.DeviceFault;
+import ha.daemon.identity.PowerLevel;
 import ha.fencing.Fencer;
 import ha.fencing.FencerSettings;
 import ha.fencing.device.Cause;
@@ -10,6 +12,7 @@ import ha.fencing.device.FenceDevice;
 import ha.fencing.device.FenceResult;
 import ha.fencing.device.PowerState;
 import ha.fencing.device.Target;
+import ha.membership.agreement.AgreementEvent.PeerPowerChecked.Power;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -84,11 +87,10 @@ class PowerReadingsTest {
   private final FenceCheckRounds rounds =
       new FenceCheckRounds(
           ALICE, (_, _) -> {}, _ -> Optional.empty(), () -> Instant.EPOCH, _ -> {});
+  private final DeviceIdentities identities =
+      new DeviceIdentities(ALICE, Optional.empty(), rounds, _ -> {});
   private PowerReadings readings =
-      new PowerReadings(
-              fencer,
-              _ -> speaks.getAsBoolean(),
-              new DeviceIdentities(ALICE, Optional.empty(), rounds, _ -> {}))
+      new PowerReadings(fencer, _ -> speaks.getAsBoolean(), identities)
           .of(defined("fence_apc", "pdu-1"), Map.of());
 
   private Definitions defined(String agent, String address) {
@@ -119,6 +121,28 @@ class PowerReadingsTest {
 
   private boolean isBelieved() {
     return !readings.believed(BOB, List.of(level)).isEmpty();
+  }
+
+  @Test
+  void aDeviceThatAnswersWithoutAPowerStateIsNotTakenForDead() {
+    assertThat(readings.power(BOB, List.of(level))).isEqualTo(Power.ON);
+    both(PowerState.UNKNOWN);
+    assertThat(readings.power(BOB, List.of(level))).isEqualTo(Power.REFUSED);
+  }
+
+  @Test
+  void aDeviceThatReportsOffWhileThisNodeRunsIsNotItsBmc() {
+    check();
+    PowerLevel suspect = PowerLevel.all(defined("fence_apc", "pdu-1")).getFirst();
+    DeviceFault fault = DeviceFault.of(DeviceFault.Kind.STOPPED_SENDER, ALICE);
+    identities.store().update(suspect, evidence -> evidence.failed(fault));
+    check();
+    assertThat(isBelieved()).isFalse();
+
+    speaks = () -> false;
+    both(PowerState.OFF);
+    check();
+    assertThat(isBelieved()).isTrue();
   }
 
   @Test

@@ -87,7 +87,8 @@ class FalseReadingsTest {
     isFalse = reading -> reading <= 2;
     assertThat(
             Fencer.readSustained(
-                Rig.TARGET, List.of(device(Duration.ZERO)), Duration.ZERO, Deadline.after(LONG)))
+                    Rig.TARGET, List.of(device(Duration.ZERO)), Duration.ZERO, Deadline.after(LONG))
+                .power())
         .isEqualTo(PowerState.ON);
   }
 }

@@ -31,6 +31,8 @@ public sealed interface AgreementEvent {
     public enum Power {
       ON,
       OFF,
+      /** The device refuses the login or is misconfigured, so it has not lost power. */
+      REFUSED,
       UNKNOWN
     }
   }

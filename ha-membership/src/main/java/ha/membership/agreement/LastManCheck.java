@@ -13,6 +13,9 @@ final class LastManCheck {
   private static final Duration RETRY = Duration.ofSeconds(1);
   private static final Duration RETRY_WHILE_ON = Duration.ofSeconds(5);
 
+  /** Frequent logins with a wrong password could lock the account. */
+  private static final Duration RETRY_AFTER_REFUSAL = Duration.ofSeconds(15);
+
   /** The network may be slow to come up after a boot. */
   private static final int MAX_UNANSWERED = 2;
 
@@ -24,6 +27,7 @@ final class LastManCheck {
   private MonoTime next;
   private boolean reading;
   private boolean seenOn;
+  private boolean refused;
   private int unanswered;
 
   LastManCheck(AgreementState state) {
@@ -38,8 +42,15 @@ final class LastManCheck {
     return unverified.isPresent() && unverified.equals(state.meta.lastMan());
   }
 
-  boolean peerIsOn() {
-    return isPending() && seenOn;
+  /** Why the peer may be running; empty if there is no sign of that. */
+  Optional<String> objection() {
+    if (!isPending() || !(seenOn || refused)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        seenOn
+            ? "which is powered on and may be running the resources"
+            : "which may be running the resources: its fence device refuses to report the power");
   }
 
   void upkeep() {
@@ -59,14 +70,16 @@ final class LastManCheck {
         }
         seenOn = true;
       }
+      case REFUSED -> refused = true;
       // A peer that has lost its power usually takes its BMC with it.
       case UNKNOWN -> {
-        if (!seenOn && ++unanswered >= MAX_UNANSWERED) {
+        if (!seenOn && !refused && ++unanswered >= MAX_UNANSWERED) {
           verified();
         }
       }
     }
-    next = state.now.plus(seenOn ? RETRY_WHILE_ON : RETRY);
+    boolean mayLock = answer.power() == AgreementEvent.PeerPowerChecked.Power.REFUSED;
+    next = state.now.plus(mayLock ? RETRY_AFTER_REFUSAL : seenOn ? RETRY_WHILE_ON : RETRY);
   }
 
   /** The record is known to be current, or the peer is confirmed off. */

@@ -435,10 +435,12 @@ final class TwoNodes {
       return "agreeing with " + peer;
     }
     String way = "; to go on without it: make sure that it is off, then hactl ";
-    if (state.lastManCheck.peerIsOn()) {
+    Optional<String> objection = state.lastManCheck.objection();
+    if (objection.isPresent()) {
       return "waiting for "
           + peer
-          + ", which is powered on and may be running the resources"
+          + ", "
+          + objection.get()
           + way
           + "quorum lead-alone --off "
           + peer

@@ -348,7 +348,11 @@ final class Host {
   private void check(NodeName peer) {
     long of = process;
     Power power =
-        !fencingWorks ? Power.UNKNOWN : world.host(peer.value()).powered ? Power.ON : Power.OFF;
+        world.loginsFail
+            ? Power.REFUSED
+            : !fencingWorks
+                ? Power.UNKNOWN
+                : world.host(peer.value()).powered ? Power.ON : Power.OFF;
     world.at(
         world.bmcTime,
         () -> {

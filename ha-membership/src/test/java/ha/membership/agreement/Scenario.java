@@ -236,6 +236,7 @@ final class Scenario {
       case "fails" -> world.all().forEach(host -> host.fencingWorks = false);
       case "works" -> world.all().forEach(host -> host.fencingWorks = true);
       case "reads" -> world.readingTime = Optional.of(time(words[1]));
+      case "refuses" -> world.loginsFail = true;
       case "misreads" -> world.readingsLie = true;
       case "takes" -> world.bmcTime = time(words[1]);
       default -> throw new IllegalArgumentException(words[0]);

@@ -39,6 +39,7 @@ final class World {
   static final ClusterSettings QUICK_BMCS =
       ClusterSettings.of("test", key -> Optional.of("1s").filter(_ -> key.equals("fence-delay")));
 
+  boolean loginsFail;
   final ClusterSettings settings;
   final Electorate seed;
   final Set<Unsafe> unsafe;
