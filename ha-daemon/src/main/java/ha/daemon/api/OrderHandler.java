@@ -268,10 +268,17 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
           node + " is a witness: it holds nothing and is never fenced",
           "stop had there");
     }
-    if (o.mode() == FenceMode.OFF && situation.record().node(node).standing() == Standing.FENCED) {
-      return keepOff(node, o.reason());
+    List<LedgerEntry> entries = new ArrayList<>();
+    NodeFact fact = situation.record().node(node);
+    if (o.mode() == FenceMode.OFF && fact.standing() == Standing.FENCED) {
+      // It may have been powered on since, and be booting.
+      entries.add(
+          new LedgerEntry.FenceOrdered(situation.at(), node, fact.incarnation(), o.reason()));
     }
-    return set(situation.fence(node, o.mode()), o.reason(), node + " will be fenced");
+    entries.add(
+        new LedgerEntry.OverrideSet(
+            situation.at(), situation.fence(node, o.mode()), author, o.reason()));
+    return accepted(entries, node + " will be fenced");
   }
 
   /** The node is fenced already, but the cluster may be about to power it on again. */
@@ -279,11 +286,12 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
     Incarnation life = situation.record().node(node).incarnation();
     return accepted(
         StaysOff.byAdministrator(situation.record(), node)
+                && !situation.record().isFenceOrdered(node, life)
             ? List.of()
             : List.of(
                 new LedgerEntry.FenceConfirmed(situation.at(), node, life, "", author, reason),
                 OwedPower.ended(situation.at(), node, Optional.of(author + " wants it off"))),
-        node + " is known to be off already; the cluster will not power it on");
+        node + " is fenced already; the cluster will not power it on, but it may be booting");
   }
 
   private ToRecord confirm(Order.FenceConfirmOrder o) throws Refusal {

@@ -433,7 +433,7 @@ final class Execution {
   private static Optional<FenceMode> orderedMode(NodeName node, View view, Now now) {
     return view.record()
         .override("fence/" + node)
-        .filter(order -> !OverrideLifter.isFulfilled(view.record().node(node), order))
+        .filter(order -> !OverrideLifter.isFulfilled(view.record(), node, order))
         .filter(order -> order.override().isInForce(now.wall()))
         .flatMap(order ->
             order.override() instanceof OperatorOverride.FenceWanted wanted

@@ -1,6 +1,7 @@
 package ha.daemon.controller;
 
 import ha.model.Incarnation;
+import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.definition.NodeDefinition;
@@ -103,7 +104,7 @@ final class OverrideLifter {
       case OperatorOverride.FenceWanted _ when isInterruptedTest(view.record(), fact, now.wall()) ->
           Optional.of("another node was lost or has joined during the test");
       case OperatorOverride.FenceWanted wanted ->
-          isFulfilled(view.record().node(wanted.node()), fact)
+          isFulfilled(view.record(), wanted.node(), fact)
               ? Optional.of("the life of the node that was meant is over")
               : Optional.empty();
       case OperatorOverride.ReplicaBehind behind ->
@@ -122,7 +123,8 @@ final class OverrideLifter {
   }
 
   /** Whether the life of the node that the order to fence it meant is over. */
-  static boolean isFulfilled(NodeFact node, OverrideFact order) {
+  static boolean isFulfilled(ClusterRecord record, NodeName name, OverrideFact order) {
+    NodeFact node = record.node(name);
     Optional<Incarnation> meant =
         order.override() instanceof OperatorOverride.FenceWanted wanted
             ? wanted.life()
@@ -131,7 +133,8 @@ final class OverrideLifter {
         meant
             .map(life -> node.incarnation().newerThan(life))
             .orElseGet(() -> node.since().isAfter(order.since()));
-    return (node.standing() == Standing.MEMBER && began) || node.standing() == Standing.FENCED;
+    return (node.standing() == Standing.MEMBER && began)
+        || (node.standing() == Standing.FENCED && !record.isFenceOrdered(name, node.incarnation()));
   }
 
   /**

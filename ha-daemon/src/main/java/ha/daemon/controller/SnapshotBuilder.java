@@ -85,7 +85,7 @@ final class SnapshotBuilder {
 
   /** An order to fence is about the life that the node had then. */
   private boolean isFulfilled(NodeName name, ClusterRecord.OverrideFact order) {
-    return OverrideLifter.isFulfilled(record.node(name), order)
+    return OverrideLifter.isFulfilled(record, name, order)
         || OverrideLifter.isInterruptedTest(record, order, at);
   }
 

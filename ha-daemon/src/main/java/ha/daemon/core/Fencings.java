@@ -9,10 +9,13 @@ import ha.daemon.controller.CoreEvent;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.Incarnation;
+import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.Turns;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.StaysOff;
 import ha.model.plan.PlannedAction.FenceMode;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +33,7 @@ final class Fencings {
   private final TreeMap<Long, Fenced> open = new TreeMap<>();
   private SortedSet<NodeName> told = new TreeSet<>();
   private final Set<Long> keptOff = new HashSet<>();
+  private Optional<MonoTime> mayGoOffUntil = Optional.empty();
   private long requests;
 
   /**
@@ -231,8 +235,21 @@ final class Fencings {
 
   // ---- the leader's --------------------------------------------------------------------------
 
-  void begin(CoreEffect.Fence e, PeerFencing rules, List<CoreEffect> out) {
-    start(e, rules, out);
+  /**
+   * The cluster had excluded this node, so an earlier leader may have sent a power-off for it. If
+   * this node fenced that leader before it takes effect, both would go off.
+   */
+  void wasExcluded(MonoTime now) {
+    mayGoOffUntil = Optional.of(now.plus(Turns.LATENESS));
+  }
+
+  void begin(CoreEffect.Fence e, PeerFencing rules, MonoTime now, List<CoreEffect> out) {
+    Duration delay = mayGoOffUntil.filter(now::before).map(end -> end.since(now)).orElse(e.delay());
+    start(
+        new CoreEffect.Fence(
+            e.request(), e.node(), e.incarnation(), e.mode(), delay, e.turns(), e.reason()),
+        rules,
+        out);
   }
 
   /** The node of a request that has not ended. */

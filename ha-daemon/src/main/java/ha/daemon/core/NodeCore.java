@@ -240,6 +240,7 @@ public final class NodeCore {
       case AgreementEffect.Reborn e -> {
         say("this daemon goes on as incarnation " + e.incarnation() + ": " + e.reason());
         life = e.incarnation();
+        fencings.wasExcluded(now);
       }
       case AgreementEffect.Disowned e -> out.add(new CoreEffect.EndEverything(e.reason()));
       case AgreementEffect.Committed e -> counters.committed(e.entry());
@@ -380,7 +381,7 @@ public final class NodeCore {
             : completed.repeat(e);
     known.forEach(progress -> controller(new CoreEvent.FenceProgressed(e.request(), progress)));
     if (known.isEmpty()) {
-      fencings.begin(e, peerFencing(), out);
+      fencings.begin(e, peerFencing(), now, out);
     }
   }
 

@@ -9,6 +9,7 @@ import ha.daemon.controller.CoreEvent;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.Incarnation;
+import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Turns;
 import ha.model.ledger.ClusterRecord;
@@ -48,7 +49,10 @@ final class FencingsTest {
   @Test
   void whatTheLeadersFenceOwesIsSettledWithItsEnd() {
     fencings.begin(
-        CoreEffect.Fence.now(3, BOB, LIFE, FenceMode.REBOOT, "a stop failed"), rules, out);
+        CoreEffect.Fence.now(3, BOB, LIFE, FenceMode.REBOOT, "a stop failed"),
+        rules,
+        new MonoTime(0),
+        out);
     assertThat(staysOff()).contains(new AgreementEvent.PowerRestored(BOB, false));
   }
 

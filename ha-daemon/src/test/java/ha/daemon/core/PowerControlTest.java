@@ -133,6 +133,39 @@ final class PowerControlTest {
   }
 
   @Test
+  void aFencedNodeThatIsBootingGetsThePowerOffThatAnAdministratorRequests() {
+    Bus bus = cluster(ALICE, BOB, CAROL);
+    bus.silent.add(CAROL);
+    bus.pass(A_WHILE);
+    report(bus, new FenceProgress.OffConfirmed("pdu", "off", LIFE, true));
+    report(bus, new FenceProgress.OnEnded(true, "on"));
+
+    order(bus, new Order.FenceOrder(CAROL, FenceMode.OFF, "it is in a reboot loop"));
+    bus.fenced.removeFirst();
+    assertThat(bus.fenced).extracting(CoreEffect.Fence::mode).containsExactly(FenceMode.OFF);
+    report(bus, new FenceProgress.OffConfirmed("pdu", "off", LIFE, false));
+    report(bus, new FenceProgress.OnEnded(false, "it stays off"));
+    assertThat(bus.fenced).hasSize(1);
+    assertThat(bus.core(ALICE).controller().record().overrides()).isEmpty();
+  }
+
+  /** Alice's power-off for bob is still with the BMC when bob leads with carol. */
+  @Test
+  void aNodeThatWasJustExcludedDelaysItsOwnPowerOffs() {
+    Bus bus = cluster(ALICE, BOB, CAROL);
+    bus.silent.add(BOB);
+    bus.pass(A_WHILE);
+    bus.silent.remove(BOB);
+    bus.silent.add(ALICE);
+    bus.pass(A_WHILE);
+    assertThat(bus.core(BOB).controller().isLeading()).isTrue();
+    assertThat(bus.fenced)
+        .filteredOn(fence -> fence.node().equals(ALICE))
+        .singleElement()
+        .matches(fence -> fence.delay().compareTo(Turns.LATENESS.minus(A_WHILE)) > 0);
+  }
+
+  @Test
   void aRestartedDaemonDoesNotPowerOnANodeThatAnAdministratorHasConfirmedOff() {
     ClusterRecord record =
         ClusterRecord.EMPTY.apply(
