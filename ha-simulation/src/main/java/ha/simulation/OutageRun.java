@@ -49,7 +49,7 @@ final class OutageRun {
   private final World world;
   private final Pacer pacer;
   private final Operators operators;
-  private final Health health;
+  private final ServiceCheck health;
   private final Dice dice;
   private final Outage outage;
 
@@ -57,7 +57,7 @@ final class OutageRun {
     this.world = world;
     this.pacer = pacer;
     this.operators = operators;
-    this.health = new Health(world);
+    this.health = new ServiceCheck(world);
     this.dice = dice;
     this.outage =
         dice.pick(

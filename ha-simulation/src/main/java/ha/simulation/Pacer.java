@@ -1,13 +1,13 @@
 package ha.simulation;
 
-import ha.simulation.oracle.Verdict;
+import ha.simulation.oracle.RunVerdict;
 import ha.simulation.time.Timeline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Advances virtual time. Time stops at the first violation. */
-record Pacer(Timeline timeline, Verdict verdict) {
+record Pacer(Timeline timeline, RunVerdict verdict) {
   private static final Duration GLANCE = Duration.ofMillis(500);
 
   boolean isStopped() {

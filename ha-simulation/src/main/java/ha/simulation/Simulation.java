@@ -11,7 +11,7 @@ import ha.simulation.fault.FaultPlanner;
 import ha.simulation.fault.Injector;
 import ha.simulation.fault.Operators;
 import ha.simulation.oracle.Oracle;
-import ha.simulation.oracle.Verdict;
+import ha.simulation.oracle.RunVerdict;
 import ha.simulation.oracle.Violation;
 import ha.simulation.time.Dice;
 import ha.simulation.world.Machine;
@@ -35,9 +35,9 @@ final class Simulation {
 
   private final long seed;
   private final World world;
-  private final Verdict verdict;
+  private final RunVerdict verdict;
   private final Pacer pacer;
-  private final Health health;
+  private final ServiceCheck health;
   private final Operators operators;
   private final Injector injector;
   private final List<Fault> faults;
@@ -88,7 +88,7 @@ final class Simulation {
             });
     this.verdict = made[0].verdict();
     this.pacer = new Pacer(world.timeline(), verdict);
-    this.health = new Health(world);
+    this.health = new ServiceCheck(world);
     this.operators = new Operators(world, all.split());
     this.injector = new Injector(world, operators);
     this.dice = all.split();
@@ -149,6 +149,7 @@ final class Simulation {
   }
 
   private void runRandomFaults() {
+    recovery = Duration.ZERO;
     injector.schedule(faults);
     pacer.advance(chaosLength);
     if (pacer.isStopped()) {
@@ -253,14 +254,14 @@ final class Simulation {
 
   /** What is settled stays so when the same question is asked again. */
   private void askAgain(SimulatedDaemon leader) {
-    if (Health.view(leader).orElseThrow().settled()) {
+    if (ServiceCheck.view(leader).orElseThrow().settled()) {
       Position asked = leader.core().controller().record().position();
       leader.wake();
       pacer.advance(SimulatedDaemon.LONGEST_PLAN);
       if (!leader.core().controller().record().position().equals(asked)) {
         return; // Somebody has ordered something else meanwhile.
       }
-      Plan plan = Health.view(leader).map(LeaderView::plan).orElse(Plan.EMPTY);
+      Plan plan = ServiceCheck.view(leader).map(LeaderView::plan).orElse(Plan.EMPTY);
       if (!plan.actions().isEmpty()) {
         verdict.report("S10", "settled, yet the plan is " + PlanWords.of(plan));
       }

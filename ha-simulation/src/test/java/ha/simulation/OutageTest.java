@@ -41,7 +41,7 @@ final class OutageTest {
     "WATCHDOG_IGNORES_ARRIVALS, MIGRATION_TARGET_CUT, 3, 32, S2, start of job0",
     "APPLY_IGNORES_RENAME, RENAME_WHILE_AWAY, 2, 85, S2, start of job0",
     "FORGET_INTERRUPTED, INTERRUPTED_START, 2, 91, S2, start of job0",
-    "IGNORE_LEASE, DAEMON_PAUSES, 3, 1, S5, is open",
+    "IGNORE_LEASE, DAEMON_PAUSES, 3, 361, S5, is open",
     "SHORT_FENCE_DELAY, SPLIT, 2, 138, S8, have fenced each other",
     "FORGET_CAUSED_FENCES, START_AND_STOP_FAIL, 2, 50, S8, at most 2 are needed",
     "PEER_FENCE_REBOOTS, FENCE_OFF, 2, 194, S8, which is to stay off",

@@ -24,7 +24,7 @@ final class Fences {
   private static final Duration MAX_LATENCY = Duration.ofSeconds(10);
 
   private final World world;
-  private final Verdict verdict;
+  private final RunVerdict verdict;
   private final Map<Machine, Integer> powerOffs = new HashMap<>();
   private final Map<Machine, Cut> lastCuts = new HashMap<>();
   private final Map<Machine, Fencer> fencers = new HashMap<>();
@@ -37,7 +37,7 @@ final class Fences {
   /** The settings with which a node last requested a fence. */
   private record Fencer(Duration allowedLatency, Optional<NodeName> otherOfTwo) {}
 
-  Fences(World world, Verdict verdict) {
+  Fences(World world, RunVerdict verdict) {
     this.world = world;
     this.verdict = verdict;
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** Rule S8: the cluster does not power on a node that an administrator wants off. */
 final class KeptOff {
-  private final Verdict verdict;
+  private final RunVerdict verdict;
   private final Map<Machine, Request> requests = new HashMap<>();
 
   /**
@@ -25,7 +25,7 @@ final class KeptOff {
       Map<Machine, Long> informedNanos,
       List<SimulatedDaemon> running) {}
 
-  KeptOff(Verdict verdict) {
+  KeptOff(RunVerdict verdict) {
     this.verdict = verdict;
   }
 

@@ -43,22 +43,22 @@ public final class Oracle implements WorldObserver {
   private final TreeSet<String> known = new TreeSet<>();
   private final TreeSet<String> suspended = new TreeSet<>();
   private final Maintenances maintenances = new Maintenances();
-  private final Verdict verdict;
+  private final RunVerdict verdict;
   private final Fences fences;
   private final KeptOff keptOff;
-  private final Ordering ordering;
+  private final StartOrderRule ordering;
   private ClusterRecord newest = ClusterRecord.EMPTY;
   private long decisions;
 
   public Oracle(World world) {
     this.world = world;
-    this.verdict = new Verdict(world);
+    this.verdict = new RunVerdict(world);
     this.fences = new Fences(world, verdict);
     this.keptOff = new KeptOff(verdict);
-    this.ordering = new Ordering(world, verdict);
+    this.ordering = new StartOrderRule(world, verdict);
   }
 
-  public Verdict verdict() {
+  public RunVerdict verdict() {
     return verdict;
   }
 
@@ -242,7 +242,8 @@ public final class Oracle implements WorldObserver {
     boolean looks = action.operation().equals("monitor");
     long now = world.timeline().nowNanos();
     boolean forbidden =
-        maintenances.isKnown(daemon.machine(), newestRecord(), Ordering.ORDERS_UNDER_WAY, now);
+        maintenances.isKnown(
+            daemon.machine(), newestRecord(), StartOrderRule.ORDERS_UNDER_WAY, now);
     if (forbidden && !looks && !retreat) {
       report(
           "S11",

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The first violation of a run, and the documented limits that the run has reached. */
-public final class Verdict {
+public final class RunVerdict {
   private final World world;
   private final Set<Limit> reached = EnumSet.noneOf(Limit.class);
   private Optional<Violation> violation = Optional.empty();
 
-  Verdict(World world) {
+  RunVerdict(World world) {
     this.world = world;
   }
 

@@ -11,15 +11,15 @@ import java.time.Duration;
 import java.util.List;
 
 /** Rule S7: a resource starts only while the resources that it depends on are running. */
-final class Ordering {
+final class StartOrderRule {
   /** The time from a monitor's result to the last start that was planned without it. */
   static final Duration ORDERS_UNDER_WAY = Duration.ofSeconds(3);
 
   private final World world;
-  private final Verdict verdict;
+  private final RunVerdict verdict;
   private final LeftAlone leftAlone;
 
-  Ordering(World world, Verdict verdict) {
+  StartOrderRule(World world, RunVerdict verdict) {
     this.world = world;
     this.verdict = verdict;
     this.leftAlone = new LeftAlone(world.blueprint(), ORDERS_UNDER_WAY);

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Compares the services that really run with the leader's configuration. */
-record Health(World world) {
+record ServiceCheck(World world) {
   Optional<SimulatedDaemon> leader() {
     return world.machines().stream()
         .flatMap(m -> m.daemon().stream())
@@ -37,7 +37,7 @@ record Health(World world) {
 
   /** Whether the machine leads and has planned its own fence, so that it is not healthy. */
   boolean mustFenceItself(Machine machine) {
-    return machine.daemon().flatMap(Health::view).stream()
+    return machine.daemon().flatMap(ServiceCheck::view).stream()
         .flatMap(view -> view.plan().actions().stream())
         .anyMatch(a -> a instanceof PlannedAction.Fence f && f.node().equals(machine.name()));
   }
