@@ -255,6 +255,7 @@ final class Leadership {
       member.add(result);
     }
     migrationEnded(result, step);
+    RemovedResources.stopped(result, member, view, step);
     step.say(
         result.operation()
             + " of "

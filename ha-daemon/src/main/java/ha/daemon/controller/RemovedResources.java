@@ -3,6 +3,7 @@ package ha.daemon.controller;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.OptionNames;
+import ha.model.history.OperationOutcome;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.Removal;
 import ha.model.plan.PlannedAction;
@@ -59,6 +60,30 @@ final class RemovedResources {
                     + " and may still run on "
                     + orphan.node(),
                 remedy(orphan)));
+  }
+
+  /**
+   * A probe may have found a new name running because the old one ran. Once the old name has
+   * stopped, the new one is probed again.
+   */
+  static void stopped(OperationRecord result, MemberState member, View view, Step step) {
+    if (!result.operation().equals("stop") || !OperationOutcome.isAsPlanned(result)) {
+      return;
+    }
+    Set<String> added = new TreeSet<>();
+    view.record().removals().stream()
+        .filter(removal -> removal.removed().contains(new ResourceId(result.resource().base())))
+        .forEach(removal -> removal.added().forEach(id -> added.add(id.value())));
+    if (added.isEmpty()) {
+      return;
+    }
+    for (ResourceId id : List.copyOf(member.mayBeActive())) {
+      boolean onlyProbed =
+          member.history().latest(id).stream().allMatch(op -> op.operation().equals("monitor"));
+      if (added.contains(id.base()) && onlyProbed && !member.history().latest(id).isEmpty()) {
+        member.forget(id, step);
+      }
+    }
   }
 
   private void search(Removal removal) {
