@@ -37,6 +37,11 @@ public record LinkDiagnosis(SortedMap<NodeName, List<LinkStatus>> links) {
     return links.getOrDefault(node, List.of());
   }
 
+  /** Whether packets of the node's daemon arrive and ours reach it, so that it certainly runs. */
+  public boolean isRunning(NodeName node) {
+    return of(node).stream().anyMatch(link -> link.state() == LinkState.UP);
+  }
+
   /** Why a node that lives and this one cannot talk; empty if they can, or nothing is heard. */
   public Optional<String> oneWay(NodeName node) {
     return unwelcome(node)

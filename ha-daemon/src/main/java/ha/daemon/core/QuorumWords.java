@@ -93,6 +93,13 @@ final class QuorumWords {
     NodeName first = missing.getFirst();
     String open =
         diagnosis.port(first).map(port -> " (is UDP port " + port + " open on both?)").orElse("");
+    boolean heard = view.peers().stream().anyMatch(p -> p.node().equals(first) && p.heard());
+    if (two && !heard && diagnosis.isRunning(first)) {
+      // A leader that has to be fenced sends no heartbeats, but its links stay up.
+      return "wait: "
+          + first
+          + " is running; if one of the two is to be fenced, check its fence device";
+    }
     return two
         ? withoutTheOther(view, first, open, age)
         : "start "
@@ -114,6 +121,10 @@ final class QuorumWords {
       return "wait: this node has just begun and listens for "
           + other
           + "; if it stays so, the status says what helps";
+    }
+    if (view.lastMan().isPresent()) {
+      return "start had on %s%s, or power %1$s off; if it is certainly off: hactl quorum lead-alone --off %1$s --reason \"...\""
+          .formatted(other, open);
     }
     return "start %s%s; or, if it is certainly off: hactl %s %s --reason \"...\""
         .formatted(other, open, lost ? "fence confirm" : "quorum lead-alone --off", other);

@@ -239,11 +239,11 @@ final class TroubledClusters {
     bus.pass(Duration.ofMillis(500));
   }
 
-  private static LinkStatus link(LinkState state, OneWay way) {
+  static LinkStatus link(LinkState state, OneWay way) {
     return link(state, Optional.of(way), Optional.empty(), Optional.empty());
   }
 
-  private static LinkStatus link(
+  static LinkStatus link(
       LinkState state, Optional<OneWay> way, Optional<Integer> longest, Optional<Integer> lost) {
     return new LinkStatus(
         0,
@@ -258,7 +258,7 @@ final class TroubledClusters {
         Optional.empty());
   }
 
-  private static CoreEvent links(LinkStatus... toBob) {
+  static CoreEvent links(LinkStatus... toBob) {
     return new CoreEvent.LinksSeen(new TreeMap<>(Map.of(BOB, List.of(toBob))));
   }
 

@@ -6,6 +6,7 @@ import ha.api.ClusterStatus;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.Explanation;
+import ha.api.NodeStatus;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.membership.ledger.Durable;
@@ -106,6 +107,19 @@ final class TwoNodesAdviceTest {
 
     order(bus, new Order.FenceConfirmOrder(BOB, "burnt"));
     assertThat(status(bus).leader()).contains(ALICE);
+  }
+
+  @Test
+  void aPeerWhoseLinksAreUpIsNotToBeDeclaredOff() {
+    Bus bus = running(ALICE, BOB);
+    bus.silent.add(BOB);
+    bus.pass(Duration.ofSeconds(2));
+    bus.step(
+        ALICE,
+        TroubledClusters.links(
+            TroubledClusters.link(
+                NodeStatus.LinkState.UP, Optional.empty(), Optional.empty(), Optional.empty())));
+    assertThat(wayOut(bus)).startsWith("wait: bob is running");
   }
 
   @Test
