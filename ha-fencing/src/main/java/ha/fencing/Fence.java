@@ -363,7 +363,8 @@ final class Fence {
       notBefore = settles ? now.plus(settings.watchInterval()) : now;
       return;
     }
-    life = off && heardBefore.newerThan(life) ? heardBefore : life;
+    boolean hasNoPower = off && devices.stream().allMatch(FenceDevice::readsPower);
+    life = hasNoPower && heardBefore.newerThan(life) ? heardBefore : life;
     if (off || devices.size() == 1) {
       confirm(devices);
     } else {

@@ -122,6 +122,17 @@ class PowerProofTest {
     assertThat(fencer.isOn("one")).isFalse();
   }
 
+  /** The node was reset, and its new daemon was heard while the device still waited. */
+  @Test
+  void aWatchdogConfirmsNoLaterIncarnation() {
+    fencer.request(1, 7, FenceMode.REBOOT, "watchdog");
+    fencer.pass(Duration.ofMillis(150));
+    fencer.withdraw(1, 8);
+    fencer.pass(LONG);
+    assertThat(fencer.end(1).ending()).isEqualTo(Ending.CONFIRMED);
+    assertThat(fencer.end(1).incarnation()).isEqualTo(new Incarnation(7));
+  }
+
   @Test
   void powerOnForALaterIncarnationDoesNotMakeAFenceStale() {
     fencer.request(1, 8, FenceMode.ON, "one");

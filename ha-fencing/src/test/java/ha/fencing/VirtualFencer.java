@@ -160,6 +160,7 @@ final class VirtualFencer {
                 switch (method.getName()) {
                   case "id" -> id;
                   case "timeout" -> Duration.ofSeconds(20);
+                  case "readsPower" -> !name.equals("watchdog");
                   case "settle" -> settle;
                   case "unfences" -> name.startsWith("fabric");
                   case "equals" -> id.equals(((FenceDevice) arguments[0]).id());

@@ -3,6 +3,8 @@ package ha.daemon.core;
 import ha.daemon.controller.ControllerEvent.FenceProgress;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
+import ha.fencing.device.Target;
+import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.util.ArrayList;
@@ -20,14 +22,16 @@ final class CompletedFences {
 
   private static final class Completed {
     private final long request;
+    private final Incarnation life;
     private final FenceProgress.OffConfirmed off;
     private Optional<FenceProgress> end = Optional.empty();
 
     /** The later request that waits for the end of this one. */
     private Optional<Long> repeatedAs = Optional.empty();
 
-    Completed(long request, FenceProgress.OffConfirmed off) {
+    Completed(long request, Incarnation life, FenceProgress.OffConfirmed off) {
       this.request = request;
+      this.life = life;
       this.off = off;
     }
   }
@@ -35,9 +39,10 @@ final class CompletedFences {
   /**
    * Notes the progress of a fence of that node; returns it for a request that repeats the fence.
    */
-  Optional<CoreEvent.FenceProgressed> note(NodeName node, CoreEvent.FenceProgressed e) {
+  Optional<CoreEvent.FenceProgressed> note(Target target, CoreEvent.FenceProgressed e) {
+    NodeName node = target.node();
     if (e.progress() instanceof FenceProgress.OffConfirmed off) {
-      newest.put(node, new Completed(e.request(), off));
+      newest.put(node, new Completed(e.request(), target.incarnation(), off));
       return Optional.empty();
     }
     Completed fence = newest.get(node);
@@ -51,9 +56,7 @@ final class CompletedFences {
   /** The progress so far if this request repeats a confirmed fence; otherwise empty. */
   List<FenceProgress> repeat(CoreEffect.Fence e) {
     Completed fence = newest.get(e.node());
-    if (fence == null
-        || e.mode() != FenceMode.REBOOT
-        || e.incarnation().newerThan(fence.off.life())) {
+    if (fence == null || e.mode() != FenceMode.REBOOT || !e.incarnation().equals(fence.life)) {
       return List.of();
     }
     fence.repeatedAs = Optional.of(e.request());

@@ -6,6 +6,7 @@ import ha.daemon.controller.ControllerEvent.FenceProgress;
 import ha.daemon.controller.ControllerEvent.FenceProgress.OnEnded;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
+import ha.fencing.device.Target;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.Incarnation;
@@ -253,8 +254,8 @@ final class Fencings {
   }
 
   /** The node of a request that has not ended. */
-  Optional<NodeName> target(long request) {
-    return Optional.ofNullable(open.get(request)).map(Fenced::node);
+  Optional<Target> target(long request) {
+    return Optional.ofNullable(open.get(request)).map(f -> new Target(f.node(), f.incarnation()));
   }
 
   /** The nodes that the leader is trying to power off. */

@@ -28,6 +28,14 @@ public interface FenceDevice {
   /** How long an {@link #off} of this device may take by its definition. */
   Duration timeout();
 
+  /**
+   * Whether {@link #status} reads the power. A device that only waits for a reset reports off for
+   * the incarnation that it waited for, which says nothing about a later one.
+   */
+  default boolean readsPower() {
+    return true;
+  }
+
   /** How long the device must report off before that is believed. */
   default Duration settle() {
     return Duration.ZERO;

@@ -63,6 +63,11 @@ final class DiskDevice implements FenceDevice {
   }
 
   @Override
+  public boolean readsPower() {
+    return false;
+  }
+
+  @Override
   public Duration timeout() {
     return Duration.ofMinutes(7).plus(margin);
   }

@@ -45,6 +45,11 @@ final class WatchdogDevice implements FenceDevice {
   }
 
   @Override
+  public boolean readsPower() {
+    return false;
+  }
+
+  @Override
   public Duration timeout() {
     return Duration.ofMinutes(5).plus(margin);
   }

@@ -57,6 +57,11 @@ final class SimulatedDevice implements FenceDevice {
   }
 
   @Override
+  public boolean readsPower() {
+    return isBmc();
+  }
+
+  @Override
   public Duration timeout() {
     return isBmc() ? Duration.ofSeconds(20) : Duration.ofMinutes(5);
   }
