@@ -28,8 +28,10 @@ class AskedBeforeTest {
         write(cluster, "  tool: {agent: process, with: {command: " + program + "}}\n").toString();
     String missing = "'tool' cannot run on alice and bob: program '" + program + "' is not there";
 
-    assertThat(cluster.hactl("bob", "check", file).said().replaceAll("\\s+", " "))
-        .contains(missing);
+    // On a busy machine the first request may exceed the time that a check waits for the nodes.
+    TestCluster.await(
+        "check reports that " + missing,
+        () -> cluster.hactl("bob", "check", file).said().replaceAll("\\s+", " ").contains(missing));
     assertThat(cluster.hactl("bob", "apply", "--dry-run", file).said().replaceAll("\\s+", " "))
         .contains(missing);
 
