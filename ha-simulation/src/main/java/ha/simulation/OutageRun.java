@@ -158,7 +158,7 @@ final class OutageRun {
   }
 
   /** The fault goes on. The services must keep running, without further fences. */
-  private void observe(int maxFences) {
+  private void observe(long maxFences) {
     pacer.advance(AFTERMATH);
     requireFences(maxFences);
     pacer.require(START_TIMES.plus(MARGIN), outage + " went on", () -> running());
@@ -168,7 +168,7 @@ final class OutageRun {
     return health.whyNotRunning(outage == Outage.START_AND_STOP_FAIL ? Set.of(JOB) : Set.of());
   }
 
-  private void requireFences(int max) {
+  private void requireFences(long max) {
     if (world.fences() > max) {
       String text = outage + " caused " + world.fences() + " fences";
       pacer.verdict().report("S8", text + "; at most " + max + " are needed");
@@ -331,14 +331,22 @@ final class OutageRun {
     observe(1);
   }
 
+  /** A node that its watchdog has reset before must be fenced again, not taken for off. */
   private void stopFails(Machine host) {
+    if (world.blueprint().hardware().watchdog().isPresent()) {
+      takeOver(host, () -> host.killDaemon(FOREVER), Duration.ZERO);
+      pacer.require(Simulation.LIVENESS, "a reset", health::whyNotWell);
+      operators.migrate(host, new ResourceId(JOB), host);
+      pacer.advance(AFTERMATH);
+    }
+    long earlier = world.fences();
     host.trouble().set(Trouble.Kind.STOP_ALWAYS_FAILS, JOB, Long.MAX_VALUE);
     long boot = host.powerNumber();
     takeOver(host, () -> host.kill(JOB), MONITOR_AND_STOP);
     if (host.powerNumber() != boot) {
       host.trouble().clear();
     }
-    observe(1);
+    observe(earlier + 1);
   }
 
   /** The resource may cost each node one fence. All other services must run afterwards. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.simulation.oracle.Violation;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +33,13 @@ final class OutageTest {
   void theClusterHandlesIt(Outage outage) {
     long seed = seeds(outage, 0, 1).findFirst().orElseThrow();
     assertThat(simulation(seed, 0, Variant.SOUND).runOutage()).as("seed %d", seed).isEmpty();
+  }
+
+  /** The wait for a watchdog proves nothing about the incarnation that boots after the reset. */
+  @Test
+  void aNodeThatWasResetIsFencedAgain() {
+    assertThat(seeds(Outage.STOP_FAILS, 3, 183).limit(4))
+        .allSatisfy(seed -> assertThat(simulation(seed, 3, Variant.SOUND).runOutage()).isEmpty());
   }
 
   @ParameterizedTest(name = "{0}")

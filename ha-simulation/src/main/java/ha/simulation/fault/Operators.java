@@ -173,8 +173,8 @@ public final class Operators {
 
   /** {@code hactl migrate RESOURCE --to NODE}. */
   public void migrate(Machine at, ResourceId resource, Machine to) {
-    Optional<Duration> minute = Optional.of(Duration.ofMinutes(1));
-    order(at, new Order.MigrateOrder(resource, Optional.of(to.name()), minute, WHY));
+    Optional<Duration> within = Optional.of(Duration.ofSeconds(15));
+    order(at, new Order.MigrateOrder(resource, Optional.of(to.name()), within, WHY));
   }
 
   /** {@code hactl fence test NODE}. */
