@@ -92,7 +92,7 @@ class TwoNodesTest {
     Tool.Result mended = cluster.hactl(asked, "fence", "test", target.name());
 
     assertThat(wrong.exitCode()).as(wrong.said()).isNotZero();
-    assertThat(wrong.said()).contains("is off, but " + target.name() + " is heard");
+    assertThat(wrong.said()).contains("is off, but " + target.name() + " is online");
     assertThat(mended.exitCode()).as(mended.said()).isZero();
   }
 
