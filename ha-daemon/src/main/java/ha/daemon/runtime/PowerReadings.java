@@ -271,6 +271,7 @@ final class PowerReadings {
       if (result.power() != PowerState.UNKNOWN) {
         return result.off() ? Power.OFF : Power.ON;
       }
+      LOG.info("the power of {} cannot be read: {}", node, result);
       found = result.cause().lasting() || result.cause() == Cause.BUSY ? Power.REFUSED : found;
     }
     return found;

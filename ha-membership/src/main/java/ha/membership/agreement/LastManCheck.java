@@ -62,6 +62,7 @@ final class LastManCheck {
 
   void answered(AgreementEvent.PeerPowerChecked answer) {
     reading = false;
+    refused = answer.power() == AgreementEvent.PeerPowerChecked.Power.REFUSED;
     switch (answer.power()) {
       case OFF -> verified();
       case ON -> {
@@ -70,16 +71,15 @@ final class LastManCheck {
         }
         seenOn = true;
       }
-      case REFUSED -> refused = true;
+      case REFUSED -> unanswered = 0;
       // A peer that has lost its power usually takes its BMC with it.
       case UNKNOWN -> {
-        if (!seenOn && !refused && ++unanswered >= MAX_UNANSWERED) {
+        if (!seenOn && ++unanswered >= MAX_UNANSWERED) {
           verified();
         }
       }
     }
-    boolean mayLock = answer.power() == AgreementEvent.PeerPowerChecked.Power.REFUSED;
-    next = state.now.plus(mayLock ? RETRY_AFTER_REFUSAL : seenOn ? RETRY_WHILE_ON : RETRY);
+    next = state.now.plus(refused ? RETRY_AFTER_REFUSAL : seenOn ? RETRY_WHILE_ON : RETRY);
   }
 
   /** The record is known to be current, or the peer is confirmed off. */

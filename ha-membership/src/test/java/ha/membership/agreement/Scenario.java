@@ -233,7 +233,10 @@ final class Scenario {
    */
   private void fencing(String[] words) {
     switch (words[0]) {
-      case "fails" -> world.all().forEach(host -> host.fencingWorks = false);
+      case "fails" -> {
+        world.loginsFail = false;
+        world.all().forEach(host -> host.fencingWorks = false);
+      }
       case "works" -> world.all().forEach(host -> host.fencingWorks = true);
       case "reads" -> world.readingTime = Optional.of(time(words[1]));
       case "refuses" -> world.loginsFail = true;
