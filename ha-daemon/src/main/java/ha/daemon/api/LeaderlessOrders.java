@@ -19,13 +19,28 @@ record LeaderlessOrders(ApiView situation, String author) {
 
   Considered take(Order order) throws Refusal {
     return switch (order) {
-      case Order.FenceConfirmOrder o ->
-          new Considered.Leaderless(
-              List.of(vouch(o.node(), o.reason())),
-              o.node() + " counts as off on the word of " + author);
+      case Order.FenceConfirmOrder o -> confirm(o);
       case Order.LeadAloneOrder o -> leadAlone(o);
       case Order ignored -> throw situation.noLeader();
     };
+  }
+
+  /** Only the survivor of two voters can record a confirmation, by the term that it then opens. */
+  private Considered confirm(Order.FenceConfirmOrder order) throws Refusal {
+    NodeName node = order.node();
+    ApiEffect confirmation = vouch(node, order.reason());
+    Optional<NodeName> peer =
+        situation.definitions().flatMap(d -> Electorate.of(d).otherOfTwo(situation.self()));
+    if (situation.definitions().isPresent() && !peer.equals(Optional.of(node))) {
+      throw new Refusal(
+          Kind.NO_QUORUM,
+          "the cluster has no quorum, so it cannot record that %s is off, and may power it on later"
+              .formatted(node),
+          "restore the quorum and repeat the command; disconnect the power of %s to keep it off until then"
+              .formatted(node));
+    }
+    return new Considered.Leaderless(
+        List.of(confirmation), node + " counts as off on the word of " + author);
   }
 
   private Considered leadAlone(Order.LeadAloneOrder order) throws Refusal {

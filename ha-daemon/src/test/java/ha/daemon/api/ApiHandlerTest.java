@@ -294,18 +294,21 @@ final class ApiHandlerTest extends HandlerScene {
 
   @Test
   void withoutALeaderAPersonMayVouchForTheNodeThatIsMissing() {
-    assertThat(order(new Order.FenceConfirmOrder(BOB, "I looked"), alone()))
-        .hasAtLeastOneElementOfType(ApiEffect.VouchOff.class);
+    Order confirm = new Order.FenceConfirmOrder(BOB, "I looked");
+    // Of three voters, no later leader would learn of it.
+    assertThat(doubt(confirm)).isEqualTo(Kind.NO_QUORUM);
     Order.LeadAloneOrder leadAlone = new Order.LeadAloneOrder(List.of(BOB), "I looked");
     assertThat(error(order(leadAlone, alone())).message()).contains("alice, bob, carol vote");
 
     inForce = read(YAML.replace("127.0.0.3]", "127.0.0.3], votes: 0"));
+    assertThat(order(confirm, alone())).hasAtLeastOneElementOfType(ApiEffect.VouchOff.class);
     assertThat(order(leadAlone, alone())).hasAtLeastOneElementOfType(ApiEffect.LeadAlone.class);
   }
 
   /** Who follows what comes of the word does not see again what had happened before. */
   @Test
   void newsOfAWordBeginWithIt() {
+    inForce = read(YAML.replace("127.0.0.3]", "127.0.0.3], votes: 0"));
     handler
         .feed()
         .add(
