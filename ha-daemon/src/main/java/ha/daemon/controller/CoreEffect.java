@@ -159,7 +159,7 @@ public sealed interface CoreEffect {
    *
    * @param back the newest life of the node that is known: it ends with the node's power, too
    */
-  record CancelFence(long request, Incarnation back, String reason) implements CoreEffect {}
+  record CancelFence(long request, Incarnation back, String reason) implements OfController {}
 
   /**
    * The cluster may run elsewhere what runs here. Stops of all of it are among the effects; the

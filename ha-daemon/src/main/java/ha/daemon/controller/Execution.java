@@ -22,6 +22,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -34,6 +35,9 @@ import java.util.TreeSet;
 final class Execution {
   /** Who writes into the record what the plan wants there. */
   static final String AUTHOR = LedgerEntry.CLUSTER;
+
+  private static final Set<String> BRINGS_UP =
+      Set.of("start", "promote", "migrate_to", "migrate_from");
 
   private final NodeName self;
   private final SortedMap<NodeName, MemberState> members;
@@ -106,7 +110,7 @@ final class Execution {
     held.clear();
     members.forEach((node, member) ->
         member.inFlight().forEach(operation -> findAgain(node, operation, prepared)));
-    fences.dropOthers(prepared.fenced());
+    fences.dropOthers(prepared.fenced(), members.keySet(), step);
     if (withdraws) {
       members.forEach(
           (node, member) -> member.withdraw(key -> transition.isRunning(node, key), step));
@@ -237,7 +241,7 @@ final class Execution {
     if (member.isAwaited(action.resource())) {
       return false;
     }
-    Optional<HeldBack> objection = notLetIn(action, view).or(() -> preconditions.objection(action));
+    Optional<HeldBack> objection = notReady(action, view).or(() -> preconditions.objection(action));
     objection.ifPresent(held::add);
     if (objection.isPresent() || !isExpected(action, member, step)) {
       return false;
@@ -259,18 +263,18 @@ final class Execution {
     return true;
   }
 
-  /** The node on which something begins has not been let at its disks. */
-  private Optional<HeldBack> notLetIn(PlannedAction.Operation action, View view) {
+  /** The node on which a resource would start is about to lose power, or has no disk access. */
+  private Optional<HeldBack> notReady(PlannedAction.Operation action, View view) {
     NodeName where = action.migrationTarget().orElse(action.node());
     MemberState member = members.get(where);
-    boolean letIn =
-        switch (action.operation()) {
-          case "start", "promote", "migrate_to", "migrate_from" ->
-              member == null
-                  || Unfenced.is(where, member.incarnation(), view.definitions(), view.record());
-          case String ignored -> true;
-        };
-    return letIn
+    if (member == null || !BRINGS_UP.contains(action.operation())) {
+      return Optional.empty();
+    }
+    if (fences.mayGoOff(where)) {
+      return Optional.of(
+          new HeldBack(action, "a fence of " + where + " is still in progress", "hactl status"));
+    }
+    return Unfenced.is(where, member.incarnation(), view.definitions(), view.record())
         ? Optional.empty()
         : Optional.of(
             new HeldBack(

@@ -33,7 +33,7 @@ import java.util.TreeSet;
  * under way  pausing    it failed, or was called off before anything was switched
  * pausing    under way  after 2 s, then after twice as long each time, 1 min at most; after 1 s if
  *                       it was called off
- * pausing    (none)     nobody wants it any more
+ * pausing    (none)     nobody wants it any more; the fence of a member is also cancelled then
  * under way, pausing
  *            (none)     a person says that the node is off
  * any        (none)     switching on has ended
@@ -69,6 +69,7 @@ final class LeaderFencings {
     private int attempts;
     private boolean running;
     private boolean confirmed;
+    private boolean wanted = true;
     private MonoTime next = new MonoTime(0);
 
     private Fencing(NodeName node, Incarnation incarnation, FenceMode mode, String reason) {
@@ -88,6 +89,7 @@ final class LeaderFencings {
   boolean want(NodeName node, Incarnation incarnation, FenceMode mode, String reason, Step step) {
     Fencing present = open.get(node);
     if (present != null && present.incarnation.equals(incarnation) && !present.confirmed) {
+      present.wanted = true;
       return false;
     }
     Fencing fencing = new Fencing(node, incarnation, mode, reason);
@@ -148,9 +150,27 @@ final class LeaderFencings {
     }
   }
 
-  /** Nobody asks for others any more: an order was taken back, or a maintenance prolonged. */
-  void dropOthers(Set<NodeName> wanted) {
+  /**
+   * Drops the fences that the plan no longer has, for example after a cleanup. A lost node's
+   * attempt runs to its end, but a member is not powered off without a reason (safety rule S8).
+   */
+  void dropOthers(Set<NodeName> wanted, Set<NodeName> members, Step step) {
     open.values().removeIf(f -> !f.running && !f.confirmed && !wanted.contains(f.node));
+    for (Fencing fencing : open.values()) {
+      NodeName node = fencing.node;
+      if (fencing.wanted && mayGoOff(node) && members.contains(node) && !wanted.contains(node)) {
+        fencing.wanted = false;
+        step.add(
+            new CoreEffect.CancelFence(
+                fencing.request, Incarnation.UNKNOWN, node + " no longer needs to be fenced"));
+      }
+    }
+  }
+
+  /** Whether a power-off for this node is pending. */
+  boolean mayGoOff(NodeName node) {
+    Fencing fencing = open.get(node);
+    return fencing != null && fencing.running && !fencing.confirmed && fencing.mode != FenceMode.ON;
   }
 
   /** Whether nobody is being switched, off or on again. */
@@ -200,6 +220,9 @@ final class LeaderFencings {
         step.say(e.sentence(node));
         powerEnded(node, e.staysOff(), step);
       }
+    }
+    if (!fencing.wanted && !fencing.running) {
+      open.remove(node);
     }
   }
 

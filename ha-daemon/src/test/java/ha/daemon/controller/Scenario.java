@@ -1,5 +1,6 @@
 package ha.daemon.controller;
 
+import ha.daemon.controller.ControllerEvent.FenceProgress;
 import ha.membership.agreement.AgreementEffect;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -90,7 +91,8 @@ final class Scenario {
       case "added" -> // to a cluster that runs without it
           commit(new LedgerEntry.NodeLeft(wall(), new NodeName(words[1]), Incarnation.UNKNOWN));
       case "left", "off" -> gone(new NodeName(words[1]), words[0].equals("off"));
-      case "fencing" -> fencingFailed(new NodeName(words[1]));
+      case "fencing" -> fenceEnded(words[1], new FenceProgress.Failed("pdu", "no answer"));
+      case "withdrawn" -> fenceEnded(words[1], new FenceProgress.Withdrawn("nothing was sent"));
       case "show" -> show();
       default -> throw new IllegalArgumentException("unknown command: " + line);
     }
@@ -283,12 +285,9 @@ final class Scenario {
   }
 
   /** {@code fencing bob fails}: the attempt that bob, who leads, has under way. */
-  private void fencingFailed(NodeName leader) {
+  private void fenceEnded(String leader, FenceProgress end) {
     long request = Stage.of(CoreEffect.Fence.class, cluster.effects).getLast().request();
-    cluster.step(
-        leader,
-        new CoreEvent.FenceProgressed(
-            request, new ControllerEvent.FenceProgress.Failed("pdu", "no answer")));
+    cluster.step(new NodeName(leader), new CoreEvent.FenceProgressed(request, end));
   }
 
   /** {@code show}: what runs where, what a node that left keeps, and which orders are in force. */

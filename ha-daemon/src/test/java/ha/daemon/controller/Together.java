@@ -218,6 +218,7 @@ final class Together {
       case CoreEffect.WakeAt e -> wakes.put(name, e.moment());
       case CoreEffect.Say e -> told(name, e.sentence());
       case CoreEffect.Fence e -> told(name, "[fences " + e.node() + "]");
+      case CoreEffect.CancelFence e -> told(name, "[cancels the fence]");
       case CoreEffect.BreakOffFence e -> told(name, "[breaks the fence off]");
       case CoreEffect.StopsFailed e -> told(name, "[could not stop " + e.resources() + "]");
       case ControllerEffect.ForAgreement(AgreementEvent.Condemned e) ->
