@@ -9,6 +9,7 @@ import ha.simulation.cluster.Blueprint.Need;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiPredicate;
 
 /**
  * What somebody has in hand, or a node where it may be: it counts as what it was taken for. That
@@ -18,6 +19,7 @@ import java.util.Map;
 final class LeftAlone {
   private final Blueprint blueprint;
   private final Duration underWay;
+  private final BiPredicate<String, NodeName> mayHold;
 
   /** Starts that were planned on the strength of it, and until when such a plan was in force. */
   private final Map<Start, Long> untilNanos = new HashMap<>();
@@ -28,8 +30,10 @@ final class LeftAlone {
    * Nothing is planned yet.
    *
    * @param underWay how long an order may take until it is carried out
+   * @param mayHold whether a resource was started on a node, and not seen stopped there since
    */
-  LeftAlone(Blueprint blueprint, Duration underWay) {
+  LeftAlone(Blueprint blueprint, Duration underWay, BiPredicate<String, NodeName> mayHold) {
+    this.mayHold = mayHold;
     this.blueprint = blueprint;
     this.underWay = underWay;
   }
@@ -41,7 +45,7 @@ final class LeftAlone {
       if (action instanceof PlannedAction.Operation o && o.operation().equals("start")) {
         blueprint.rules().stream()
             .filter(need -> need.then().equals(o.resource().base()))
-            .filter(need -> isLeftAlone(need.first(), record))
+            .filter(need -> isLeftAlone(need, o.node(), record))
             .forEach(need -> untilNanos.put(new Start(need, o.node()), Long.MAX_VALUE));
       }
     }
@@ -51,16 +55,18 @@ final class LeftAlone {
   boolean excuses(Need need, NodeName node, ClusterRecord newest, long nowNanos) {
     Long until = untilNanos.get(new Start(need, node));
     boolean planned = until != null && until > nowNanos - underWay.toNanos();
-    return planned || isLeftAlone(need.first(), newest);
+    return planned || isLeftAlone(need, node, newest);
   }
 
-  private boolean isLeftAlone(String base, ClusterRecord record) {
+  private boolean isLeftAlone(Need need, NodeName startsOn, ClusterRecord record) {
+    String base = need.first();
     boolean itself =
         blueprint.definitions().resources().values().stream()
             .filter(r -> r.primitives().stream().anyMatch(p -> p.id().value().equals(base)))
             .anyMatch(r -> record.override("unmanaged/" + r.id()).isPresent());
     return itself
         || blueprint.nodes().stream()
+            .filter(n -> (!need.sameNode() || n.equals(startsOn)) && mayHold.test(base, n))
             .anyMatch(n -> record.override("maintenance/" + n).isPresent());
   }
 }

@@ -55,7 +55,7 @@ public final class Oracle implements WorldObserver {
     this.verdict = new RunVerdict(world);
     this.fences = new Fences(world, verdict);
     this.keptOff = new KeptOff(verdict);
-    this.ordering = new StartOrderRule(world, verdict);
+    this.ordering = new StartOrderRule(world, verdict, holders);
   }
 
   public RunVerdict verdict() {

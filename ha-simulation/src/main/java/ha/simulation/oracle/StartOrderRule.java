@@ -19,10 +19,14 @@ final class StartOrderRule {
   private final RunVerdict verdict;
   private final LeftAlone leftAlone;
 
-  StartOrderRule(World world, RunVerdict verdict) {
+  StartOrderRule(World world, RunVerdict verdict, Holders holders) {
     this.world = world;
     this.verdict = verdict;
-    this.leftAlone = new LeftAlone(world.blueprint(), ORDERS_UNDER_WAY);
+    this.leftAlone =
+        new LeftAlone(
+            world.blueprint(),
+            ORDERS_UNDER_WAY,
+            (base, node) -> holders.of(base).contains(world.machine(node).index()));
   }
 
   void decided(Plan plan, ClusterRecord newest) {

@@ -58,7 +58,8 @@ final class LeftAloneTest {
               List.of(),
               List.of(NEED),
               Hardware.PLAIN),
-          Duration.ofSeconds(3));
+          Duration.ofSeconds(3),
+ (_, node) -> !node.equals(BOB));
 
   private static Plan startsApp() {
     ResourceId app = new ResourceId("app");
@@ -96,6 +97,21 @@ final class LeftAloneTest {
   void maintenanceExcuses() {
     assertThat(excusesAt(10, IN_MAINTENANCE)).isTrue();
     assertThat(excusesAt(10, MANAGED)).isFalse();
+  }
+
+  @Test
+  void aNodeInMaintenanceExcusesOnlyWhatItMayHold() {
+    ClusterRecord holder = maintenanceOf(new NodeName("alice"));
+    assertThat(excusesAt(10, holder)).isTrue();
+    assertThat(excusesAt(10, maintenanceOf(BOB))).isFalse();
+    assertThat(leftAlone.excuses(new Need("app", "base", false, true), BOB, holder, 0)).isFalse();
+  }
+
+  private static ClusterRecord maintenanceOf(NodeName node) {
+    var override = new OperatorOverride.NodeMaintenance(node, Optional.empty());
+    return MANAGED.apply(
+        new Position(new Term(1), 1),
+        new LedgerEntry.OverrideSet(Instant.EPOCH, override, "root", "test"));
   }
 
   /** The order may be on its way while the maintenance ends. */
