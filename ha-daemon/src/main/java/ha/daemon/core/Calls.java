@@ -1,4 +1,5 @@
 package ha.daemon.core;
+import ha.api.Endpoint;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -24,8 +25,12 @@ final class Calls {
   /** Longer than any call waits for news; shorter than the API's door waits for the loop. */
   private static final Duration PATIENCE = Duration.ofSeconds(45);
 
+  /** A change may itself end the term, and the former leader's answer is then still on its way. */
+  private static final Duration ANSWER_UNDER_WAY = Duration.ofSeconds(2);
+
   private final Map<Long, Origin> open = new TreeMap<>();
   private final Map<Long, Forwarded> forwarded = new TreeMap<>();
+  private MonoTime lastTick = new MonoTime(0);
   private long numbers;
 
   /** Where a call came from: this node's own API, or another node. */
@@ -52,7 +57,7 @@ final class Calls {
   }
 
   /** Asked of the leader as leader, or of a node about itself. */
-  private record Forwarded(NodeName on, boolean asLeader, MonoTime until) {}
+  private record Forwarded(NodeName on, boolean asLeader, boolean changes, boolean leaderLost, MonoTime until) {}
 
   /** A call to be answered here; its number at the handler. */
   long take(Origin origin) {
@@ -71,7 +76,8 @@ final class Calls {
       ApiCall call,
       MonoTime now,
       List<CoreEffect> out) {
-    forwarded.put(number, new Forwarded(to, asLeader, now.plus(PATIENCE)));
+    boolean changes = !call.method().equals(Endpoint.Method.GET.name());
+    forwarded.put(number, new Forwarded(to, asLeader, changes, false, now.plus(PATIENCE)));
     out.add(new CoreEffect.ForwardCall(to, number, call));
   }
 
@@ -95,28 +101,38 @@ final class Calls {
     }
   }
 
-  /** What was passed on to somebody who does not lead any more is not waited for. */
+  /** Stops waiting for a node that no longer leads. */
   void leaderIs(Optional<NodeName> leader, List<CoreEffect> out) {
-    end(
-        f -> f.asLeader() && !leader.equals(Optional.of(f.on())),
-        Kind.NO_QUORUM,
-        "the leader was lost while it worked on this",
-        out);
+    forwarded.replaceAll((_, call) ->
+        call.asLeader() && !call.leaderLost() && !leader.equals(Optional.of(call.on()))
+            ? new Forwarded(
+                call.on(), true, call.changes(), true, lastTick.plus(ANSWER_UNDER_WAY))
+            : call);
+    end(call -> call.leaderLost() && !call.changes(), out);
   }
 
-  /** Words between nodes may be lost. */
+  /** Messages between nodes may be lost. */
   void tick(MonoTime now, List<CoreEffect> out) {
-    String why = "no answer from the other node within " + PATIENCE.toSeconds() + " s";
-    end(f -> !now.before(f.until()), Kind.TIMED_OUT, why, out);
+    lastTick = now;
+    end(call -> !now.before(call.until()), out);
   }
 
-  private void end(Predicate<Forwarded> over, Kind kind, String why, List<CoreEffect> out) {
+  private void end(Predicate<Forwarded> over, List<CoreEffect> out) {
     forwarded.forEach((number, call) -> {
       if (over.test(call)) {
-        ApiReply reply = ApiReply.failed(kind, why, "hactl status, then try again");
-        out.add(new CoreEffect.Answer(number, reply));
+        out.add(new CoreEffect.Answer(number, unanswered(call)));
       }
     });
     forwarded.values().removeIf(over);
+  }
+
+  private static ApiReply unanswered(Forwarded call) {
+    String remedy = "hactl status, then try again";
+    return call.leaderLost()
+        ? ApiReply.failed(Kind.NO_QUORUM, "the leader was lost while it worked on this", remedy)
+        : ApiReply.failed(
+            Kind.TIMED_OUT,
+            "no answer from the other node within " + PATIENCE.toSeconds() + " s",
+            remedy);
   }
 }
