@@ -86,6 +86,22 @@ final class ClusterReader {
               + ")",
           "a node to know that it is out before the others act",
           "write lease: " + Durations.text(settings.detection().multipliedBy(4).dividedBy(5)));
+    } else if (settings.detection().compareTo(least) >= 0) {
+      shortLease(settings, fields);
+    }
+  }
+
+  /** Only a warning, because released versions accept it. */
+  private static void shortLease(ClusterSettings settings, Fields fields) {
+    Duration needed = settings.heartbeat().multipliedBy(9).dividedBy(2);
+    if (settings.lease().compareTo(needed) <= 0) {
+      Optional<Yaml> key = fields.take("lease").or(() -> fields.take("heartbeat"));
+      fields.context.findings.warning(
+          key.map(Yaml::position).orElse(fields.position()),
+          "lease (%s) is too short for a heartbeat of %s, so healthy nodes will keep losing quorum"
+              .formatted(Durations.text(settings.lease()), Durations.text(settings.heartbeat())),
+          "a lease of more than four and a half heartbeats",
+          "write heartbeat: " + Durations.text(settings.lease().dividedBy(8)));
     }
   }
 
