@@ -82,6 +82,11 @@ record ServiceCheck(World world) {
     if (view.members().size() != world.machines().size()) {
       return Optional.of("only " + view.members().keySet() + " are members: " + waits());
     }
+    var members = leader.get().core().agreement().view().members().values();
+    if (world.machines().stream()
+        .anyMatch(m -> m.daemon().map(SimulatedDaemon::life).filter(members::contains).isEmpty())) {
+      return Optional.of("a member has died, and the others have not noticed yet");
+    }
     if (world.machines().stream().anyMatch(machine -> machine.bmc().hasPendingOff())) {
       return Optional.of("a power-off is pending");
     }

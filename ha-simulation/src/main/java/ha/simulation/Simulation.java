@@ -237,6 +237,7 @@ final class Simulation {
     long fences = world.fences();
     pacer.advance(Duration.ofSeconds(2));
     health.leader().ifPresent(this::askAgain);
+    health.leader().ifPresent(operators::readConfiguration);
     long acknowledged = world.counters().of("applied stickiness");
     Machine machine = dice.pick(world.machines());
     operators.apply(machine, Change.STICKINESS, machine);

@@ -8,6 +8,7 @@ import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.daemon.controller.DaemonAbsence;
 import ha.membership.ledger.Electorate;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -279,6 +280,7 @@ public final class Operators {
             order(at, new Order.MaintenanceOrder(node, Optional.empty(), false, never, why));
           }
         });
+    fenceAbsentDeadNodes(at);
     for (Duty duty : duties(at)) {
       ResourceId resource = new ResourceId(duty.handle());
       order(at, new Order.TargetRoleOrder(resource, Role.STARTED, never, why));
@@ -290,6 +292,18 @@ public final class Operators {
         .ifPresent(daemon ->
             moves(daemon.core().controller().record()).forEach(move -> shorten(at, move)));
     order(at, new Order.CleanupOrder(Optional.empty(), Optional.empty(), why));
+  }
+
+  /** The manual requires that for a node that died while its daemon was stopped in maintenance. */
+  private void fenceAbsentDeadNodes(Machine at) {
+    for (Machine machine : world.machines()) {
+      if (machine.isBroken()
+          && commanding(at).daemon().stream()
+              .anyMatch(
+                  d -> DaemonAbsence.is(d.core().controller().record().node(machine.name())))) {
+        order(at, new Order.FenceOrder(machine.name(), FenceMode.REBOOT, WHY));
+      }
+    }
   }
 
   /** Whether an answer to the last tidying up is still to come. */
@@ -334,7 +348,12 @@ public final class Operators {
         new Order.MigrateOrder(move.resource(), Optional.empty(), Optional.of(soon), "shorter"));
   }
 
-  /** Applies a change to the last configuration that was acknowledged. */
+  /** {@code hactl config show}: a change may be active although it was not acknowledged. */
+  public void readConfiguration(SimulatedDaemon leader) {
+    leader.core().controller().record().revision().ifPresent(active -> yaml = active.yaml());
+  }
+
+  /** Applies a change to the last configuration that was acknowledged or read. */
   public void apply(Machine at, Change change, Machine about) {
     String next = editor.edit(yaml, change, about.name());
     world.library().definitions(next).ifPresent(submitted::add);

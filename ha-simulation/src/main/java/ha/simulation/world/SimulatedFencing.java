@@ -220,11 +220,21 @@ final class SimulatedFencing {
         daemon.machine().note(outcome.summary());
         requests.forEach(request -> progress(request, news(outcome)));
       }
-      case FenceEffect.WakeAt(MonoTime moment) ->
-          daemon.later(
-              moment.since(daemon.machine().mono()).plus(MOMENT),
-              () -> step(new FenceEvent.Woken()));
+      case FenceEffect.WakeAt(MonoTime moment) -> wakeAt(moment);
     }
+  }
+
+  /** A real timer follows the machine's clock, so it never fires early when that clock is slow. */
+  private void wakeAt(MonoTime moment) {
+    daemon.later(
+        moment.since(daemon.machine().mono()).plus(MOMENT),
+        () -> {
+          if (daemon.machine().mono().before(moment)) {
+            wakeAt(moment);
+          } else {
+            step(new FenceEvent.Woken());
+          }
+        });
   }
 
   private Optional<PowerCall> call(long number) {

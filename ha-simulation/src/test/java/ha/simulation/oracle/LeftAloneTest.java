@@ -59,7 +59,7 @@ final class LeftAloneTest {
               List.of(NEED),
               Hardware.PLAIN),
           Duration.ofSeconds(3),
- (_, node) -> !node.equals(BOB));
+          (_, node) -> !node.equals(BOB));
 
   private static Plan startsApp() {
     ResourceId app = new ResourceId("app");
