@@ -7,6 +7,7 @@ import ha.api.Refusal;
 import ha.daemon.call.Considered.ToRecord;
 import ha.daemon.controller.DaemonAbsence;
 import ha.daemon.controller.NodeReport;
+import ha.membership.ledger.Electorate;
 import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -267,6 +268,14 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
           Kind.REFUSED,
           node + " is a witness: it holds nothing and is never fenced",
           "stop had there");
+    }
+    if (node.equals(situation.self()) && Electorate.of(definitions).dependsOn(node)) {
+      throw new Refusal(
+          Kind.REFUSED,
+          "no other node can fence "
+              + node
+              + ": it is the leader, and there is no quorum without its votes",
+          "reboot or power off " + node + " yourself");
     }
     List<LedgerEntry> entries = new ArrayList<>();
     NodeFact fact = situation.record().node(node);

@@ -13,6 +13,7 @@ import ha.model.history.OperationOutcome;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.StaysOff;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.PlannedAction.FenceMode;
@@ -399,7 +400,9 @@ final class Execution {
     if (ordered.isEmpty() && fences.isOff(node, incarnation)) {
       return true; // This plan was made before the device answered; the next one knows it.
     }
-    FenceMode mode = ordered.orElse(fence.mode());
+    // An expired request no longer causes a fence, but it still keeps the node off.
+    boolean staysOff = StaysOff.isRequested(view.record(), node);
+    FenceMode mode = staysOff ? FenceMode.OFF : ordered.orElse(fence.mode());
     if (fences.want(node, incarnation, mode, reason, step)
         && !view.record().isFenceOrdered(node, incarnation)) {
       entries.append(order, step);

@@ -31,6 +31,7 @@ import java.util.function.Supplier;
  * next leader gets the record from the ledger and the rest from the members.
  */
 final class Leadership {
+  private final NodeName self;
   private final Term term;
   private final boolean limitsCrashLoops;
   private final PendingPlans pendingPlans;
@@ -55,6 +56,7 @@ final class Leadership {
 
   Leadership(
       NodeName self, AgreementEffect.Leading leading, PendingPlans pendingPlans, StartupHold hold) {
+    this.self = self;
     this.term = leading.term();
     this.pendingPlans = pendingPlans;
     this.hold = hold;
@@ -107,6 +109,10 @@ final class Leadership {
             .ifPresent(target -> target.expectAgain(arrival, step));
       }
     }
+  }
+
+  NodeName self() {
+    return self;
   }
 
   Term term() {

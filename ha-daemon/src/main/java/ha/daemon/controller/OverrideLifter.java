@@ -1,5 +1,6 @@
 package ha.daemon.controller;
 
+import ha.membership.ledger.Electorate;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -15,6 +16,7 @@ import ha.model.ledger.Position;
 import ha.model.plan.Decision;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
+import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.Standing;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -91,7 +93,7 @@ final class OverrideLifter {
 
   private static Optional<String> reasonToLift(
       OverrideFact fact, Leadership leadership, View view, Now now) {
-    if (!fact.override().isInForce(now.wall())) {
+    if (!fact.override().isInForce(now.wall()) && !keepsOff(fact, view.record())) {
       return DaemonAbsence.isBoundedBy(fact.override(), view.record())
           ? Optional.empty()
           : Optional.of("expired");
@@ -103,6 +105,8 @@ final class OverrideLifter {
               : Optional.empty();
       case OperatorOverride.FenceWanted _ when isInterruptedTest(view.record(), fact, now.wall()) ->
           Optional.of("another node was lost or has joined during the test");
+      case OperatorOverride.FenceWanted wanted when isImpossible(wanted, leadership, view) ->
+          Optional.of("the other nodes have no quorum without " + wanted.node());
       case OperatorOverride.FenceWanted wanted ->
           isFulfilled(view.record(), wanted.node(), fact)
               ? Optional.of("the life of the node that was meant is over")
@@ -113,6 +117,20 @@ final class OverrideLifter {
               : Optional.empty();
       case OperatorOverride ignored -> Optional.empty();
     };
+  }
+
+  /** A lost node is fenced anyway, and must then stay off even if the request has expired. */
+  private static boolean keepsOff(OverrideFact fact, ClusterRecord record) {
+    return fact.override() instanceof OperatorOverride.FenceWanted wanted
+        && wanted.mode() == FenceMode.OFF
+        && record.node(wanted.node()).standing() == Standing.LOST;
+  }
+
+  /** The votes or the leader have changed since the request. It would block every takeover. */
+  private static boolean isImpossible(
+      OperatorOverride.FenceWanted wanted, Leadership leadership, View view) {
+    return wanted.node().equals(leadership.self())
+        && Electorate.of(view.definitions()).dependsOn(wanted.node());
   }
 
   /** Whether the node has seen its replica in sync after it was declared to be behind. */

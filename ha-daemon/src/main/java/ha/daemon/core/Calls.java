@@ -1,8 +1,8 @@
 package ha.daemon.core;
-import ha.api.Endpoint;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.api.Endpoint;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.CoreEffect;
@@ -57,7 +57,8 @@ final class Calls {
   }
 
   /** Asked of the leader as leader, or of a node about itself. */
-  private record Forwarded(NodeName on, boolean asLeader, boolean changes, boolean leaderLost, MonoTime until) {}
+  private record Forwarded(
+      NodeName on, boolean asLeader, boolean changes, boolean leaderLost, MonoTime until) {}
 
   /** A call to be answered here; its number at the handler. */
   long take(Origin origin) {
@@ -105,8 +106,7 @@ final class Calls {
   void leaderIs(Optional<NodeName> leader, List<CoreEffect> out) {
     forwarded.replaceAll((_, call) ->
         call.asLeader() && !call.leaderLost() && !leader.equals(Optional.of(call.on()))
-            ? new Forwarded(
-                call.on(), true, call.changes(), true, lastTick.plus(ANSWER_UNDER_WAY))
+            ? new Forwarded(call.on(), true, call.changes(), true, lastTick.plus(ANSWER_UNDER_WAY))
             : call);
     end(call -> call.leaderLost() && !call.changes(), out);
   }

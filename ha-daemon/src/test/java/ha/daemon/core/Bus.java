@@ -150,6 +150,10 @@ final class Bus {
     return Objects.requireNonNull(answers.get(number));
   }
 
+  void stepClock(Duration by) {
+    wall = wall.plus(by);
+  }
+
   void pass(Duration time) {
     Duration tick = definitions.cluster().heartbeat().dividedBy(2);
     for (long i = time.dividedBy(tick); i > 0; i--) {

@@ -58,8 +58,12 @@ final class PowerControlTest {
   }
 
   private static void order(Bus bus, Order order) {
+    order(bus, order, A_WHILE);
+  }
+
+  private static void order(Bus bus, Order order, Duration wait) {
     bus.call(ALICE, Endpoints.ORDER, "", Json.text(new OrderRequest(order)));
-    bus.pass(A_WHILE);
+    bus.pass(wait);
   }
 
   private static void report(Bus bus, FenceProgress progress) {
@@ -146,6 +150,24 @@ final class PowerControlTest {
     report(bus, new FenceProgress.OffConfirmed("pdu", "off", LIFE, false));
     report(bus, new FenceProgress.OnEnded(false, "it stays off"));
     assertThat(bus.fenced).hasSize(1);
+    assertThat(bus.core(ALICE).controller().record().overrides()).isEmpty();
+  }
+
+  @Test
+  void aLostNodeStaysOffAfterTheRequestHasExpired() {
+    Bus bus = cluster(ALICE, BOB, CAROL);
+    order(bus, new Order.FenceOrder(ALICE, FenceMode.OFF, "smoke"), Duration.ZERO);
+    bus.stepClock(Duration.ofHours(1));
+    bus.pass(A_WHILE);
+    assertThat(bus.fenced).extracting(CoreEffect.Fence::mode).containsExactly(FenceMode.OFF);
+  }
+
+  @Test
+  void aLeaderThatNobodyCanFenceRefusesTheRequest() {
+    Bus bus = cluster(ALICE);
+    Order order = new Order.FenceOrder(ALICE, FenceMode.REBOOT, "x");
+    long call = bus.call(ALICE, Endpoints.ORDER, "", Json.text(new OrderRequest(order)));
+    assertThat(bus.answers(call).getFirst().body()).contains("no other node can fence alice");
     assertThat(bus.core(ALICE).controller().record().overrides()).isEmpty();
   }
 

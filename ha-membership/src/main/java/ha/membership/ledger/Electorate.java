@@ -112,6 +112,13 @@ public record Electorate(SortedMap<NodeName, Voter> nodes) {
     return 2 * votesOf(present) > votesOfAll();
   }
 
+  /** Whether the other nodes have no quorum without this one, even if all of them are online. */
+  public boolean dependsOn(NodeName node) {
+    SortedSet<NodeName> others = voters();
+    others.remove(node);
+    return !hasQuorum(others, _ -> true);
+  }
+
   /** Sum of all votes. */
   public long votesOfAll() {
     long sum = 0;

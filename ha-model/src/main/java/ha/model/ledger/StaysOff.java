@@ -18,17 +18,20 @@ public final class StaysOff {
   /** Whether an administrator has requested or confirmed that, and may be working on the node. */
   public static boolean byAdministrator(ClusterRecord record, NodeName node) {
     NodeFact fact = record.node(node);
-    boolean requested =
-        record.overrides().stream()
-            .anyMatch(one ->
-                one.override() instanceof OperatorOverride.FenceWanted wanted
-                    && wanted.node().equals(node)
-                    && wanted.mode() == FenceMode.OFF
-                    && wanted.life().filter(fact.incarnation()::newerThan).isEmpty());
-    return requested
+    return isRequested(record, node)
         || (fact.standing() == Standing.FENCED
             && record.fences().stream()
                 .anyMatch(f -> f.isFor(node, fact.incarnation()) && f.isConfirmedByPerson()));
+  }
+
+  /** Whether {@code fence now --off} is recorded for this incarnation, even if it has expired. */
+  public static boolean isRequested(ClusterRecord record, NodeName node) {
+    return record.overrides().stream()
+        .anyMatch(one ->
+            one.override() instanceof OperatorOverride.FenceWanted wanted
+                && wanted.node().equals(node)
+                && wanted.mode() == FenceMode.OFF
+                && wanted.life().filter(record.node(node).incarnation()::newerThan).isEmpty());
   }
 
   /**
