@@ -1,4 +1,5 @@
 package ha.membership.agreement;
+import java.util.Optional;
 
 import ha.model.Durations;
 import ha.model.NodeName;
@@ -89,7 +90,9 @@ final class DetectionChange {
   Duration doubt(NodeName other) {
     boolean behind = state.peers.says(other, beat -> beat.commit() < changedAt);
     ClusterSettings settings = state.settings;
-    boolean expects = settings.range().leaveChoice() && coming().findAny().isPresent();
+    // The leader is the first to know of a commit, so its own pending entries leave no doubt.
+    boolean led = state.journal.tailMembership().leader().equals(Optional.of(state.self));
+    boolean expects = !led && settings.range().leaveChoice() && coming().findAny().isPresent();
     if (!behind && !expects) {
       return Duration.ZERO;
     }

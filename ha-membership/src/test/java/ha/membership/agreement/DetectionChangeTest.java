@@ -1,4 +1,5 @@
 package ha.membership.agreement;
+import java.util.ArrayList;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,6 +59,30 @@ final class DetectionChangeTest {
   void ofTwoOneSurvives() {
     World world = cutWhenChangedTo(Duration.ofSeconds(2), "alice", "bob");
     assertThat(world.violations).isEmpty();
+    assertThat(world.all()).filteredOn(host -> host.powered).hasSize(1);
+  }
+
+  @Test
+  void aChangeThatTheLeaderCouldNotCommitDoesNotDelayItsFence() {
+    World world = new World(5, Set.of(), "alice", "bob");
+    world.startAll();
+    world.run(Duration.ofSeconds(2));
+    Host leader = world.leader().orElseThrow();
+    List<Duration> delays = new ArrayList<>();
+    world.watcher =
+        (host, effect) -> {
+          if (effect instanceof AgreementEffect.FencePeer fence && host.equals(leader)) {
+            delays.add(fence.delay());
+          }
+        };
+    Duration former = world.settings.detection();
+    Duration next = former.multipliedBy(2);
+    Experience experience = new Experience(former, next, List.of());
+    world.cutBoth("alice", "bob");
+    leader.append(
+        "review", new LedgerEntry.DetectionReviewed(World.EPOCH, experience, former, next, ""));
+    world.run(Duration.ofSeconds(15));
+    assertThat(delays.getFirst()).isLessThanOrEqualTo(world.settings.fenceDelay().multipliedBy(2));
     assertThat(world.all()).filteredOn(host -> host.powered).hasSize(1);
   }
 
