@@ -264,7 +264,7 @@ final class Fence {
     former.ifPresent(f ->
         orders.takeOver(f.orders, f.confirmed.isPresent(), f.requests.mode() == FenceMode.REBOOT));
     if (isOnOnly()) {
-      beginSwitchingOn(request.levels());
+      beginSwitchingOn(PowerOnPhase.powerLevels(request.levels()).orElse(request.levels()));
     } else if (request.levels().isEmpty()) {
       finish(report.inVain(life, "the node has no fence device", now));
     } else {
@@ -442,7 +442,7 @@ final class Fence {
     confirmed = Optional.of(soFar);
     effects.accept(new FenceEffect.OffConfirmed(requests.numbers(), soFar));
     if (returns) {
-      beginSwitchingOn(List.of(orders.toSwitchOn()));
+      beginSwitchingOn(PowerOnPhase.levelsAfterFence(request.levels(), orders));
     } else {
       finish(report.off(life, OnPhase.NOT_ASKED, "; it stays off", now));
     }

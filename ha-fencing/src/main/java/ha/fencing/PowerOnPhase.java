@@ -3,6 +3,7 @@ package ha.fencing;
 import ha.fencing.device.FenceDevice;
 import ha.model.MonoTime;
 import java.util.List;
+import java.util.Optional;
 
 /** The last phase of a fence: which devices are asked next to power the node on, and when. */
 final class PowerOnPhase {
@@ -27,6 +28,27 @@ final class PowerOnPhase {
             .toList();
     this.orders = orders;
     this.notBefore = notBefore;
+  }
+
+  /** The levels that control the power, if any. A watchdog or disk cannot power a node on. */
+  static Optional<List<List<FenceDevice>>> powerLevels(List<List<FenceDevice>> levels) {
+    List<List<FenceDevice>> power =
+        levels.stream()
+            .filter(level -> level.stream().anyMatch(d -> d.readsPower() && !d.unfences()))
+            .toList();
+    return power.isEmpty() ? Optional.empty() : Optional.of(power);
+  }
+
+  /**
+   * The devices that have fenced the node. If they only waited for its reset, an earlier level or
+   * attempt may have cut the power without confirming it, so the power devices are used instead.
+   */
+  static List<List<FenceDevice>> levelsAfterFence(
+      List<List<FenceDevice>> levels, PowerOffOrders orders) {
+    boolean onlyReset = orders.toSwitchOn().stream().noneMatch(FenceDevice::readsPower);
+    Optional<List<List<FenceDevice>>> power = powerLevels(levels).filter(_ -> onlyReset);
+    power.ifPresent(_ -> orders.effectWasNotSeen());
+    return power.orElse(List.of(orders.toSwitchOn()));
   }
 
   boolean isEmpty() {

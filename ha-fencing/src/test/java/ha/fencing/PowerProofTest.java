@@ -133,6 +133,30 @@ class PowerProofTest {
     assertThat(fencer.end(1).incarnation()).isEqualTo(new Incarnation(7));
   }
 
+  /** The BMC cut the power but could not confirm it, so the watchdog level ended the fence. */
+  @Test
+  void thePowerDevicePowersOnWhatAWatchdogHasConfirmed() {
+    fencer.mood("one", Mood.SILENT);
+    fencer.losePower("one");
+    fencer.request(1, 7, FenceMode.REBOOT, "one", "watchdog");
+    fencer.pass(Duration.ofSeconds(8));
+    assertThat(fencer.news()).anyMatch(line -> line.contains("off [1]"));
+    fencer.mood("one", Mood.WELL);
+    fencer.pass(LONG);
+    assertThat(fencer.isOn("one")).isTrue();
+  }
+
+  @Test
+  void aWatchdogDoesNotReportAPowerOnThatThePowerDeviceCouldNotDo() {
+    fencer.mood("one", Mood.SILENT);
+    fencer.request(1, 7, FenceMode.REBOOT, "one", "watchdog");
+    fencer.pass(LONG);
+    assertThat(fencer.end(1).on()).isEqualTo(FenceOutcome.OnPhase.FAILED);
+    fencer.request(2, 7, FenceMode.ON, "one", "watchdog");
+    fencer.pass(LONG);
+    assertThat(fencer.end(2).ending()).isNotEqualTo(Ending.CONFIRMED);
+  }
+
   @Test
   void powerOnForALaterIncarnationDoesNotMakeAFenceStale() {
     fencer.request(1, 8, FenceMode.ON, "one");

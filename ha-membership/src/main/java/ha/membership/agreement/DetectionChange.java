@@ -1,5 +1,4 @@
 package ha.membership.agreement;
-import java.util.Optional;
 
 import ha.model.Durations;
 import ha.model.NodeName;
@@ -8,6 +7,7 @@ import ha.model.definition.DetectionBounds;
 import ha.model.ledger.LedgerEntry;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**

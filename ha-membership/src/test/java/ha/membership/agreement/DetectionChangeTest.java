@@ -1,5 +1,4 @@
 package ha.membership.agreement;
-import java.util.ArrayList;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import ha.model.definition.DetectionBounds;
 import ha.model.detection.Experience;
 import ha.model.ledger.LedgerEntry;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
