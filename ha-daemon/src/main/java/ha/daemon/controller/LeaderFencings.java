@@ -167,6 +167,16 @@ final class LeaderFencings {
     }
   }
 
+  /** Whether a power-off for one of these nodes is pending. */
+  boolean mayGoOff(Set<NodeName> nodes) {
+    for (NodeName node : open.keySet()) {
+      if (nodes.contains(node) && mayGoOff(node)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Whether a power-off for this node is pending. */
   boolean mayGoOff(NodeName node) {
     Fencing fencing = open.get(node);

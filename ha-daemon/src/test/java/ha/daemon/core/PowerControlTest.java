@@ -163,6 +163,18 @@ final class PowerControlTest {
   }
 
   @Test
+  void theClusterIsNotSettledUntilACancelledFenceHasEnded() {
+    Bus bus = cluster(ALICE, BOB, CAROL);
+    order(bus, new Order.FenceOrder(BOB, FenceMode.REBOOT, "x"));
+    bus.stepClock(Duration.ofHours(1));
+    order(bus, new Order.CleanupOrder(Optional.empty(), Optional.empty(), ""));
+    assertThat(bus.calledOff).containsExactly(bus.fenced.getFirst().request());
+    assertThat(bus.core(ALICE).controller().isSettled()).isFalse();
+    report(bus, new FenceProgress.Withdrawn("nothing was sent"));
+    assertThat(bus.core(ALICE).controller().isSettled()).isTrue();
+  }
+
+  @Test
   void aLeaderThatNobodyCanFenceRefusesTheRequest() {
     Bus bus = cluster(ALICE);
     Order order = new Order.FenceOrder(ALICE, FenceMode.REBOOT, "x");
