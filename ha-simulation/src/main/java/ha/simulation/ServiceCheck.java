@@ -90,10 +90,7 @@ record ServiceCheck(World world) {
     if (world.machines().stream().anyMatch(machine -> machine.bmc().hasPendingOff())) {
       return Optional.of("a power-off is pending");
     }
-    if (world.blueprint().hardware().watchdog().isPresent()
-        && hosts().stream()
-            .flatMap(machine -> machine.daemon().stream())
-            .anyMatch(daemon -> daemon.core().fenceOrdered().isPresent())) {
+    if (world.machines().stream().anyMatch(Machine::isAboutToReset)) {
       return Optional.of("a watchdog reset is pending");
     }
     return whyNotRunning(Set.of())

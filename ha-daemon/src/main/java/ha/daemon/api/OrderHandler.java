@@ -297,9 +297,8 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
         StaysOff.byAdministrator(situation.record(), node)
                 && !situation.record().isFenceOrdered(node, life)
             ? List.of()
-            : List.of(
-                new LedgerEntry.FenceConfirmed(situation.at(), node, life, "", author, reason),
-                OwedPower.ended(situation.at(), node, Optional.of(author + " wants it off"))),
+            : StaysOff.entries(
+                new LedgerEntry.FenceConfirmed(situation.at(), node, life, "", author, reason)),
         node + " is fenced already; the cluster will not power it on, but it may be booting");
   }
 

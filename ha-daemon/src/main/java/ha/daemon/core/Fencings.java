@@ -98,10 +98,10 @@ final class Fencings {
   }
 
   /** Stops the power-on of nodes that an administrator has meanwhile declared off. */
-  void keepOff(ClusterRecord record, List<CoreEffect> out) {
+  void keepOff(ClusterRecord record, UnrecordedConfirmations unrecorded, List<CoreEffect> out) {
     open.forEach((request, fenced) -> {
       boolean returns = fenced.off() && fenced.mode() != FenceMode.OFF;
-      if (returns && StaysOff.byAdministrator(record, fenced.node()) && keptOff.add(request)) {
+      if (returns && (unrecorded.contains(fenced.node()) || StaysOff.byAdministrator(record, fenced.node())) && keptOff.add(request)) {
         out.add(new CoreEffect.BreakOffFence(request, "an administrator wants it to stay off"));
       }
     });

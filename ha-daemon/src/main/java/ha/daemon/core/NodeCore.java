@@ -1,4 +1,5 @@
 package ha.daemon.core;
+import ha.model.ledger.LedgerEntry;
 
 import ha.api.ApiError;
 import ha.api.NodeStatus.LinkStatus;
@@ -55,6 +56,7 @@ public final class NodeCore {
   private final Controller controller;
   private final ApiHandler handler;
   private final Calls calls = new Calls();
+  private final UnrecordedConfirmations confirmations = new UnrecordedConfirmations();
   private final Fencings fencings = new Fencings();
   private final CompletedFences completed = new CompletedFences();
   private final FenceHandover handover;
@@ -156,7 +158,8 @@ public final class NodeCore {
     handover
         .consider(fencings.targetsOfLeader(), false, controller, now)
         .ifPresent(this::agreement);
-    fencings.keepOff(controller.record(), out);
+    confirmations.record(controller).ifPresent(this::agreement);
+    fencings.keepOff(controller.record(), confirmations, out);
     fencings.changed().ifPresent(this::agreement);
     keepUpLedger();
     recordWatch.tell(controller.record(), life, out);
@@ -440,18 +443,18 @@ public final class NodeCore {
         case ApiEffect.AskNodes e -> out.add(new CoreEffect.AskNodes(e.number(), e.what()));
         case ApiEffect.Commit e -> agreement(new AgreementEvent.Append(e.token(), e.entries()));
         case ApiEffect.Bug e -> say(e.text());
-        case ApiEffect.VouchOff e ->
-            agreement(
-                new AgreementEvent.FenceConfirmed(
-                    e.node(),
-                    QuorumWords.newestLife(e.node(), agreement.view(), controller.record()),
-                    "",
-                    e.author(),
-                    e.reason()));
+        case ApiEffect.VouchOff e -> confirmOff(e);
         case ApiEffect.LeadAlone e ->
             agreement(new AgreementEvent.LeadAloneOrdered(e.author(), e.reason()));
       }
     }
+  }
+
+  private void confirmOff(ApiEffect.VouchOff e) {
+    Incarnation off = QuorumWords.newestLife(e.node(), agreement.view(), controller.record());
+    confirmations.add(
+        new LedgerEntry.FenceConfirmed(wall, e.node(), off, "", e.author(), e.reason()));
+    agreement(new AgreementEvent.FenceConfirmed(e.node(), off, "", e.author(), e.reason()));
   }
 
   /** Everything that answers are made from, at this moment. */

@@ -1,4 +1,5 @@
 package ha.daemon.core;
+import ha.model.ledger.StaysOff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -172,6 +173,22 @@ final class PowerControlTest {
     assertThat(bus.core(ALICE).controller().isSettled()).isFalse();
     report(bus, new FenceProgress.Withdrawn("nothing was sent"));
     assertThat(bus.core(ALICE).controller().isSettled()).isTrue();
+  }
+
+  /** The device has confirmed the fence, and the survivor's term is not open yet. */
+  @Test
+  void aConfirmationJustBeforeTheSurvivorLeadsKeepsItsPeerOff() {
+    Bus bus = cluster(ALICE, BOB);
+    bus.silent.add(BOB);
+    bus.pass(A_WHILE);
+    long request =
+        bus.fenced.stream().filter(f -> f.node().equals(BOB)).findFirst().orElseThrow().request();
+    Incarnation life = bus.core(ALICE).controller().record().node(BOB).incarnation();
+    var off = new FenceProgress.OffConfirmed("pdu", "off", life, true);
+    bus.step(ALICE, new CoreEvent.FenceProgressed(request, off));
+    order(bus, new Order.FenceConfirmOrder(BOB, "I am working on it"));
+    assertThat(bus.brokenOff).contains(request);
+    assertThat(StaysOff.byAdministrator(bus.core(ALICE).controller().record(), BOB)).isTrue();
   }
 
   @Test

@@ -1,4 +1,6 @@
 package ha.model.ledger;
+import java.util.Optional;
+import java.util.List;
 
 import ha.model.NodeName;
 import ha.model.plan.PlannedAction.FenceMode;
@@ -22,6 +24,12 @@ public final class StaysOff {
         || (fact.standing() == Standing.FENCED
             && record.fences().stream()
                 .anyMatch(f -> f.isFor(node, fact.incarnation()) && f.isConfirmedByPerson()));
+  }
+
+  /** The log entries that keep a node off that is fenced already. */
+  public static List<LedgerEntry> entries(LedgerEntry.FenceConfirmed byPerson) {
+    Optional<String> why = Optional.of(byPerson.author() + " wants it off");
+    return List.of(byPerson, OwedPower.ended(byPerson.at(), byPerson.node(), why));
   }
 
   /** Whether {@code fence now --off} is recorded for this incarnation, even if it has expired. */

@@ -98,6 +98,11 @@ public final class Machine {
     return rig;
   }
 
+  /** Whether the daemon has stopped feeding the watchdog. */
+  public boolean isAboutToReset() {
+    return watchdog.filter(WatchdogTimer::isStarving).isPresent();
+  }
+
   Optional<WatchdogTimer> watchdog() {
     return watchdog;
   }

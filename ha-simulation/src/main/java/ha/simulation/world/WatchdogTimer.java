@@ -7,6 +7,8 @@ import java.time.Duration;
 final class WatchdogTimer implements Countdown {
   private static final long DISARMED = Long.MAX_VALUE;
 
+  private static final Duration MAX_TICK = Duration.ofMillis(500);
+
   private final World world;
   private final Machine machine;
   private final Duration timeout;
@@ -35,6 +37,12 @@ final class WatchdogTimer implements Countdown {
   public void feed() {
     expiryNanos = world.timeline().nowNanos() + timeout.toNanos();
     schedule();
+  }
+
+  /** A daemon feeds it eight times in each timeout, at one of its ticks. */
+  boolean isStarving() {
+    long left = expiryNanos - world.timeline().nowNanos();
+    return expiryNanos != DISARMED && left < timeout.toNanos() * 3 / 4 - MAX_TICK.toNanos();
   }
 
   @Override
