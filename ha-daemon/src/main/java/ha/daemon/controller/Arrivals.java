@@ -1,4 +1,5 @@
 package ha.daemon.controller;
+import java.util.Optional;
 
 import ha.model.ResourceId;
 import ha.model.snapshot.OperationRecord;
@@ -48,6 +49,10 @@ final class Arrivals {
 
   boolean isEmpty() {
     return expected.isEmpty();
+  }
+
+  Optional<Arrival> of(ResourceId resource) {
+    return Optional.ofNullable(expected.get(resource));
   }
 
   boolean expects(ResourceId resource) {

@@ -432,10 +432,7 @@ final class Leadership {
       Standing standing = record.node(arrival.source()).standing();
       return standing != Standing.FENCED && standing != Standing.LEFT;
     }
-    boolean sending =
-        source.inFlight().stream()
-            .anyMatch(
-                f -> f.operation().equals("migrate_to") && f.resource().equals(arrival.resource()));
+    boolean sending = source.isSending(arrival.resource());
     boolean remembers =
         source.history().records().stream()
             .anyMatch(r ->

@@ -221,9 +221,9 @@ final class LocalNode {
           }
         }
         case ControllerMessage.CancelRecurring o -> cancelRecurring(o, step);
-        case ControllerMessage.Forget o -> forget(o.resource());
+        case ControllerMessage.Forget o -> forget(o.resource(), step);
         case ControllerMessage.ExpectArrival o -> {
-          forget(o.resource());
+          forget(o.resource(), step);
           arrivals.expect(o.arrival());
         }
       }
@@ -330,7 +330,11 @@ final class LocalNode {
     step.add(new CoreEffect.CancelRecurring(key));
   }
 
-  private void forget(ResourceId resource) {
+  private void forget(ResourceId resource, Step step) {
+    // Without its history no plan would cancel a monitor, and it would report a failure later.
+    history.latest(resource).stream()
+        .filter(result -> !result.interval().isZero())
+        .forEach(result -> step.add(new CoreEffect.CancelRecurring(result.key())));
     if (arrivals.expects(resource)) {
       forgotten.add(resource);
     }

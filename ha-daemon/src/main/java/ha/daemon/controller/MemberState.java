@@ -77,6 +77,12 @@ final class MemberState {
     return history;
   }
 
+  /** Whether a live migration of the resource from this node is in progress. */
+  boolean isSending(ResourceId resource) {
+    return inFlight().stream()
+        .anyMatch(f -> f.operation().equals("migrate_to") && f.resource().equals(resource));
+  }
+
   Arrivals arrivals() {
     return arrivals;
   }

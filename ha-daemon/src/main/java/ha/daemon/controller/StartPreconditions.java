@@ -1,4 +1,6 @@
 package ha.daemon.controller;
+import ha.model.snapshot.Standing;
+import ha.model.ledger.ClusterRecord;
 
 import ha.daemon.controller.Transition.Progress;
 import ha.model.NodeName;
@@ -15,6 +17,7 @@ import java.util.stream.Stream;
  */
 final class StartPreconditions {
   private final IndexedDefinitions indexed;
+  private final ClusterRecord record;
   private final Transition transition;
   private final RemovedResources removed;
   private final SortedMap<NodeName, MemberState> members;
@@ -27,6 +30,7 @@ final class StartPreconditions {
   StartPreconditions(View view, Transition transition, SortedMap<NodeName, MemberState> members) {
     this.indexed = view.indexed().orElseThrow();
     this.removed = new RemovedResources(view, members);
+    this.record = view.record();
     this.transition = transition;
     this.members = members;
   }
@@ -44,6 +48,7 @@ final class StartPreconditions {
           unplanned().or(() -> isOfCopies(action) ? Optional.empty() : elsewhere(action));
       case "promote" -> unplanned().or(() -> unseen(action)).or(() -> tooMany(action));
       case "migrate_to" -> unplanned();
+      case "stop" -> stillArriving(action);
       case "monitor" -> isStill(action) ? Optional.empty() : Optional.of("it is being changed");
       case String ignored -> Optional.empty();
     };
@@ -88,6 +93,23 @@ final class StartPreconditions {
       case "start", "stop", "promote", "demote", "migrate_to", "migrate_from" -> true;
       case String ignored -> false;
     };
+  }
+
+  // ---- stop ----------------------------------------------------------------------------------
+
+  /** A stop on the target proves nothing while a live migration can still bring the resource. */
+  private Optional<String> stillArriving(PlannedAction.Operation action) {
+    return Optional.ofNullable(members.get(action.node()))
+        .flatMap(target -> target.arrivals().of(action.resource()))
+        .filter(this::maySend)
+        .map(arrival -> "a live migration from " + arrival.source() + " may still be running");
+  }
+
+  private boolean maySend(Arrival arrival) {
+    MemberState source = members.get(arrival.source());
+    return source == null
+        ? record.node(arrival.source()).standing() == Standing.LOST
+        : source.isSending(arrival.resource());
   }
 
   // ---- start ---------------------------------------------------------------------------------

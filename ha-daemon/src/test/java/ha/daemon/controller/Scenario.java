@@ -1,4 +1,5 @@
 package ha.daemon.controller;
+import java.util.stream.Stream;
 
 import ha.daemon.controller.ControllerEvent.FenceProgress;
 import ha.membership.agreement.AgreementEffect;
@@ -61,6 +62,7 @@ final class Scenario {
       case "apply" -> commit(new LedgerEntry.DefinitionsApplied(wall(), yaml(), "root", ""));
       case "format" -> cluster.format = Integer.parseInt(rest);
       case "dies" -> dies(new ResourceId(words[1]), new NodeName(words[3]));
+      case "missed" -> missed(new ResourceId(words[1]), new NodeName(words[3]));
       case "problems" -> problems();
       case "rename" -> rename(words[1], words[2]);
       case "swap" -> swap(words[1], words[2]);
@@ -163,8 +165,14 @@ final class Scenario {
       say(resource + " does not run on " + node);
       return;
     }
+    missed(resource, node);
+  }
+
+  /** {@code missed web on bob}: a recurring monitor reports that it does not run there. */
+  private void missed(ResourceId resource, NodeName node) {
     OperationRecord monitor =
-        cluster.node(node).report().history().stream()
+        Stream.concat(Stream.of(node), names.stream())
+            .flatMap(name -> cluster.node(name).report().history().stream())
             .filter(op -> op.resource().equals(resource) && op.key().recurs())
             .findFirst()
             .orElseThrow();
