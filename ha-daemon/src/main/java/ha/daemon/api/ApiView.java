@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import ha.model.ledger.StaysOff;
 
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus.QuorumStatus;
@@ -137,7 +138,7 @@ public record ApiView(
     return new OperatorOverride.FenceWanted(
         node,
         Optional.of(record.node(node).incarnation()),
-        mode,
+        StaysOff.isRequested(record, node) ? FenceMode.OFF : mode,
         Optional.of(at.plus(FENCE_DEADLINE)));
   }
 

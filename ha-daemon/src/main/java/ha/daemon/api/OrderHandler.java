@@ -287,7 +287,9 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
     entries.add(
         new LedgerEntry.OverrideSet(
             situation.at(), situation.fence(node, o.mode()), author, o.reason()));
-    return accepted(entries, node + " will be fenced");
+    boolean earlier = o.mode() != FenceMode.OFF && StaysOff.isRequested(situation.record(), node);
+    return accepted(
+        entries, node + " will be fenced" + (earlier ? " and stay off, as requested earlier" : ""));
   }
 
   /** The node is fenced already, but the cluster may be about to power it on again. */

@@ -192,6 +192,14 @@ final class PowerControlTest {
   }
 
   @Test
+  void aLaterRequestForARebootDoesNotReplaceOneToStayOff() {
+    Bus bus = cluster(ALICE, BOB, CAROL);
+    order(bus, new Order.FenceOrder(BOB, FenceMode.OFF, "smoke"));
+    order(bus, new Order.FenceOrder(BOB, FenceMode.REBOOT, "it hangs"));
+    assertThat(StaysOff.isRequested(bus.core(ALICE).controller().record(), BOB)).isTrue();
+  }
+
+  @Test
   void aLeaderThatNobodyCanFenceRefusesTheRequest() {
     Bus bus = cluster(ALICE);
     Order order = new Order.FenceOrder(ALICE, FenceMode.REBOOT, "x");
