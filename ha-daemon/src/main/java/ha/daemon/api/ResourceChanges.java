@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import ha.daemon.controller.InFlight;
 
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
@@ -63,6 +64,7 @@ final class ResourceChanges {
    * can stop it, and a probe with the new definition might not find it.
    */
   void requireKeptResourcesUnchanged() throws Refusal {
+    requireMigratingResourcesKept();
     for (Map.Entry<NodeName, NodeFact> node : situation.record().nodes().entrySet()) {
       if (!DaemonAbsence.is(node.getValue())) {
         continue;
@@ -84,6 +86,23 @@ final class ResourceChanges {
                   + ", or power the node off and run hactl fence confirm "
                   + node.getKey()
                   + "; then apply again");
+        }
+      }
+    }
+  }
+
+  /** The target has not started the resource, so it lacks the parameters to stop it later. */
+  private void requireMigratingResourcesKept() throws Refusal {
+    for (NodeReport report : situation.reports().values()) {
+      for (InFlight operation : report.inFlight()) {
+        ResourceId id = operation.resource();
+        if (operation.operation().equals("migrate_to")
+            && before.containsKey(id)
+            && !after.containsKey(id)) {
+          throw new Refusal(
+              Kind.REFUSED,
+              "this configuration removes or renames " + id + ", which is being migrated",
+              "wait until the live migration has ended, then apply again");
         }
       }
     }

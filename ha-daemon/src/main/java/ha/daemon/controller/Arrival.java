@@ -1,4 +1,7 @@
 package ha.daemon.controller;
+import ha.model.definition.AgentRef;
+import ha.model.plan.PlannedAction;
+import java.util.Optional;
 
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -9,5 +12,11 @@ import ha.model.ResourceId;
  *
  * @param source who sends it
  * @param incarnation of the source
+ * @param agent empty if a leader of format 4 or older announced it
  */
-public record Arrival(ResourceId resource, NodeName source, Incarnation incarnation) {}
+public record Arrival(ResourceId resource, NodeName source, Incarnation incarnation, Optional<AgentRef> agent) {
+  static Arrival of(PlannedAction.Operation migrateTo, Incarnation source) {
+    return new Arrival(
+        migrateTo.resource(), migrateTo.node(), source, Optional.of(migrateTo.agent()));
+  }
+}

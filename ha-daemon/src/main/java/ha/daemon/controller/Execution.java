@@ -293,7 +293,7 @@ final class Execution {
       return true;
     }
     if (!target.isAwaited(action.resource())) {
-      Arrival arrival = new Arrival(action.resource(), action.node(), source.incarnation());
+      Arrival arrival = Arrival.of(action, source.incarnation());
       target.expect(arrival, step);
     }
     return false;

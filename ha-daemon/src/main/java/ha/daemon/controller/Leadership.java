@@ -92,16 +92,16 @@ final class Leadership {
           Optional.ofNullable(report.attributes().get(WatchdogReport.ATTRIBUTE)),
           step);
     });
-    members.forEach((node, member) -> announceMigrations(node, member, step));
+    members.values().forEach(member -> announceMigrations(member, step));
   }
 
   /**
    * A target whose daemon restarted during a migration must learn that it may hold the resource.
    */
-  private void announceMigrations(NodeName node, MemberState source, Step step) {
+  private void announceMigrations(MemberState source, Step step) {
     for (InFlight operation : source.inFlight()) {
       if (operation.operation().equals("migrate_to")) {
-        Arrival arrival = new Arrival(operation.resource(), node, source.incarnation());
+        Arrival arrival = Arrival.of(operation.action(), source.incarnation());
         operation
             .action()
             .migrationTarget()

@@ -8,7 +8,7 @@ import ha.model.snapshot.OperationRecord;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A resource that an earlier incarnation left running and that has not been probed since. */
+/** A resource that may be running, has no history, and has not been probed since it lost that. */
 public record LeftoverResource(ResourceId resource, AgentRef agent) {
 
   /** The history record for a resource that no probe will find: it is assumed to run. */

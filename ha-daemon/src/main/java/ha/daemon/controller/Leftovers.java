@@ -18,6 +18,23 @@ final class Leftovers {
     all.put(leftover.resource(), leftover);
   }
 
+  /**
+   * Keeps track of a resource whose history is about to be dropped, in case it is removed or
+   * renamed before its probe. After a failed stop, the cleanup is the administrator's confirmation.
+   */
+  void addIfActive(ResourceId resource, NodeHistory history, Arrivals arrivals) {
+    arrivals
+        .of(resource)
+        .flatMap(Arrival::agent)
+        .ifPresent(agent -> add(new LeftoverResource(resource, agent)));
+    for (ResourceId instance : history.activeInstances(resource)) {
+      OperationRecord last = history.latest(instance).getLast();
+      if (!last.operation().equals("stop")) {
+        add(new LeftoverResource(instance, last.agent()));
+      }
+    }
+  }
+
   /** A result replaces the assumption. */
   void ended(OperationRecord result) {
     all.remove(result.resource());

@@ -335,6 +335,7 @@ final class LocalNode {
     history.latest(resource).stream()
         .filter(result -> !result.interval().isZero())
         .forEach(result -> step.add(new CoreEffect.CancelRecurring(result.key())));
+    leftovers.addIfActive(resource, history, arrivals);
     if (arrivals.expects(resource)) {
       forgotten.add(resource);
     }

@@ -187,6 +187,7 @@ final class MemberState {
   }
 
   void forget(ResourceId resource, Step step) {
+    leftovers.addIfActive(resource, history, arrivals);
     history.forget(resource);
     arrivals.forget(resource);
     send(new ControllerMessage.Forget(term, commandIds.get(), resource), step);

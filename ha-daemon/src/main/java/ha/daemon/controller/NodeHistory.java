@@ -96,14 +96,20 @@ final class NodeHistory {
    * @return those of them that were active
    */
   List<ResourceId> forget(ResourceId resource) {
-    List<ResourceId> instances =
-        resources.tailMap(resource, true).keySet().stream()
-            .takeWhile(id -> id.value().startsWith(resource.value()))
-            .filter(id -> id.equals(resource) || id.base().equals(resource.value()))
-            .toList();
-    List<ResourceId> wereActive = instances.stream().filter(active::contains).toList();
-    instances.forEach(id -> change(id, _ -> InstanceHistory.NOTHING));
+    List<ResourceId> wereActive = activeInstances(resource);
+    instances(resource).forEach(id -> change(id, _ -> InstanceHistory.NOTHING));
     return wereActive;
+  }
+
+  List<ResourceId> activeInstances(ResourceId resource) {
+    return instances(resource).stream().filter(active::contains).toList();
+  }
+
+  private List<ResourceId> instances(ResourceId resource) {
+    return resources.tailMap(resource, true).keySet().stream()
+        .takeWhile(id -> id.value().startsWith(resource.value()))
+        .filter(id -> id.equals(resource) || id.base().equals(resource.value()))
+        .toList();
   }
 
   /**

@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * @param attributes that agents set on the node in this incarnation
  * @param leaving asked to leave
  * @param arrivals what live migrations under way may bring here
- * @param leftovers resources that earlier incarnations left running, until they are probed
+ * @param leftovers resources that may run and have no history, until they are probed
  */
 public record NodeReport(
     long version,

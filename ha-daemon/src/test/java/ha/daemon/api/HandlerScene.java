@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import ha.daemon.controller.InFlight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -97,6 +98,8 @@ abstract class HandlerScene {
     return Ended.well(WEB.value(), "dummy", "start", 1, OcfExitCode.OK);
   }
 
+  List<InFlight> runningOnAlice = List.of();
+
   ApiView leading() {
     return leadingIn(Build.NEWEST);
   }
@@ -104,7 +107,7 @@ abstract class HandlerScene {
   ApiView leadingIn(int format) {
     TreeMap<NodeName, NodeReport> reports = new TreeMap<>();
     members.forEach(m -> reports.put(m, NodeReport.EMPTY));
-    reports.put(ALICE, new NodeReport(1, onAlice, List.of(), new TreeMap<>(), false, List.of()));
+    reports.put(ALICE, new NodeReport(1, onAlice, runningOnAlice, new TreeMap<>(), false, List.of()));
     return new ApiView(
         AT,
         ALICE,

@@ -1,4 +1,11 @@
 package ha.daemon.api;
+import ha.model.plan.Reason;
+import ha.model.plan.PlannedAction;
+import ha.model.definition.AgentRef;
+import java.util.TreeMap;
+import java.time.Duration;
+import ha.model.Term;
+import ha.daemon.controller.InFlight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -85,6 +92,19 @@ final class ResourceChangesTest extends HandlerScene {
         .singleElement()
         .asString()
         .contains("www", "web is stopped on alice");
+  }
+
+  @Test
+  void refusesToRenameAResourceDuringItsLiveMigration() {
+    PlannedAction.Operation migration =
+        new PlannedAction.Operation(
+            WEB, WEB, AgentRef.builtIn("dummy"), "migrate_to", ALICE, Duration.ZERO, Duration.ofSeconds(20),
+            false, 0, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), Optional.of(ALICE), Optional.of(BOB), 0, false,
+            Reason.of("test", ""));
+    runningOnAlice = List.of(new InFlight("1", new Term(1), AT, migration));
+
+    assertThatThrownBy(() -> request("www: {agent: dummy}"))
+        .hasMessageContaining("renames web, which is being migrated");
   }
 
   @Test

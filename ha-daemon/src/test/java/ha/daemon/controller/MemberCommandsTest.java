@@ -1,4 +1,5 @@
 package ha.daemon.controller;
+import ha.model.definition.AgentRef;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
@@ -298,7 +299,7 @@ final class MemberCommandsTest {
     assertThat(expect)
         .isInstanceOfSatisfying(
             ControllerMessage.ExpectArrival.class,
-            e -> assertThat(e.arrival()).isEqualTo(new Arrival(WEB, ALICE, new Incarnation(1))));
+            e -> assertThat(e.arrival()).isEqualTo(new Arrival(WEB, ALICE, new Incarnation(1), Optional.of(AgentRef.builtIn("dummy")))));
 
     assertThat(Stage.runs(accept(expect)))
         .extracting(OperationRequest::action)
@@ -312,7 +313,7 @@ final class MemberCommandsTest {
     alice.step(
         new CoreEvent.OperationEnded(
             Optional.of("1.1"), Samples.result(START_ON_ALICE, OcfExitCode.NOT_RUNNING, EPOCH)));
-    Arrival arrival = new Arrival(WEB, BOB, new Incarnation(1));
+    Arrival arrival = new Arrival(WEB, BOB, new Incarnation(1), Optional.empty());
 
     alice.hear(BOB, new ControllerMessage.ExpectArrival(alice.term(), "1.2", arrival));
 
@@ -340,7 +341,7 @@ final class MemberCommandsTest {
   @Test
   void cancelledArrivalIsHeldUntilItIsProbed() {
     alice.follow(BOB);
-    Arrival arrival = new Arrival(WEB, BOB, new Incarnation(1));
+    Arrival arrival = new Arrival(WEB, BOB, new Incarnation(1), Optional.empty());
     alice.hear(BOB, new ControllerMessage.ExpectArrival(alice.term(), "1.1", arrival));
 
     alice.hear(BOB, new ControllerMessage.Forget(alice.term(), "1.2", WEB));
