@@ -32,6 +32,10 @@ final class Election {
   private final TreeMap<NodeName, MonoTime> shunned = new TreeMap<>();
   private SortedMap<NodeName, Incarnation> desired = Collections.emptySortedMap();
   private MonoTime desiredSince;
+
+  /** Since then the nodes that this one hears have had a quorum, whichever they were. */
+  private MonoTime quorateSince;
+
   private MonoTime notBefore;
   private MonoTime nominatedUntil;
   private String waits = "";
@@ -40,6 +44,7 @@ final class Election {
   Election(AgreementState state) {
     this.state = state;
     this.desiredSince = state.now;
+    this.quorateSince = state.now;
     this.notBefore = state.now;
     this.nominatedUntil = state.now;
   }
@@ -102,6 +107,7 @@ final class Election {
     SortedSet<NodeName> candidates = candidates();
     SortedMap<NodeName, Incarnation> next = clique(candidates);
     if (!next.equals(desired)) {
+      quorateSince = state.hasQuorum(desired.keySet()) ? quorateSince : state.now;
       desired = next;
       desiredSince = state.now;
     }
@@ -247,7 +253,13 @@ final class Election {
         return Optional.of(NOT_ITS_TURN);
       }
     }
-    return state.past(desiredSince, settle())
+    // A node that keeps coming and going must not keep the others without a leader.
+    boolean waitedEnough =
+        leaderTerm == null
+            && desired.size() > 1
+            && state.past(
+                quorateSince.max(state.role.freeSince()), state.settings.detection().multipliedBy(2));
+    return waitedEnough || state.past(desiredSince, settle())
         ? Optional.empty()
         : Optional.of("letting others join first");
   }

@@ -86,6 +86,25 @@ final class DetectionChangeTest {
     assertThat(world.all()).filteredOn(host -> host.powered).hasSize(1);
   }
 
+  /** Bob has missed a change to slower heartbeats, so he loses the others between two of them. */
+  @Test
+  void aNodeWithOutdatedTimesDoesNotKeepTheMajorityWithoutALeader() {
+    Map<String, String> slow = Map.of("heartbeat", "2s", "detection", "16s", "lease", "12s");
+    World world =
+        new World(
+            5,
+            Set.of(),
+            ClusterSettings.of("test", key -> Optional.ofNullable(slow.get(key))),
+            World.electorate("alice", "bob", "carol", "dave", "erin"));
+    world.startAll();
+    world.run(Duration.ofSeconds(10));
+    world.all().forEach(Host::powerOff);
+    List.of("alice", "bob", "carol", "erin").forEach(name -> world.host(name).start());
+    world.host("bob").event(new AgreementEvent.SettingsChanged(written("1200ms 15s")));
+    world.run(Duration.ofSeconds(90));
+    assertThat(world.leader()).isPresent();
+  }
+
   /** The other has an entry in its log of which it does not know what it will mean. */
   @ParameterizedTest
   @CsvSource({"1s 1s, 2s 1s", "2s 1s, 1s 1s", "1s 1s, 3s 1s", "3s 1s, 1s 1s", "1s 4s, 2s 1s"})
