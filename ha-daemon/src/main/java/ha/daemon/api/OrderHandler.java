@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import java.util.Set;
 
 import ha.api.ApiError.Kind;
 import ha.api.Order;
@@ -269,13 +270,13 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
           node + " is a witness: it holds nothing and is never fenced",
           "stop had there");
     }
-    if (node.equals(situation.self()) && Electorate.of(definitions).dependsOn(node)) {
+    Set<NodeName> others = new TreeSet<>(situation.reports().keySet());
+    others.remove(node);
+    if (node.equals(situation.self()) && !Electorate.of(definitions).hasQuorum(others, _ -> true)) {
       throw new Refusal(
           Kind.REFUSED,
-          "no other node can fence "
-              + node
-              + ": it is the leader, and there is no quorum without its votes",
-          "reboot or power off " + node + " yourself");
+          "no other node can fence " + node + ": it is the leader, and the other online nodes have no quorum without it",
+          "bring more nodes online, or reboot or power off " + node + " yourself");
     }
     List<LedgerEntry> entries = new ArrayList<>();
     NodeFact fact = situation.record().node(node);
