@@ -20,7 +20,7 @@ final class Leftovers {
 
   /**
    * Keeps track of a resource whose history is about to be dropped, in case it is removed or
-   * renamed before its probe. After a failed stop, the cleanup is the administrator's confirmation.
+   * renamed before its probe.
    */
   void addIfActive(ResourceId resource, NodeHistory history, Arrivals arrivals) {
     arrivals
@@ -28,10 +28,7 @@ final class Leftovers {
         .flatMap(Arrival::agent)
         .ifPresent(agent -> add(new LeftoverResource(resource, agent)));
     for (ResourceId instance : history.activeInstances(resource)) {
-      OperationRecord last = history.latest(instance).getLast();
-      if (!last.operation().equals("stop")) {
-        add(new LeftoverResource(instance, last.agent()));
-      }
+      add(new LeftoverResource(instance, history.latest(instance).getLast().agent()));
     }
   }
 
