@@ -187,7 +187,8 @@ final class EventAlerts {
   }
 
   private void changed(LedgerEntry.AttributeChanged e) {
-    if (e.attribute().startsWith("#") && !e.attribute().startsWith("#health")) {
+    boolean internal = e.attribute().startsWith("#") || e.attribute().startsWith(LastingAttributes.named("#"));
+    if (internal && !e.attribute().contains("#health")) {
       return; // What daemons tell each other.
     }
     String name = LastingAttributes.plain(Map.of(e.attribute(), "")).firstKey();

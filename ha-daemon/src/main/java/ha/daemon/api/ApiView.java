@@ -1,5 +1,4 @@
 package ha.daemon.api;
-import ha.model.ledger.StaysOff;
 
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus.QuorumStatus;
@@ -138,7 +137,7 @@ public record ApiView(
     return new OperatorOverride.FenceWanted(
         node,
         Optional.of(record.node(node).incarnation()),
-        StaysOff.isRequested(record, node) ? FenceMode.OFF : mode,
+        mode,
         Optional.of(at.plus(FENCE_DEADLINE)));
   }
 

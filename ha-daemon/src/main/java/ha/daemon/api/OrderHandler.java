@@ -285,6 +285,9 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
       entries.add(
           new LedgerEntry.FenceOrdered(situation.at(), node, fact.incarnation(), o.reason()));
     }
+    if (o.mode() == FenceMode.OFF) {
+      entries.add(StaysOff.requested(situation.at(), node, fact.incarnation(), author));
+    }
     entries.add(
         new LedgerEntry.OverrideSet(
             situation.at(), situation.fence(node, o.mode()), author, o.reason()));

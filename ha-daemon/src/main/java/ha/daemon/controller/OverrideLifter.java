@@ -16,7 +16,6 @@ import ha.model.ledger.Position;
 import ha.model.plan.Decision;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
-import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.Standing;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -93,7 +92,7 @@ final class OverrideLifter {
 
   private static Optional<String> reasonToLift(
       OverrideFact fact, Leadership leadership, View view, Now now) {
-    if (!fact.override().isInForce(now.wall()) && !keepsOff(fact, view.record())) {
+    if (!fact.override().isInForce(now.wall())) {
       return DaemonAbsence.isBoundedBy(fact.override(), view.record())
           ? Optional.empty()
           : Optional.of("expired");
@@ -117,13 +116,6 @@ final class OverrideLifter {
               : Optional.empty();
       case OperatorOverride ignored -> Optional.empty();
     };
-  }
-
-  /** A lost node is fenced anyway, and must then stay off even if the request has expired. */
-  private static boolean keepsOff(OverrideFact fact, ClusterRecord record) {
-    return fact.override() instanceof OperatorOverride.FenceWanted wanted
-        && wanted.mode() == FenceMode.OFF
-        && record.node(wanted.node()).standing() == Standing.LOST;
   }
 
   /** The votes or the leader have changed since the request. It would block every takeover. */

@@ -200,6 +200,24 @@ final class PowerControlTest {
   }
 
   @Test
+  void aRequestToStayOffThatExpiredUnexecutedAppliesToALaterFence() {
+    Bus bus = cluster(ALICE, BOB, CAROL);
+    order(bus, new Order.FenceOrder(BOB, FenceMode.OFF, "smoke"));
+    bus.stepClock(Duration.ofHours(1));
+    order(bus, new Order.CleanupOrder(Optional.empty(), Optional.empty(), ""));
+    report(bus, new FenceProgress.Withdrawn("nothing was sent"));
+    assertThat(bus.core(ALICE).controller().record().overrides()).isEmpty();
+    bus.silent.add(BOB);
+    bus.pass(A_WHILE);
+    assertThat(bus.fenced).hasSize(2);
+    assertThat(bus.fenced.getLast().mode()).isEqualTo(FenceMode.OFF);
+    ClusterRecord record = bus.core(ALICE).controller().record();
+    Incarnation next = new Incarnation(Long.MAX_VALUE);
+    var rebooted = new LedgerEntry.NodeLeft(NOW, BOB, next);
+    assertThat(StaysOff.isRequested(record.apply(record.position(), rebooted), BOB)).isFalse();
+  }
+
+  @Test
   void aLeaderThatNobodyCanFenceRefusesTheRequest() {
     Bus bus = cluster(ALICE);
     Order order = new Order.FenceOrder(ALICE, FenceMode.REBOOT, "x");

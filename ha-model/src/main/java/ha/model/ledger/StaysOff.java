@@ -1,4 +1,6 @@
 package ha.model.ledger;
+import ha.model.Incarnation;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.List;
 
@@ -13,6 +15,7 @@ public final class StaysOff {
   /** The last of these power-offs within {@link #WINDOW} is not followed by a power-on. */
   public static final int MAX_POWER_OFFS = 10;
 
+  private static final String ATTRIBUTE = LastingAttributes.named("#stay-off");
   private static final Duration WINDOW = Duration.ofHours(1);
 
   private StaysOff() {}
@@ -32,14 +35,24 @@ public final class StaysOff {
     return List.of(byPerson, OwedPower.ended(byPerson.at(), byPerson.node(), why));
   }
 
-  /** Whether {@code fence now --off} is recorded for this incarnation, even if it has expired. */
+  /**
+   * Records {@code fence now --off} for this incarnation. The override alone would not do:
+   * it expires, and a request for a reboot can replace it.
+   */
+  public static LedgerEntry requested(Instant at, NodeName node, Incarnation life, String author) {
+    return new LedgerEntry.AttributeChanged(at, node, ATTRIBUTE, Optional.of(life.toString()), author);
+  }
+
+  /** Whether {@code fence now --off} applies to the node. Format 4 recorded only the override. */
   public static boolean isRequested(ClusterRecord record, NodeName node) {
-    return record.overrides().stream()
-        .anyMatch(one ->
-            one.override() instanceof OperatorOverride.FenceWanted wanted
-                && wanted.node().equals(node)
-                && wanted.mode() == FenceMode.OFF
-                && wanted.life().filter(record.node(node).incarnation()::newerThan).isEmpty());
+    String meant = record.attributes().getOrDefault(node, Collections.emptySortedMap()).get(ATTRIBUTE);
+    return record.node(node).incarnation().toString().equals(meant)
+        || record.overrides().stream()
+            .anyMatch(one ->
+                one.override() instanceof OperatorOverride.FenceWanted wanted
+                    && wanted.node().equals(node)
+                    && wanted.mode() == FenceMode.OFF
+                    && wanted.life().filter(record.node(node).incarnation()::newerThan).isEmpty());
   }
 
   /**
