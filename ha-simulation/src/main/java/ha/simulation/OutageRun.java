@@ -9,6 +9,7 @@ import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.ConfigEditor.Change;
 import ha.simulation.cluster.Hardware;
 import ha.simulation.fault.Operators;
+import ha.simulation.oracle.RunVerdict;
 import ha.simulation.time.Dice;
 import ha.simulation.world.Machine;
 import ha.simulation.world.MachinePower;
@@ -169,7 +170,7 @@ final class OutageRun {
   }
 
   private void requireFences(long max) {
-    if (world.fences() > max) {
+    if (world.fences() - world.counters().of(RunVerdict.REPEATED_FENCES) > max) {
       String text = outage + " caused " + world.fences() + " fences";
       pacer.verdict().report("S8", text + "; at most " + max + " are needed");
     }

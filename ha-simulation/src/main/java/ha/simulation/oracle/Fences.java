@@ -9,7 +9,6 @@ import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedDaemon;
 import ha.simulation.world.World;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +27,7 @@ final class Fences {
   private final Map<Machine, Integer> powerOffs = new HashMap<>();
   private final Map<Machine, Cut> lastCuts = new HashMap<>();
   private final Map<Machine, Fencer> fencers = new HashMap<>();
+  private final Map<NodeName, Long> lastAdmitted = new HashMap<>();
   private final TreeMap<Incarnation, Long> tookPart = new TreeMap<>();
   private final TreeMap<Incarnation, Long> letIn = new TreeMap<>();
 
@@ -48,9 +48,13 @@ final class Fences {
   }
 
   /** A term with these lives is open for one of its members; the others may not know it yet. */
-  void opened(SimulatedDaemon daemon, Collection<Incarnation> members) {
+  void opened(SimulatedDaemon daemon, Map<NodeName, Incarnation> members) {
     tookPart(daemon);
-    members.forEach(life -> letIn.putIfAbsent(life, world.timeline().nowNanos()));
+    long now = world.timeline().nowNanos();
+    members.forEach((node, life) -> {
+      letIn.putIfAbsent(life, now);
+      lastAdmitted.put(node, now);
+    });
   }
 
   void ordered(SimulatedDaemon by, NodeName node) {
@@ -81,7 +85,13 @@ final class Fences {
     }
     Fencer fencer = fencers.getOrDefault(by, new Fencer(MAX_LATENCY, Optional.empty()));
     Cut cut = new Cut(by, now, took.compareTo(fencer.allowedLatency()) > 0);
-    lastCuts.put(machine, cut);
+    Cut former = lastCuts.put(machine, cut);
+    if (former != null
+        && former.by() != by
+        && lastAdmitted.getOrDefault(machine.name(), 0L) < former.atNanos()) {
+      verdict.excuse(Limit.REPEATED_FENCE);
+      world.counters().count(RunVerdict.REPEATED_FENCES);
+    }
     Cut other = lastCuts.get(by);
     boolean pair = fencer.otherOfTwo().equals(Optional.of(machine.name()));
     if (other == null || other.by() != machine || other.atNanos() < orderedNanos || !pair) {

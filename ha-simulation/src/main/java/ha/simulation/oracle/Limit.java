@@ -19,6 +19,8 @@ public enum Limit {
   RESTORED_LAST_MAN,
   /** A node powered another on before it learned that the other is to stay off. */
   UNINFORMED_POWER_ON,
+  /** A new leader fenced a node again whose fence the former leader could not record. */
+  REPEATED_FENCE,
   /** A start was on its way when a resource that it depends on failed. */
   START_UNDER_WAY,
   /** A resource is not monitored during maintenance, so it counts as running. */

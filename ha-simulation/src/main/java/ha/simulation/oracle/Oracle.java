@@ -1,5 +1,6 @@
 package ha.simulation.oracle;
 
+import ha.daemon.controller.Interrupted;
 import ha.membership.agreement.AgreementView;
 import ha.membership.ledger.CorruptLedgerException;
 import ha.model.Incarnation;
@@ -226,11 +227,15 @@ public final class Oracle implements WorldObserver {
     });
   }
 
-  /** What is being done there is known to whoever leads: it was reported, and is waited for. */
+  /** The node reports the operation, also an interrupted one, so the leader assumes the worst. */
   private boolean isUnderWay(NodeName node, String base) {
     return world.machine(node).daemon().stream()
-        .flatMap(d -> d.core().controller().report().inFlight().stream())
-        .anyMatch(f -> f.resource().base().equals(base));
+        .map(d -> d.core().controller().report())
+        .anyMatch(report ->
+            report.inFlight().stream().anyMatch(f -> f.resource().base().equals(base))
+                || report.history().stream()
+                    .anyMatch(
+                        r -> r.resource().base().equals(base) && Interrupted.isRecordedBy(r)));
   }
 
   private static String knowledge(NodeName node, Incarnation life, String base) {
@@ -320,7 +325,7 @@ public final class Oracle implements WorldObserver {
   @Override
   public void termBegan(SimulatedDaemon daemon) {
     AgreementView view = daemon.core().agreement().view();
-    fences.opened(daemon, view.members().values());
+    fences.opened(daemon, view.members());
     boolean leads = view.mayAct() && view.leader().equals(Optional.of(daemon.machine().name()));
     if (!leads) {
       return;

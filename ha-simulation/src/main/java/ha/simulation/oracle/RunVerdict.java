@@ -7,6 +7,9 @@ import java.util.Set;
 
 /** The first violation of a run, and the documented limits that the run has reached. */
 public final class RunVerdict {
+  /** The counter of power-offs that fall under {@link Limit#REPEATED_FENCE}. */
+  public static final String REPEATED_FENCES = "repeated fences";
+
   private final World world;
   private final Set<Limit> reached = EnumSet.noneOf(Limit.class);
   private Optional<Violation> violation = Optional.empty();
