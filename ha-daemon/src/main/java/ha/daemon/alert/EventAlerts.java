@@ -187,7 +187,8 @@ final class EventAlerts {
   }
 
   private void changed(LedgerEntry.AttributeChanged e) {
-    boolean internal = e.attribute().startsWith("#") || e.attribute().startsWith(LastingAttributes.named("#"));
+    boolean internal =
+        e.attribute().startsWith("#") || e.attribute().startsWith(LastingAttributes.named("#"));
     if (internal && !e.attribute().contains("#health")) {
       return; // What daemons tell each other.
     }

@@ -1,5 +1,4 @@
 package ha.daemon.api;
-import java.util.Set;
 
 import ha.api.ApiError.Kind;
 import ha.api.Order;
@@ -22,7 +21,6 @@ import ha.model.definition.ResourceDefinition;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.OperatorOverride;
-import ha.model.ledger.OwedPower;
 import ha.model.ledger.StaysOff;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.Standing;
@@ -34,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -275,7 +274,9 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
     if (node.equals(situation.self()) && !Electorate.of(definitions).hasQuorum(others, _ -> true)) {
       throw new Refusal(
           Kind.REFUSED,
-          "no other node can fence " + node + ": it is the leader, and the other online nodes have no quorum without it",
+          "no other node can fence "
+              + node
+              + ": it is the leader, and the other online nodes have no quorum without it",
           "bring more nodes online, or reboot or power off " + node + " yourself");
     }
     List<LedgerEntry> entries = new ArrayList<>();

@@ -1,9 +1,9 @@
 package ha.daemon.api;
-import ha.daemon.controller.InFlight;
 
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.daemon.controller.DaemonAbsence;
+import ha.daemon.controller.InFlight;
 import ha.daemon.controller.NodeReport;
 import ha.model.NodeName;
 import ha.model.ResourceId;

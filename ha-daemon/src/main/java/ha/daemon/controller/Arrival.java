@@ -1,11 +1,11 @@
 package ha.daemon.controller;
-import ha.model.definition.AgentRef;
-import ha.model.plan.PlannedAction;
-import java.util.Optional;
 
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.AgentRef;
+import ha.model.plan.PlannedAction;
+import java.util.Optional;
 
 /**
  * A live migration that may bring {@code resource} to a node, whatever was found there before.
@@ -14,7 +14,8 @@ import ha.model.ResourceId;
  * @param incarnation of the source
  * @param agent empty if a leader of format 4 or older announced it
  */
-public record Arrival(ResourceId resource, NodeName source, Incarnation incarnation, Optional<AgentRef> agent) {
+public record Arrival(
+    ResourceId resource, NodeName source, Incarnation incarnation, Optional<AgentRef> agent) {
   static Arrival of(PlannedAction.Operation migrateTo, Incarnation source) {
     return new Arrival(
         migrateTo.resource(), migrateTo.node(), source, Optional.of(migrateTo.agent()));

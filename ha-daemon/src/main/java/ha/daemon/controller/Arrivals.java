@@ -1,10 +1,10 @@
 package ha.daemon.controller;
-import java.util.Optional;
 
 import ha.model.ResourceId;
 import ha.model.snapshot.OperationRecord;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**

@@ -35,7 +35,7 @@ public record Interrupted(ResourceId resource, AgentRef agent, String operation)
   }
 
   /** Whether the record is that of {@link #asFailedProbe}; real probes have a start time. */
-  static boolean isRecordedBy(OperationRecord record) {
+  public static boolean isRecordedBy(OperationRecord record) {
     return record.key().probes()
         && OperationOutcome.of(record).isFailure()
         && record.timing().lastRun().isEmpty();

@@ -142,7 +142,10 @@ final class Leadership {
 
   /** Nothing is left to do, and nothing that would change that is on its way. */
   boolean isSettled() {
-    return isPlanCurrent() && execution.isComplete() && nothingInFlight(_ -> true) && !fences.mayGoOff(members.keySet());
+    return isPlanCurrent()
+        && execution.isComplete()
+        && nothingInFlight(_ -> true)
+        && !fences.mayGoOff(members.keySet());
   }
 
   /** The same of what the plan leaves stopped, whatever is being started or moved meanwhile. */

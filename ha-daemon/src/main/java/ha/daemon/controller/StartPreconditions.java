@@ -1,10 +1,10 @@
 package ha.daemon.controller;
-import ha.model.snapshot.Standing;
-import ha.model.ledger.ClusterRecord;
 
 import ha.daemon.controller.Transition.Progress;
 import ha.model.NodeName;
+import ha.model.ledger.ClusterRecord;
 import ha.model.plan.PlannedAction;
+import ha.model.snapshot.Standing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

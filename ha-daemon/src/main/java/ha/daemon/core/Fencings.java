@@ -63,11 +63,11 @@ final class Fencings {
   }
 
   /**
-   * Whether this daemon still has to switch a node on again. Nobody else would: by the record the
-   * node is off, so it is not fenced once more.
+   * Whether this daemon may still have to power a node on again. Nobody else would: the node is
+   * recorded as off, or it has rejoined while the leader's power-off was still pending.
    */
   boolean owesPower() {
-    return open.values().stream().anyMatch(Fenced::off);
+    return !open.tailMap(0L).isEmpty() || open.values().stream().anyMatch(Fenced::off);
   }
 
   /** The nodes that may be switched off at any moment, if they are others than when last asked. */
@@ -101,7 +101,9 @@ final class Fencings {
   void keepOff(ClusterRecord record, UnrecordedConfirmations unrecorded, List<CoreEffect> out) {
     open.forEach((request, fenced) -> {
       boolean returns = fenced.off() && fenced.mode() != FenceMode.OFF;
-      if (returns && (unrecorded.contains(fenced.node()) || StaysOff.byAdministrator(record, fenced.node())) && keptOff.add(request)) {
+      if (returns
+          && (unrecorded.contains(fenced.node()) || StaysOff.byAdministrator(record, fenced.node()))
+          && keptOff.add(request)) {
         out.add(new CoreEffect.BreakOffFence(request, "an administrator wants it to stay off"));
       }
     });

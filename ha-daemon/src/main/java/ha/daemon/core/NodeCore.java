@@ -1,5 +1,4 @@
 package ha.daemon.core;
-import ha.model.ledger.LedgerEntry;
 
 import ha.api.ApiError;
 import ha.api.NodeStatus.LinkStatus;
@@ -35,6 +34,7 @@ import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.json.JsonText;
 import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -1,5 +1,4 @@
 package ha.daemon.api;
-import ha.daemon.controller.InFlight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +16,7 @@ import ha.daemon.call.ApiReply;
 import ha.daemon.call.Considered;
 import ha.daemon.call.Lane;
 import ha.daemon.controller.Controller.LeaderView;
+import ha.daemon.controller.InFlight;
 import ha.daemon.controller.NodeReport;
 import ha.membership.agreement.Build;
 import ha.model.Incarnation;
@@ -107,7 +107,8 @@ abstract class HandlerScene {
   ApiView leadingIn(int format) {
     TreeMap<NodeName, NodeReport> reports = new TreeMap<>();
     members.forEach(m -> reports.put(m, NodeReport.EMPTY));
-    reports.put(ALICE, new NodeReport(1, onAlice, runningOnAlice, new TreeMap<>(), false, List.of()));
+    reports.put(
+        ALICE, new NodeReport(1, onAlice, runningOnAlice, new TreeMap<>(), false, List.of()));
     return new ApiView(
         AT,
         ALICE,

@@ -1,11 +1,4 @@
 package ha.daemon.api;
-import ha.model.plan.Reason;
-import ha.model.plan.PlannedAction;
-import ha.model.definition.AgentRef;
-import java.util.TreeMap;
-import java.time.Duration;
-import ha.model.Term;
-import ha.daemon.controller.InFlight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,18 +6,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ha.api.ApplyRequest;
 import ha.api.Refusal;
 import ha.daemon.call.Considered;
+import ha.daemon.controller.InFlight;
 import ha.model.Incarnation;
 import ha.model.ResourceId;
+import ha.model.Term;
+import ha.model.definition.AgentRef;
 import ha.model.definition.Definitions;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.Removal;
 import ha.model.plan.Decision;
+import ha.model.plan.PlannedAction;
+import ha.model.plan.Reason;
 import ha.model.yaml.YamlReader;
 import ha.policy.Scheduler;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,8 +98,22 @@ final class ResourceChangesTest extends HandlerScene {
   void refusesToRenameAResourceDuringItsLiveMigration() {
     PlannedAction.Operation migration =
         new PlannedAction.Operation(
-            WEB, WEB, AgentRef.builtIn("dummy"), "migrate_to", ALICE, Duration.ZERO, Duration.ofSeconds(20),
-            false, 0, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), Optional.of(ALICE), Optional.of(BOB), 0, false,
+            WEB,
+            WEB,
+            AgentRef.builtIn("dummy"),
+            "migrate_to",
+            ALICE,
+            Duration.ZERO,
+            Duration.ofSeconds(20),
+            false,
+            0,
+            new TreeMap<>(),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            Optional.of(ALICE),
+            Optional.of(BOB),
+            0,
+            false,
             Reason.of("test", ""));
     runningOnAlice = List.of(new InFlight("1", new Term(1), AT, migration));
 

@@ -1,5 +1,4 @@
 package ha.daemon.controller;
-import ha.model.definition.AgentRef;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
@@ -18,6 +17,7 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
+import ha.model.definition.AgentRef;
 import ha.model.ledger.LedgerEntry;
 import ha.model.plan.Decision;
 import ha.model.plan.Plan;
@@ -299,7 +299,14 @@ final class MemberCommandsTest {
     assertThat(expect)
         .isInstanceOfSatisfying(
             ControllerMessage.ExpectArrival.class,
-            e -> assertThat(e.arrival()).isEqualTo(new Arrival(WEB, ALICE, new Incarnation(1), Optional.of(AgentRef.builtIn("dummy")))));
+            e ->
+                assertThat(e.arrival())
+                    .isEqualTo(
+                        new Arrival(
+                            WEB,
+                            ALICE,
+                            new Incarnation(1),
+                            Optional.of(AgentRef.builtIn("dummy")))));
 
     assertThat(Stage.runs(accept(expect)))
         .extracting(OperationRequest::action)

@@ -1,5 +1,4 @@
 package ha.daemon.controller;
-import java.util.stream.Stream;
 
 import ha.daemon.controller.ControllerEvent.FenceProgress;
 import ha.membership.agreement.AgreementEffect;
@@ -24,6 +23,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Controllers that are told what happens, one command a line, and answer with what they have done.

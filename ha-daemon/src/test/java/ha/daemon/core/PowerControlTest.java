@@ -1,5 +1,4 @@
 package ha.daemon.core;
-import ha.model.ledger.StaysOff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,6 +22,7 @@ import ha.model.ledger.ClusterRecord.FenceFact;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OwedPower;
 import ha.model.ledger.Position;
+import ha.model.ledger.StaysOff;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.policy.Scheduler;
 import java.time.Duration;
@@ -215,6 +215,20 @@ final class PowerControlTest {
     Incarnation next = new Incarnation(Long.MAX_VALUE);
     var rebooted = new LedgerEntry.NodeLeft(NOW, BOB, next);
     assertThat(StaysOff.isRequested(record.apply(record.position(), rebooted), BOB)).isFalse();
+  }
+
+  @Test
+  void aDaemonDoesNotExitWhileItsPowerOffIsPending() {
+    Bus bus = cluster(ALICE, BOB, CAROL);
+    bus.silent.add(CAROL);
+    bus.pass(A_WHILE);
+    bus.silent.remove(CAROL);
+    bus.step(ALICE, new CoreEvent.LeaveRequested());
+    bus.pass(Duration.ofSeconds(30));
+    assertThat(bus.left).isEmpty();
+    report(bus, new FenceProgress.Withdrawn("nothing was sent"));
+    bus.pass(A_WHILE);
+    assertThat(bus.left).containsExactly(ALICE);
   }
 
   @Test

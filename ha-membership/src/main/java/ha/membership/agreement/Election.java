@@ -258,7 +258,8 @@ final class Election {
         leaderTerm == null
             && desired.size() > 1
             && state.past(
-                quorateSince.max(state.role.freeSince()), state.settings.detection().multipliedBy(2));
+                quorateSince.max(state.role.freeSince()),
+                state.settings.detection().multipliedBy(2));
     return waitedEnough || state.past(desiredSince, settle())
         ? Optional.empty()
         : Optional.of("letting others join first");

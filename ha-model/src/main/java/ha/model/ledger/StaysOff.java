@@ -1,14 +1,14 @@
 package ha.model.ledger;
-import ha.model.Incarnation;
-import java.util.Collections;
-import java.util.Optional;
-import java.util.List;
 
+import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 
 /** Whether the cluster must leave a node powered off after a fence. */
 public final class StaysOff {
@@ -36,16 +36,18 @@ public final class StaysOff {
   }
 
   /**
-   * Records {@code fence now --off} for this incarnation. The override alone would not do:
-   * it expires, and a request for a reboot can replace it.
+   * Records {@code fence now --off} for this incarnation. The override alone would not do: it
+   * expires, and a request for a reboot can replace it.
    */
   public static LedgerEntry requested(Instant at, NodeName node, Incarnation life, String author) {
-    return new LedgerEntry.AttributeChanged(at, node, ATTRIBUTE, Optional.of(life.toString()), author);
+    return new LedgerEntry.AttributeChanged(
+        at, node, ATTRIBUTE, Optional.of(life.toString()), author);
   }
 
   /** Whether {@code fence now --off} applies to the node. Format 4 recorded only the override. */
   public static boolean isRequested(ClusterRecord record, NodeName node) {
-    String meant = record.attributes().getOrDefault(node, Collections.emptySortedMap()).get(ATTRIBUTE);
+    String meant =
+        record.attributes().getOrDefault(node, Collections.emptySortedMap()).get(ATTRIBUTE);
     return record.node(node).incarnation().toString().equals(meant)
         || record.overrides().stream()
             .anyMatch(one ->
