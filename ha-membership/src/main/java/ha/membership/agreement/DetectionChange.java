@@ -39,6 +39,8 @@ final class DetectionChange {
     if (otherDetection || otherDelay) {
       changedAt = state.journal.commit();
       formerTurnsEnd = turnsEnd();
+      // Until the peer hears that this node has changed too, a split delays the fence.
+      state.beatSoon = true;
     }
     if (otherDetection) {
       state.say(

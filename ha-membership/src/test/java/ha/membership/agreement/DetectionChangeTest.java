@@ -86,6 +86,23 @@ final class DetectionChangeTest {
     assertThat(world.all()).filteredOn(host -> host.powered).hasSize(1);
   }
 
+  /** Otherwise both nodes would delay their fences after a split before the next heartbeat. */
+  @Test
+  void aNodeReportsAChangeImmediately() {
+    World world = new World(5, Set.of(), written("1s 1s"), World.electorate("alice", "bob"));
+    world.startAll();
+    world.run(Duration.ofSeconds(2));
+    Host alice = world.host("alice");
+    List<AgreementEffect> effects =
+        alice
+            .agreement()
+            .step(
+                new AgreementEvent.SettingsChanged(written("2s 1s")),
+                world.clock(alice),
+                world.wall());
+    assertThat(effects).anyMatch(AgreementEffect.Beat.class::isInstance);
+  }
+
   /** Bob has missed a change to slower heartbeats, so he loses the others between two of them. */
   @Test
   void aNodeWithOutdatedTimesDoesNotKeepTheMajorityWithoutALeader() {
