@@ -18,6 +18,7 @@ import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.OperationRecord;
+import ha.model.snapshot.Standing;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -331,6 +332,7 @@ final class Execution {
     if (overtaken
         || transition.awaitsProbeOn(node)
         || isChanging(node)
+        || awaitsLostSource(member, view)
         || mayHaveReceived(member, step)) {
       return false;
     }
@@ -358,6 +360,12 @@ final class Execution {
         .filter(action -> action.interval().isZero())
         .anyMatch(action ->
             action.node().equals(node) || action.migrationTarget().equals(Optional.of(node)));
+  }
+
+  /** A lost node can still complete its live migration, until it is fenced. */
+  private static boolean awaitsLostSource(MemberState target, View view) {
+    return target.arrivals().list().stream()
+        .anyMatch(arrival -> view.record().node(arrival.source()).standing() == Standing.LOST);
   }
 
   /**

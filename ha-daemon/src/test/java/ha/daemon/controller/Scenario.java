@@ -63,6 +63,7 @@ final class Scenario {
       case "format" -> cluster.format = Integer.parseInt(rest);
       case "dies" -> dies(new ResourceId(words[1]), new NodeName(words[3]));
       case "missed" -> missed(new ResourceId(words[1]), new NodeName(words[3]));
+      case "lost" -> lost(new NodeName(words[1]));
       case "problems" -> problems();
       case "rename" -> rename(words[1], words[2]);
       case "swap" -> swap(words[1], words[2]);
@@ -284,6 +285,10 @@ final class Scenario {
   }
 
   /** {@code left bob}, {@code off bob}: that is on record now. */
+  private void lost(NodeName node) {
+    commit(new LedgerEntry.NodeLost(wall(), node, cluster.incarnation(node), "not heard"));
+  }
+
   private void gone(NodeName node, boolean off) {
     Incarnation life = cluster.incarnation(node);
     commit(
