@@ -99,6 +99,12 @@ class GivenFilesTest {
         "a drbddisk Filesystem::/dev/x::/srv  | hactl import heartbeat -",
         "a.b IPaddr::10.0.0.80/24/eth0        | hactl import heartbeat -",
         "logfacility local0\\nkeepalive 2     | hactl import heartbeat haresources --ha-cf -",
+        "include conf.d/*.conf                | hactl import keepalived -",
+        "resource web {\\n device /dev/drbd0; | hactl agents show drbd",
+        "include \"drbd.d/*.res\";            | hactl agents show drbd",
+        "[[promoter]]                         | drbd-reactor",
+        "memory = 512\\ndisk = ['phy:/dev/x'] | hactl agents show xen",
+        "vm: 100\\n state started             | Proxmox",
         "vrrp_instance VI_1 {                 | hactl import keepalived -"
       })
   void whatIsForAnotherCommandNamesIt(String text, String command) {

@@ -9,6 +9,7 @@ import ha.pacemaker.cib.CorosyncConf;
 import ha.pacemaker.cib.FileFormat;
 import ha.pacemaker.importing.HeartbeatImport;
 import ha.pacemaker.importing.Imported;
+import ha.pacemaker.importing.IncludedFiles;
 import ha.pacemaker.importing.KeepalivedImport;
 import ha.pacemaker.importing.PacemakerImport;
 import java.util.Arrays;
@@ -141,7 +142,7 @@ final class ImportCommand implements Callable<Integer> {
         if (nodes != null) {
           throw wrong("keepalived has no file that names the nodes", nodes);
         }
-        yield KeepalivedImport.of(file.label(), file.text());
+        yield KeepalivedImport.of(file.label(), file.text(), IncludedFiles::onDisk);
       }
     };
   }

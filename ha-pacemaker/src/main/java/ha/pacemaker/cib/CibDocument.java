@@ -2,9 +2,11 @@ package ha.pacemaker.cib;
 
 import ha.model.definition.FencingLevel;
 import ha.model.definition.SourcePosition;
+import ha.model.system.TextFile;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -16,6 +18,7 @@ import java.util.stream.Collectors;
  * @param cib what it says, in our terms
  * @param topology its fencing levels
  * @param leftovers what of its configuration is in neither
+ * @param ambiguities text that could also be read in another way
  * @param templates names of templates
  * @param start where it begins
  */
@@ -24,6 +27,7 @@ public record CibDocument(
     List<FencingLevel> topology,
     List<CibAlert> alerts,
     List<Leftover> leftovers,
+    List<Leftover> ambiguities,
     CibPositions positions,
     SortedSet<String> templates,
     SourcePosition start) {
@@ -32,6 +36,7 @@ public record CibDocument(
     topology = List.copyOf(topology);
     alerts = List.copyOf(alerts);
     leftovers = List.copyOf(leftovers);
+    ambiguities = List.copyOf(ambiguities);
   }
 
   /**
@@ -49,6 +54,9 @@ public record CibDocument(
         CibTopology.levels(root),
         CibAlert.of(root, zone),
         CibLeftovers.of(root, cib.definitions()),
+        FileFormat.of(xml).equals(Optional.of(FileFormat.CRM_SHELL))
+            ? CrmLexer.read(file, TextFile.readAny(xml)).ambiguities()
+            : List.of(),
         new CibPositions(root),
         templates(root),
         root.position());

@@ -1,75 +1,28 @@
 package ha.pacemaker.cib;
 
 import ha.model.ResourceId;
+import ha.model.SecretNames;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * What of a configuration is read by nobody: elements and attributes that are not in a table of
- * those that are.
- */
+/** Finds every element, attribute and value of a CIB that has no effect on what is read. */
 final class CibLeftovers {
-  /** Attributes that are read, by element. */
-  private static final Map<String, Set<String>> READ = new HashMap<>();
-
-  static {
-    read("configuration crm_config attributes nodes resources group clone master bundle", "");
-    read("storage op constraints resource_ref lifetime rsc_defaults op_defaults", "");
-    read("fencing-topology tags tag obj_ref", "");
-    read("cluster_property_set instance_attributes meta_attributes utilization", "score id-ref");
-    read("nvpair", "name value id-ref");
-    read("rule", "score score-attribute boolean-op role id-ref");
-    read("expression", "attribute operation value type value-source");
-    read("date_expression", "operation start end");
-    read(
-        "date_spec duration",
-        "seconds minutes hours days monthdays weekdays yeardays months weeks years weekyears moon");
-    read("rsc_expression template", "class provider type");
-    read("op_expression", "name interval");
-    read("node", "uname type");
-    read("primitive", "class provider type template");
-    read(
-        "docker podman rkt",
-        "image replicas replicas-per-host promoted-max masters network options run-command");
-    read("network", "ip-range-start host-netmask host-interface control-port add-host");
-    read("port-mapping", "port range internal-port");
-    read("storage-mapping", "source-dir source-dir-root target-dir options");
-    read("operations", "id-ref");
-    read("rsc_location", "rsc rsc-pattern role resource-discovery node score");
-    read(
-        "rsc_colocation",
-        "rsc with-rsc rsc-role with-rsc-role rsc-instance with-rsc-instance score node-attribute"
-            + " influence");
-    read(
-        "rsc_order",
-        "first then first-action then-action first-instance then-instance kind score symmetrical"
-            + " require-all");
-    read("rsc_ticket", "rsc rsc-role ticket loss-policy");
-    read("resource_set", "id-ref sequential require-all ordering action role score kind");
-    read("fencing-level", "index devices target target-pattern target-attribute target-value");
-  }
-
   private final List<Leftover> found = new ArrayList<>();
   private final Set<ResourceId> resources = new HashSet<>();
+  private final CibReferences references = new CibReferences();
+  private final Set<String> usedTemplates = new HashSet<>();
   private final CibParts parts;
 
   private CibLeftovers(Definitions definitions, CibParts parts) {
     this.parts = parts;
     for (ResourceDefinition top : definitions.resources().values()) {
       top.withParts().forEach(resource -> resources.add(resource.id()));
-    }
-  }
-
-  private static void read(String elements, String attributes) {
-    for (String element : elements.split(" ")) {
-      READ.put(element, Set.of(attributes.split(" ")));
     }
   }
 
@@ -80,8 +33,14 @@ final class CibLeftovers {
   static List<Leftover> of(XmlElement cib, Definitions definitions) {
     CibLeftovers leftovers =
         new CibLeftovers(definitions, CibParts.of(cib, definitions.clusterOptions()));
-    cib.all("configuration").forEach(leftovers::walk);
+    cib.all("configuration").forEach(configuration -> configuration.walk(leftovers::index));
+    leftovers.children(cib);
     return leftovers.found;
+  }
+
+  private void index(XmlElement e) {
+    references.add(e);
+    e.attribute("template").ifPresent(usedTemplates::add);
   }
 
   /** Why Pacemaker passes over a constraint, or reads no further in a list of resources. */
@@ -97,39 +56,136 @@ final class CibLeftovers {
                 : Optional.empty());
   }
 
-  private void walk(XmlElement e) {
-    Set<String> read = READ.get(e.name());
-    if (e.name().equals("alerts") || (e.name().equals("acls") && e.children().isEmpty())) {
-      return;
+  private void children(XmlElement parent) {
+    Set<String> seen = new HashSet<>();
+    for (XmlElement child : parent.children()) {
+      String name = child.name();
+      boolean first = seen.add(name);
+      Optional<String> ignored = CibGrammar.ignored(parent, "/" + name);
+      if (CibGrammar.readsFirst(parent, name) && !first) {
+        leave(
+            child, named(child) + ": only the first " + name + " of " + named(parent) + " is read");
+      } else if (!CibGrammar.readsFirst(parent, name) && !CibGrammar.readsAll(parent, name)) {
+        unread(parent, child).ifPresent(text -> leave(child, text));
+      } else if (ignored.isPresent()) {
+        leave(child, named(child) + " of " + named(parent) + ": " + ignored.get());
+      } else {
+        walk(parent, child);
+      }
     }
-    if (read == null) {
-      leave(e, described(e));
-      return;
+  }
+
+  private static Optional<String> unread(XmlElement parent, XmlElement e) {
+    if (parent.name().equals("cib") && e.name().equals("status")) {
+      return Optional.of("status: the state of the running cluster is not imported")
+          .filter(_ -> !e.children().isEmpty());
+    }
+    if (parent.name().equals("acls")) {
+      return Optional.of(named(e) + ": access control lists are replaced by roles");
+    }
+    if (parent.name().equals("cib") && isResource(e)) {
+      return Optional.of(named(e) + ": the definition inside its parent's xml is used instead");
+    }
+    if (e.name().equals("lifetime")) {
+      return Optional.of("lifetime of " + named(parent) + ": the constraint always applies");
+    }
+    return Optional.of("<" + named(e) + "> in " + named(parent));
+  }
+
+  /** The reason why an element at a valid place has no effect. */
+  private Optional<String> unused(XmlElement e) {
+    Optional<String> missing =
+        e.attribute("id-ref").filter(id -> references.find(e.name(), id).isEmpty());
+    Optional<String> template =
+        e.attribute("template").filter(id -> references.find("template", id).isEmpty());
+    if (missing.isPresent() || (template.isPresent() && isResource(e))) {
+      return missing.or(() -> template).map(id -> "it refers to " + id + ", which does not exist");
     }
     if (isResource(e) && !resources.contains(CibIds.resource(e.id()))) {
-      leave(e, e.name() + " " + e.id() + ": nothing in it that can be run");
+      return Optional.of("nothing in it that can be run");
+    }
+    String why =
+        switch (e.name()) {
+          case "template" -> usedTemplates.contains(e.id()) ? "" : "no resource uses it";
+          case "tag" -> e.children().isEmpty() ? "it is empty" : "";
+          case "rsc_location" ->
+              hasAny(e, "rsc", "rsc-pattern") || e.first("resource_set").isPresent()
+                  ? ""
+                  : "it names no resource";
+          case "fencing-level" ->
+              hasAny(e, "target", "target-pattern", "target-attribute")
+                      && hasAny(e, "devices")
+                      && CibGrammar.isValid(e, "index", e.attribute("index", ""))
+                  ? ""
+                  : "it needs a target, devices and a number as its index";
+          default -> "";
+        };
+    return why.isEmpty() ? passedOver(e) : Optional.of(why);
+  }
+
+  private static boolean hasAny(XmlElement e, String... attributes) {
+    return Arrays.stream(attributes).anyMatch(name -> !e.attribute(name, "").isBlank());
+  }
+
+  private void attributes(XmlElement parent, XmlElement e) {
+    e.forEach((name, value) -> {
+      String shown = SecretNames.isSecret(name) ? name : name + "=\"" + value + "\"";
+      String text = shown + " of " + named(e);
+      Optional<String> ignored = CibGrammar.ignored(e, "@" + name);
+      if (!CibGrammar.reads(parent, e, name)) {
+        leave(e, text);
+      } else if (ignored.isPresent()) {
+        leave(
+            e,
+            (e.name().equals("nvpair") ? name + " of " + named(e) : text) + ": " + ignored.get());
+      } else if (!CibGrammar.isValid(e, name, value)) {
+        leave(e, text + ": the value is not valid; check the result");
+      }
+    });
+  }
+
+  /** Values are not shown, because they may be secrets. */
+  private void pairs(XmlElement set) {
+    Set<String> names = new HashSet<>();
+    for (XmlElement pair : set.all("nvpair")) {
+      XmlElement real = references.resolve(pair);
+      String name = pair.attribute("name", real.attribute("name", ""));
+      String meant =
+          switch (set.name()) {
+            case "meta_attributes" -> CibOptionNames.resource(name);
+            case "cluster_property_set" -> name.replace('_', '-');
+            default -> name;
+          };
+      if (real.attribute("value", "#default").equals("#default")) {
+        leave(
+            pair, "'" + name + "' in " + named(set) + ": it has no value, so the default applies");
+      } else if (!names.add(meant)) {
+        leave(pair, "'" + name + "' in " + named(set) + ": it is set twice, and one value is used");
+      }
+    }
+  }
+
+  private void walk(XmlElement parent, XmlElement e) {
+    Optional<String> why = unused(e);
+    if (why.isPresent()) {
+      leave(e, named(e) + ": " + why.get());
       return;
     }
     if (isResource(e) && !CibIds.resource(e.id()).value().equals(e.id())) {
       String here = CibIds.resource(e.id()).value();
       leave(e, "the name " + e.id() + ": it is " + here + " here");
     }
-    Optional<String> why = passedOver(e);
-    if (why.isPresent()) {
-      leave(e, named(e) + ": " + why.get());
-      return;
+    String node = e.attribute("uname", e.id());
+    if (e.name().equals("node") && !CibIds.node(node).value().equals(node)) {
+      leave(e, "the name " + node + ": it is " + CibIds.node(node) + " here");
     }
-    // The attributes of an operation are its options, which are told of where they are taken over.
-    boolean all = e.name().equals("op");
-    for (String attribute : e.attributes().keySet()) {
-      if (!all && !attribute.equals("id") && !read.contains(attribute)) {
-        leave(e, attribute + "=\"" + e.attributes().get(attribute) + "\" of " + named(e));
-      }
-    }
-    if (e.name().equals("rsc_colocation") || e.name().equals("rsc_order")) {
-      e.first("lifetime")
-          .ifPresent(
-              lifetime -> leave(lifetime, "lifetime of " + named(e) + ": it counts always here"));
+    attributes(parent, e);
+    pairs(e);
+    if (e.name().startsWith("rsc_")) {
+      e.all("resource_set").stream()
+          .dropWhile(set -> parts.unheededIn(set).isEmpty())
+          .skip(1)
+          .forEach(set -> leave(set, named(set) + ": it follows a set that Pacemaker ignores"));
     }
     if (e.name().equals("op") || e.name().equals("op_defaults")) {
       withoutEffect(e);
@@ -137,7 +193,7 @@ final class CibLeftovers {
     if (e.name().equals("crm_config")) {
       renamed(e);
     }
-    e.children().forEach(this::walk);
+    children(e);
   }
 
   private void withoutEffect(XmlElement operation) {
@@ -171,12 +227,5 @@ final class CibLeftovers {
 
   private static String named(XmlElement e) {
     return e.name() + (e.attribute("id").isPresent() ? " " + e.id() : "");
-  }
-
-  private static String described(XmlElement e) {
-    return switch (e.name()) {
-      case "acls" -> "access control lists: only root may give orders here";
-      default -> "<" + named(e) + ">";
-    };
   }
 }

@@ -47,8 +47,8 @@ public record CorosyncConf(
     private final SortedMap<String, String> nodeIds = new TreeMap<>();
     private final SortedMap<String, Integer> votes = new TreeMap<>();
     private final List<Setting> others = new ArrayList<>();
-    private final Map<String, String> node = new LinkedHashMap<>();
-    private Optional<String> clusterName = Optional.empty();
+    private final Map<String, Setting> node = new LinkedHashMap<>();
+    private Optional<Setting> clusterName = Optional.empty();
 
     Reader(String file) {
       this.file = file;
@@ -67,7 +67,8 @@ public record CorosyncConf(
         throw new IllegalArgumentException(
             file + ":" + number + ": section '" + sections.getLast() + "' is not closed");
       }
-      return new CorosyncConf(clusterName, links, nodeIds, votes, List.copyOf(others));
+      return new CorosyncConf(
+          clusterName.map(Setting::value), links, nodeIds, votes, List.copyOf(others));
     }
 
     private void line(String line, SourcePosition position) {
@@ -89,21 +90,29 @@ public record CorosyncConf(
 
     private void close() {
       if (path().equals("nodelist.node")) {
-        List<String> addresses = new ArrayList<>();
-        for (int ring = 0; ring < 8; ring++) {
-          Optional.ofNullable(node.get("ring" + ring + "_addr")).ifPresent(addresses::add);
-        }
-        String first = addresses.isEmpty() ? "" : addresses.getFirst();
-        String name = node.getOrDefault("name", first);
-        if (!name.isEmpty() && !addresses.isEmpty()) {
-          links.put(name, List.copyOf(addresses));
-          Optional.ofNullable(node.get("nodeid")).ifPresent(id -> nodeIds.put(id, name));
-          Optional.ofNullable(node.get(VOTES))
-              .ifPresent(number -> votes.put(name, Integer.parseInt(number)));
-        }
+        closeNode();
         node.clear();
       }
       sections.removeLast();
+    }
+
+    private void closeNode() {
+      List<String> addresses = new ArrayList<>();
+      for (int ring = 0; ring < 8; ring++) {
+        ofNode("ring" + ring + "_addr").ifPresent(addresses::add);
+      }
+      String name = ofNode("name").orElse(addresses.isEmpty() ? "" : addresses.getFirst());
+      if (name.isEmpty() || addresses.isEmpty() || links.containsKey(name)) {
+        others.addAll(node.values());
+        return;
+      }
+      links.put(name, List.copyOf(addresses));
+      ofNode("nodeid").ifPresent(id -> nodeIds.put(id, name));
+      ofNode(VOTES).ifPresent(number -> votes.put(name, Integer.parseInt(number)));
+    }
+
+    private Optional<String> ofNode(String name) {
+      return Optional.ofNullable(node.get(name)).map(Setting::value);
     }
 
     private String path() {
@@ -112,13 +121,15 @@ public record CorosyncConf(
 
     private void setting(String name, String value, SourcePosition position) {
       String path = path();
+      Setting setting = new Setting(path.isEmpty() ? name : path + "." + name, value, position);
       boolean counted = name.equals(VOTES) && value.matches("\\d{1,3}");
       if (path.equals("nodelist.node") && (name.matches("ring[0-7]_addr|name|nodeid") || counted)) {
-        node.put(name, value);
-      } else if (path.equals("totem") && name.equals("cluster_name")) {
-        clusterName = Optional.of(value).filter(v -> !v.isEmpty());
+        Optional.ofNullable(node.put(name, setting)).ifPresent(others::add);
+      } else if (path.equals("totem") && name.equals("cluster_name") && !value.isEmpty()) {
+        clusterName.ifPresent(others::add);
+        clusterName = Optional.of(setting);
       } else {
-        others.add(new Setting(path.isEmpty() ? name : path + "." + name, value, position));
+        others.add(setting);
       }
     }
   }

@@ -41,6 +41,13 @@ final class CrmConstraints {
     return e;
   }
 
+  private static void setOnce(XmlElement constraint, String name, String value) {
+    if (constraint.attribute(name).isPresent()) {
+      throw CrmWords.twice(constraint.position(), name);
+    }
+    constraint.set(name, value);
+  }
+
   private static void location(XmlElement location, CrmWords words) {
     var pattern = words.match(PATTERN);
     if (pattern.isPresent()) {
@@ -50,11 +57,11 @@ final class CrmConstraints {
     } else {
       location.set("rsc", words.take("a resource"));
     }
-    words.pairs(ATTRIBUTE, location::set);
+    words.pairs(ATTRIBUTE, (name, value) -> setOnce(location, name, value));
     words.score(location);
     if (location.attribute("score").isPresent()) {
       location.set("node", words.take("a node"));
-      words.pairs(ATTRIBUTE, location::set);
+      words.pairs(ATTRIBUTE, (name, value) -> setOnce(location, name, value));
     }
     CrmSets.rules(words, location);
   }
@@ -67,9 +74,9 @@ final class CrmConstraints {
   private static void between(
       XmlElement constraint, CrmWords words, List<String> names, String qualifier) {
     for (var last = words.last(ATTRIBUTE); last.isPresent(); last = words.last(ATTRIBUTE)) {
-      constraint.set(last.get().group(1), last.get().group(2));
+      setOnce(constraint, last.get().group(1), last.get().group(2));
     }
-    if (words.left() != names.size()) {
+    if (words.left() != names.size() || words.next().matches("[(\\[].*")) {
       new CrmResourceSets(constraint, qualifier).read(words);
       return;
     }

@@ -3,6 +3,7 @@ package ha.pacemaker.cib;
 import ha.model.definition.SourcePosition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,13 +59,36 @@ final class CrmResources {
       case "bundle" -> bundle(resource, words);
       default -> holder(resource, words);
     }
+    add(resource);
+  }
+
+  void add(XmlElement resource) {
     names.once(resource.id(), resource);
     all.put(resource.id(), resource);
   }
 
-  /** Adds what is in nothing else. */
-  void addTo(XmlElement resources) {
+  /**
+   * Adds the resources that are not part of another one.
+   *
+   * @param unused gets the resources that are also written out inside the XML of their parent
+   */
+  void addTo(XmlElement resources, XmlElement unused) {
     Map<String, XmlElement> rest = new LinkedHashMap<>(all);
+    Set<XmlElement> repeated = new LinkedHashSet<>();
+    for (XmlElement resource : all.values()) {
+      resource
+          .children()
+          .forEach(child ->
+              child.walk(inner -> {
+                if (inner.name().matches("primitive|group")
+                    && rest.containsKey(inner.id())
+                    && !inner.id().equals(resource.id())) {
+                  repeated.add(rest.remove(inner.id()));
+                }
+              }));
+    }
+    repeated.forEach(unused::add);
+    parts.keySet().removeAll(repeated);
     parts.forEach((holder, named) -> {
       for (Part part : named) {
         XmlElement found = rest.remove(part.name());
@@ -95,7 +119,7 @@ final class CrmResources {
     } else {
       String usual = type.startsWith("fence_") ? "stonith" : "ocf";
       resource.set("class", agent.length == 1 ? usual : agent[0]);
-      if (resource.attributes().containsValue("ocf")) {
+      if (agent.length == 3 || resource.attribute("class", "").equals("ocf")) {
         resource.set("provider", agent.length == 3 ? agent[1] : "heartbeat");
       }
       resource.set("type", agent[agent.length - 1]);
@@ -113,7 +137,9 @@ final class CrmResources {
     if (words.accept("operations")) {
       words.match(OPERATIONS_ID).ifPresent(id -> written.set(id.group(1), id.group(2)));
     }
-    XmlElement list = resource.first("operations").orElseGet(() -> resource.add(written));
+    boolean reference = written.attribute("id-ref").isPresent();
+    XmlElement list =
+        resource.first("operations").filter(_ -> !reference).orElseGet(() -> resource.add(written));
     while (words.next().equals("op")) {
       list.add(operation(resource, list.children().size() + 1, words));
     }

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
  */
 final class CrmText {
   private static final Pattern NODE_ID = Pattern.compile("\\$id=(.+)|([\\w-]+):");
+  private static final Pattern DESCRIPTION = Pattern.compile("description=(.*)");
   private static final Pattern SET_ID = Pattern.compile("([\\w.-]+):");
   private static final Pattern TARGET =
       Pattern.compile("pattern:(?<pattern>.+)|attr:(?<name>[^=]+)=(?<value>.+)|(?<node>[^:]+):");
@@ -23,7 +24,14 @@ final class CrmText {
   private final CrmResources resources = new CrmResources();
   private final List<String> nodes = new ArrayList<>();
 
+  /** Also holds the elements that fit into no section, so that the import reports them. */
+  private final XmlElement cib;
+
+  /** Read last, because a level without a target applies to all nodes. */
+  private final List<Runnable> topologies = new ArrayList<>();
+
   private CrmText(SourcePosition start) {
+    cib = new XmlElement("cib", start);
     for (String section : List.of("crm_config", "nodes", "resources", "constraints")) {
       section(section, start);
     }
@@ -37,9 +45,10 @@ final class CrmText {
   static XmlElement read(String file, String text) {
     SourcePosition start = new SourcePosition(file, 1, 1);
     CrmText reader = new CrmText(start);
-    CrmWords.commands(file, text).forEach(reader::command);
-    reader.resources.addTo(reader.section("resources", start));
-    XmlElement cib = new XmlElement("cib", start).set("crm_feature_set", reader.featureSet());
+    CrmLexer.read(file, text).commands().forEach(reader::command);
+    reader.topologies.forEach(Runnable::run);
+    XmlElement cib = reader.cib.set("crm_feature_set", reader.featureSet());
+    reader.resources.addTo(reader.section("resources", start), cib);
     reader.sections.values().forEach(cib.add(new XmlElement("configuration", start))::add);
     return cib;
   }
@@ -78,8 +87,11 @@ final class CrmText {
       case "rsc_defaults", "op_defaults" ->
           section(command, at).add(options("meta_attributes", command, words));
       case "tag" -> section("tags", at).add(tag(at, words));
-      case "fencing_topology", "fencing-topology" ->
-          levels(section("fencing-topology", at), at, words);
+      case "fencing_topology", "fencing-topology" -> {
+        topologies.add(() -> levels(section("fencing-topology", at), words));
+        return;
+      }
+      case "xml" -> xml(CrmXml.read(at, words.take("an XML element")));
       case "alert" -> section("alerts", at).add(CrmAlerts.read(at, words));
       case "user", "role", "acl_target", "acl_group" ->
           section("acls", at).add(passedOver(command, at, words));
@@ -95,6 +107,22 @@ final class CrmText {
     }
   }
 
+  private void xml(XmlElement e) {
+    if (e.name().matches("fencing-topology|rsc_defaults|op_defaults")) {
+      e.children().forEach(section(e.name(), e.position())::add);
+      return;
+    }
+    String section = CrmXml.section(e).orElse("");
+    if (section.equals("nodes")) {
+      nodes.add(e.attribute("uname", e.id()));
+    }
+    switch (section) {
+      case "resources" -> resources.add(e);
+      case "" -> cib.add(e);
+      default -> section(section, e.position()).add(e);
+    }
+  }
+
   private XmlElement node(SourcePosition at, CrmWords words) {
     var id = words.match(NODE_ID);
     String[] name = words.take("a node").split(":", 2);
@@ -105,6 +133,7 @@ final class CrmText {
       node.set("type", name[1]);
     }
     nodes.add(name[0]);
+    words.match(DESCRIPTION).ifPresent(text -> node.set("description", text.group(1)));
 
     Map<String, String> sets =
         Map.of("attributes", "instance_attributes", "utilization", "utilization");
@@ -130,9 +159,12 @@ final class CrmText {
    * {@code alice: ipmi disk bob: ipmi2,pdu}: one level for each word; those before the first node
    * are for all nodes.
    */
-  private void levels(XmlElement topology, SourcePosition at, CrmWords words) {
+  private void levels(XmlElement topology, CrmWords words) {
     List<Map<String, String>> targets = new ArrayList<>();
     nodes.forEach(node -> targets.add(Map.of("target", node)));
+    if (targets.isEmpty()) {
+      targets.add(Map.of());
+    }
     int level = 0;
     while (!words.isEmpty()) {
       var target = words.match(TARGET);
@@ -140,9 +172,13 @@ final class CrmText {
         targets.clear();
         targets.add(target(target.get()));
         level = 0;
+        if (words.isEmpty() || TARGET.matcher(words.next()).matches()) {
+          throw words.wrong("a fence device");
+        }
         continue;
       }
       level++;
+      SourcePosition at = words.position();
       String devices = words.take("a fence device");
       for (Map<String, String> of : targets) {
         XmlElement one = topology.add(new XmlElement("fencing-level", at));

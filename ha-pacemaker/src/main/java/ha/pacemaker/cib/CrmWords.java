@@ -2,8 +2,10 @@ package ha.pacemaker.cib;
 
 import ha.model.definition.SourcePosition;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,73 +20,8 @@ final class CrmWords {
   private final List<Word> words;
   private int at;
 
-  private CrmWords(List<Word> words) {
-    this.words = words;
-  }
-
-  /**
-   * The commands of a text: one a line, except where a backslash ends it; lines that begin with #
-   * are comments.
-   *
-   * @throws IllegalArgumentException that says where, if a quote is not closed
-   */
-  static List<CrmWords> commands(String file, String text) {
-    List<CrmWords> commands = new ArrayList<>();
-    List<Word> words = new ArrayList<>();
-    int number = 0;
-    for (String line : text.lines().toList()) {
-      number++;
-      if (line.isBlank()) {
-        continue;
-      }
-      boolean comment = line.stripLeading().startsWith("#") && words.isEmpty();
-      boolean more = !comment && words(line, file, number, words);
-      if (!more && !words.isEmpty()) {
-        commands.add(new CrmWords(words));
-        words = new ArrayList<>();
-      }
-    }
-    if (!words.isEmpty()) {
-      commands.add(new CrmWords(words));
-    }
-    return commands;
-  }
-
-  /** Adds the words of a line; whether the command goes on in the next one. */
-  private static boolean words(String line, String file, int number, List<Word> into) {
-    StringBuilder word = new StringBuilder();
-    int begin = -1;
-    char quote = 0;
-    for (int i = 0; i <= line.length(); i++) {
-      char c = i < line.length() ? line.charAt(i) : ' ';
-      if (quote == 0 && Character.isWhitespace(c)) {
-        if (begin >= 0) {
-          into.add(new Word(word.toString(), new SourcePosition(file, number, begin + 1)));
-          word.setLength(0);
-          begin = -1;
-        }
-        continue;
-      }
-      if (c == '\\' && line.substring(i + 1).isBlank()) {
-        return true;
-      }
-      begin = begin < 0 ? i : begin;
-      if (c == quote) {
-        quote = 0;
-      } else if (quote == 0 && (c == '"' || c == '\'')) {
-        quote = c;
-      } else if (c == '\\' && quote != '\'') {
-        i++;
-        word.append(line.charAt(i));
-      } else {
-        word.append(c);
-      }
-    }
-    if (quote != 0) {
-      throw new IllegalArgumentException(
-          new SourcePosition(file, number, begin + 1) + ": the quote is not closed in this line");
-    }
-    return false;
+  CrmWords(List<Word> words) {
+    this.words = new ArrayList<>(words);
   }
 
   boolean isEmpty() {
@@ -136,9 +73,17 @@ final class CrmWords {
 
   /** Takes words as long as they are like this, and hands on their two groups. */
   void pairs(Pattern word, BiConsumer<String, String> each) {
+    Set<String> names = new HashSet<>();
     for (var pair = match(word); pair.isPresent(); pair = match(word)) {
+      if (!names.add(pair.get().group(1))) {
+        throw twice(words.get(at - 1).position(), pair.get().group(1));
+      }
       each.accept(pair.get().group(1), pair.get().group(2));
     }
+  }
+
+  static IllegalArgumentException twice(SourcePosition at, String name) {
+    return new IllegalArgumentException(at + ": '" + name + "' is set twice; remove one");
   }
 
   /** An element that stands where the next word does. */

@@ -2,6 +2,7 @@ package ha.pacemaker.cib;
 
 import ha.model.system.TextFile;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -19,7 +20,7 @@ public enum FileFormat {
   SITUATION(
       "a situation that hactl simulate saved",
       "hactl simulate --snapshot FILE",
-      "\\s*\"(definitions|snapshot)\"\\s*:"),
+      "\\h*+\"(definitions|snapshot)\"\\s*:"),
   ARCHIVE(
       "an archive, such as crm_report and pcs config backup make",
       "tar -xf FILE; hactl import pacemaker cib.xml, which is in it",
@@ -28,22 +29,23 @@ public enum FileFormat {
       "not the whole configuration of a cluster",
       "cibadmin --query > cib.xml; hactl import pacemaker cib.xml",
       root("configuration|resources|constraints|crm_mon|pacemaker-result")
-          + "|Cluster Summary:|\\s*(\\* )?Current DC:"),
+          + "|Cluster Summary:|\\h*+(\\* )?Current DC:"),
   PCS(
       "what pcs prints of Pacemaker's configuration, which is not all of it",
       "pcs cluster cib cib.xml; hactl import pacemaker cib.xml",
-      "Cluster Name:|Corosync Nodes:|Cluster Properties:|(\\w+ )+Constraints:"
-          + "|\\s*(Resource|Clone|Group): \\S+( \\(class=.*)?$"
-          + "|pcs (-\\S+ )*(cluster|resource|property|constraint) "
+      "Cluster Name:|Corosync Nodes:|Cluster Properties:|(?:\\w++ )++Constraints:"
+          + "|\\h*+(Resource|Clone|Group): \\S+( \\(class=.*)?$"
+          + "|pcs (?:-\\S++ )*+(cluster|resource|property|constraint) "
           + "|\\{\\s*\"(primitives|location|nvsets|instance_attributes)\":"),
   COROSYNC(
       "corosync.conf, which knows the nodes but no resources",
       "hactl import pacemaker cib.xml --corosync FILE",
-      "\\s*(totem|quorum|nodelist)\\s*\\{"),
+      "\\h*+(totem|quorum|nodelist)\\s*\\{"),
   KEEPALIVED(
       "a configuration of keepalived",
       "hactl import keepalived FILE",
-      "\\s*(global_defs\\s*\\{|(vrrp_instance|vrrp_sync_group|vrrp_script|virtual_server)\\s+\\S)"),
+      "\\h*+((@\\S++|~\\w++\\([^)\\n]*+\\)|\\$\\w++=)\\h*+)?"
+          + "(global_defs\\s*\\{|(vrrp_instance|vrrp_sync_group|vrrp_script|virtual_server)\\s+\\S)"),
   HA_CF(
       "Heartbeat's ha.cf, which knows the nodes but no resources",
       "hactl import heartbeat haresources --ha-cf FILE",
@@ -51,7 +53,23 @@ public enum FileFormat {
   CRM_SHELL(
       "a configuration of Pacemaker as crm configure show prints it",
       "hactl import pacemaker FILE",
-      "\\s*(primitive|property|rsc_defaults|op_defaults|rsc_template)\\s+\\S"),
+      "\\h*+((primitive|property|rsc_defaults|op_defaults|rsc_template)\\s+\\S|xml\\h+<)"),
+  DRBD(
+      "a DRBD configuration file; it needs no import and stays where it is",
+      "name its resource in the cluster configuration: hactl agents show drbd",
+      "\\h*+((resource\\h+\\S++|global|common)\\s*\\{|include\\h+\"[^\"\\n]*+\";)"),
+  DRBD_REACTOR(
+      "a drbd-reactor configuration file, which cannot be imported",
+      "write each promoter as a drbd resource and a group of its services: hactl agents show drbd",
+      "\\h*+\\[\\[?(promoter|umh|prometheus)[\\].]"),
+  XEN_DOMAIN(
+      "the configuration file of a Xen VM; it needs no import and stays where it is",
+      "name the file in the cluster configuration: hactl agents show xen",
+      "\\h*+((disk|vif)\\h*=\\h*\\[|(kernel|bootloader|builder)\\h*=\\h*[\"'])"),
+  PROXMOX_RESOURCES(
+      "the resources.cfg of Proxmox VE, which cannot be imported",
+      "write a resource for each VM or container: hactl agents list",
+      "(vm|ct):\\h+\\d+\\h*$"),
   HARESOURCES(
       "Heartbeat's haresources",
       "hactl import heartbeat FILE",
@@ -72,7 +90,7 @@ public enum FileFormat {
 
   /** An XML document whose element is called so. */
   private static String root(String names) {
-    return "\\A\\s*((<\\?[^>]*>|<!--[\\s\\S]*?-->)\\s*)*<(" + names + ")[\\s/>]";
+    return "\\A\\s*+(?>(?:<\\?[^>]*>|<!--[\\s\\S]*?-->)\\s*)*+<(" + names + ")[\\s/>]";
   }
 
   /** The format of a file with this content; the first whose line is in it, if any. */
@@ -93,7 +111,16 @@ public enum FileFormat {
     String beginning = text.substring(0, Math.min(text.length(), BEGINNING));
     return Arrays.stream(values())
         .filter(format -> Pattern.compile(format.line, Pattern.MULTILINE).matcher(beginning).find())
-        .findFirst();
+        .findFirst()
+        .or(() -> Optional.of(KEEPALIVED).filter(_ -> onlyIncludes(beginning)));
+  }
+
+  /** Whether the text has includes and, at most, comments and keepalived's parameters. */
+  private static boolean onlyIncludes(String text) {
+    List<String> lines =
+        text.lines().map(String::strip).filter(line -> !line.matches("([#!$].*)?")).toList();
+    return !lines.isEmpty()
+        && lines.stream().allMatch(line -> line.matches("(@\\S++\\h++)?include[rmwba]?\\h.*"));
   }
 
   /** What it is, in words that end a sentence. */

@@ -60,22 +60,22 @@ final class CorosyncSettings {
     return setting.name().startsWith(DEVICE);
   }
 
+  private Optional<Setting> first(String name) {
+    return settings.stream().filter(setting -> setting.name().equals(name)).findFirst();
+  }
+
   private void note(Setting setting) {
     String text = setting.name() + ": " + setting.value();
-    if (!isOfDevice(setting) && !setting.name().equals(TOKEN)) {
-      String why = REASONS.get(setting.name());
+    // The first token has a note of its own.
+    if (!first(TOKEN).equals(Optional.of(setting))) {
+      String why = isOfDevice(setting) ? "a witness replaces it" : REASONS.get(setting.name());
       notes.leftOut(setting.position(), why == null ? text : text + ": " + why);
     }
   }
 
   /** A third vote, which somebody has to set up anew. */
   private void witness(Setting device) {
-    String at =
-        settings.stream()
-            .filter(setting -> setting.name().equals(ADDRESS))
-            .map(setting -> " at " + setting.value())
-            .findFirst()
-            .orElse("");
+    String at = first(ADDRESS).map(setting -> " at " + setting.value()).orElse("");
     notes.toDo(
         device.position(),
         "the vote of the quorum device" + at + " is lost; here a witness has it, a third machine",
@@ -86,9 +86,7 @@ final class CorosyncSettings {
   }
 
   private Optional<String> detection() {
-    return settings.stream()
-        .filter(setting -> setting.name().equals(TOKEN))
-        .findFirst()
+    return first(TOKEN)
         .flatMap(token ->
             ImportedDetection.of(
                 notes,

@@ -6,18 +6,29 @@ import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Definitions in the making, spelled as in their file, and the notes about them. */
 final class DraftDefinitions {
   /** More than a resource wants to stay where it is. */
-  private static final int PREFERRED = 100;
+  static final int PREFERRED = 100;
+
+  /** Keeps a resource where it runs when its preferred node comes back. */
+  private static final int STICKY = 10 * PREFERRED;
+
+  /** The limit for node names. */
+  private static final int MAX_NAME_LENGTH = 63;
 
   final Notes notes = new Notes();
+  final InputStatements statements = new InputStatements(notes);
   private final Map<String, Object> cluster = new LinkedHashMap<>();
   private final Map<String, Map<String, Object>> nodes = new LinkedHashMap<>();
   private final Map<String, Object> devices = new LinkedHashMap<>();
@@ -27,7 +38,7 @@ final class DraftDefinitions {
 
   private final Map<String, Object> resources = new LinkedHashMap<>();
   private final Set<String> taken = new HashSet<>();
-  private final List<Map<String, Object>> constraints = new ArrayList<>();
+  private final Set<Map<String, Object>> constraints = new LinkedHashSet<>();
 
   DraftDefinitions(String name) {
     cluster.put("name", name);
@@ -35,7 +46,7 @@ final class DraftDefinitions {
 
   /** Resources go back to the node that they prefer only if it is the last one. */
   void stay() {
-    cluster.put("default-stickiness", 10 * PREFERRED);
+    cluster.put("default-stickiness", STICKY);
   }
 
   /** After so long a silence a node is lost. */
@@ -43,8 +54,32 @@ final class DraftDefinitions {
     cluster.put("detection", duration);
   }
 
-  void node(String name, String address) {
-    nodes.putIfAbsent(named(name), new LinkedHashMap<>(Map.of("links", List.of(address))));
+  void node(String name, List<String> links) {
+    nodes.put(name, new LinkedHashMap<>(Map.of("links", links)));
+  }
+
+  /** The node with this name in any letter case. */
+  Optional<String> findNode(String written) {
+    return nodes.keySet().stream().filter(named(written)::equalsIgnoreCase).findFirst();
+  }
+
+  /** A valid name that no node has yet. A changed name is reported. */
+  String unusedNode(SourcePosition at, String wanted) {
+    String name = named(wanted);
+    for (int i = 2; findNode(name).isPresent(); i++) {
+      name = named(wanted) + "-" + i;
+    }
+    if (!name.equals(wanted)) {
+      notes.changed(at, "node '" + wanted + "' is named " + name, "");
+    }
+    return name;
+  }
+
+  /** The host name that stands in for the unknown address of a node. */
+  static String hostName(String node) {
+    boolean valid =
+        node.matches("(?i)[a-z]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*");
+    return valid ? node : named("host-" + node.replaceAll("[._]", "-")).replaceFirst("-+$", "");
   }
 
   /** Adds a fence device for a node; the same one twice is one. */
@@ -56,7 +91,7 @@ final class DraftDefinitions {
       free = name + "-" + i;
     }
     if (devices.put(free, device) == null) {
-      fences.computeIfAbsent(named(node), n -> new ArrayList<>()).add(free);
+      fences.computeIfAbsent(node, n -> new ArrayList<>()).add(free);
     }
   }
 
@@ -66,7 +101,8 @@ final class DraftDefinitions {
 
   /** A name as close to this as names may be. */
   static String named(String wanted) {
-    return wanted.replaceAll("[^A-Za-z0-9._-]", "-");
+    String name = wanted.isEmpty() ? "unnamed" : wanted.replaceAll("[^A-Za-z0-9._-]", "-");
+    return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
   }
 
   /** The same, and not told before. */
@@ -95,11 +131,21 @@ final class DraftDefinitions {
   /**
    * Adds resources that run on one node, in their order.
    *
-   * @param preferred where they run if they can; empty: wherever
+   * @param scores the preferred nodes; may be empty
+   * @param stays whether the group stays where it runs when a preferred node comes back
    */
-  void group(String name, Map<String, Map<String, Object>> members, List<String> preferred) {
+  void group(
+      String name,
+      Map<String, Map<String, Object>> members,
+      Map<String, Integer> scores,
+      boolean stays) {
     Map<String, Object> group = new LinkedHashMap<>(Map.of("group", members));
-    preferred.forEach(node -> group.put("prefers", Map.of(named(node), PREFERRED)));
+    if (!scores.isEmpty()) {
+      group.put("prefers", scores);
+    }
+    if (stays) {
+      group.put("stickiness", STICKY);
+    }
     resources.put(name, group);
   }
 
@@ -113,13 +159,7 @@ final class DraftDefinitions {
   }
 
   private void fences(SourcePosition start) {
-    fences.forEach((node, names) -> {
-      if (nodes.containsKey(node)) {
-        nodes.get(node).put("fence", names);
-      } else {
-        notes.toDo(start, names + " can fence " + node + ", which is no node", "");
-      }
-    });
+    fences.forEach((node, names) -> nodes.getOrDefault(node, new HashMap<>()).put("fence", names));
     List<String> without = nodes.keySet().stream().filter(n -> !fences.containsKey(n)).toList();
     if (!without.isEmpty()) {
       cluster.put("fencing", false);
@@ -135,9 +175,11 @@ final class DraftDefinitions {
    * The definitions.
    *
    * @param start where the file begins
+   * @param advice for each statement that the importer has not handled
    * @throws IllegalArgumentException that says why, if they are none
    */
-  Imported done(SourcePosition start) {
+  Imported done(SourcePosition start, Function<InputStatement, String> advice) {
+    statements.reportRest(advice);
     fences(start);
     Map<String, Object> root = new LinkedHashMap<>();
     root.put("cluster", cluster);

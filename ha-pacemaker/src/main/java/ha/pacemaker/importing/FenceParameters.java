@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Takes over the parameters of one fence device. */
@@ -27,7 +28,10 @@ final class FenceParameters {
 
   private final Notes notes;
   private final DeviceId device;
-  private final SourcePosition position;
+
+  /** The position of each parameter; for any other name, that of the device. */
+  private final Function<String, SourcePosition> positions;
+
   private final String agent;
   private final Optional<FenceSuccessor> successor;
   private final SortedMap<String, String> taken = new TreeMap<>();
@@ -41,12 +45,12 @@ final class FenceParameters {
   FenceParameters(
       Notes notes,
       DeviceId device,
-      SourcePosition position,
+      Function<String, SourcePosition> positions,
       String agent,
       Optional<FenceSuccessor> successor) {
     this.notes = notes;
     this.device = device;
-    this.position = position;
+    this.positions = positions;
     this.agent = agent;
     this.successor = successor;
   }
@@ -73,7 +77,10 @@ final class FenceParameters {
       } else if (ImportedSecrets.isOne(name)) {
         secret(name, here);
       } else if (!here.matches("[A-Za-z_][A-Za-z0-9_.-]*")) {
-        notes.leftOut(position, "'" + name + "' of fence device " + device + " is no name");
+        notes.leftOut(
+            positions.apply(name), "'" + name + "' of fence device " + device + " is no name");
+      } else if (taken.containsKey(here)) {
+        leftOut(name, value, "another parameter already sets " + here, "");
       } else {
         taken.put(here, here.equals("privilege") ? value.toLowerCase(Locale.ROOT) : value);
       }
@@ -83,13 +90,17 @@ final class FenceParameters {
     }
     if (!FenceDeviceDefinition.BUILT_IN.contains(agent)) {
       plugs(served);
+    } else if (served.values().stream().anyMatch(plug -> !plug.isEmpty())) {
+      notes.leftOut(
+          positions.apply("pcmk_host_map"),
+          "the plugs of fence device " + device + ": agent " + agent + " has no plugs");
     }
     return taken;
   }
 
   private void leftOut(String name, String value, String why, String advice) {
     String shown = ImportedSecrets.isOne(name) ? name : name + "=" + value;
-    notes.leftOut(position, shown + " of fence device " + device + ": " + why, advice);
+    notes.leftOut(positions.apply(name), shown + " of fence device " + device + ": " + why, advice);
   }
 
   /** What tells Pacemaker, not the agent, how to fence. */
@@ -98,7 +109,7 @@ final class FenceParameters {
       case "action", "pcmk_host_argument" -> leftOut(name, value, "the cluster sets it", "");
       case "pcmk_delay_base", "delay" ->
           notes.changed(
-              position,
+              positions.apply(name),
               name
                   + "="
                   + value
@@ -112,7 +123,7 @@ final class FenceParameters {
       case "pcmk_reboot_action" -> {
         if (value.equals("off")) {
           notes.toDo(
-              position,
+              positions.apply(name),
               "nodes stay off after fence device " + device + " fenced them (" + name + "=off)",
               "write fence-action: off under cluster, if that is to be so for all devices");
         } else {
@@ -143,7 +154,7 @@ final class FenceParameters {
     String file = taken.containsValue(usual) ? usual + "-" + name.replace('_', '-') : usual;
     taken.put(SecretNames.fileOf(here), file);
     notes.toDo(
-        position,
+        positions.apply(name),
         "the secret " + name + " of fence device " + device + " is not taken over",
         "write it into the file " + file + " (mode 0600) beside the definitions");
   }
@@ -153,7 +164,7 @@ final class FenceParameters {
     List<String> disks = ImportedDevices.words(taken.getOrDefault("device", ""));
     if (disks.isEmpty()) {
       notes.toDo(
-          position,
+          positions.apply(""),
           "the disk of fence device " + device + " is not in the CIB",
           "write device: what SBD_DEVICE names in /etc/sysconfig/sbd or /etc/default/sbd");
       return;
@@ -161,7 +172,7 @@ final class FenceParameters {
     taken.put("device", disks.getFirst());
     if (disks.size() > 1) {
       notes.toDo(
-          position,
+          positions.apply(""),
           "fence device " + device + " had several disks; " + disks.getFirst() + " is taken over",
           "write a device for each of the others, at a further level of the nodes: "
               + String.join(", ", disks.subList(1, disks.size())));
@@ -176,7 +187,7 @@ final class FenceParameters {
     served.forEach((node, plug) -> {
       if (plug.matches(".*[;\\s].*")) {
         notes.toDo(
-            position,
+            positions.apply(""),
             "fence device " + device + " calls node " + node + " '" + plug + "', with a blank",
             "write a device for this node alone, with plug: \"" + plug + "\"");
       }

@@ -30,41 +30,80 @@ final class HeartbeatCluster {
     return addresses;
   }
 
-  void directive(SourcePosition at, List<String> words) {
-    String name = words.getFirst();
-    List<String> values = words.subList(1, words.size());
-    String said = String.join(" ", words);
-    switch (name) {
-      case "node" -> values.forEach(node -> draft.node(node, node));
-      case "auto_failback" -> {
-        if (said.matches("(?i)auto_failback (false|off|no?|0)")) {
-          draft.stay();
-        }
+  /** Translates the directives. Nodes come first, because fence devices refer to them. */
+  void directives(List<InputStatement> all) {
+    all.stream().filter(s -> s.keyword().equals("node")).forEach(this::nodes);
+    last(all, "auto_failback").ifPresent(this::failback);
+    last(all, "deadtime").ifPresent(this::deadtime);
+    for (InputStatement statement : all) {
+      List<String> values = statement.arguments();
+      if (statement.keyword().equals("ucast") && values.size() == 2) {
+        addresses.add(values.get(1) + " (" + values.getFirst() + ")");
+      } else if (statement.keyword().equalsIgnoreCase("stonith_host")) {
+        draft.statements.handled(statement);
+        device(statement.at(), values);
+      } else if (statement.keyword().equals("include")) {
+        draft.statements.toDo(
+            statement, "the file is not read", "copy its lines into ha.cf, and import again");
       }
-      case "deadtime" ->
-          ImportedDetection.of(
-                  draft.notes, at, said, values.stream().findFirst().flatMap(Durations::readAny))
-              .ifPresent(draft::detection);
-      case "ucast" -> {
-        if (values.size() == 2) {
-          addresses.add(values.get(1) + " (" + values.getFirst() + ")");
-        }
-      }
-      case "stonith_host" -> device(at, values);
-      default -> draft.notes.leftOut(at, said, advice(name, values));
     }
   }
 
-  private static String advice(String name, List<String> values) {
+  /** A repeated directive overrides the earlier ones. */
+  private static Optional<InputStatement> last(List<InputStatement> all, String keyword) {
+    return all.reversed().stream().filter(s -> s.keyword().equals(keyword)).findFirst();
+  }
+
+  private void nodes(InputStatement statement) {
+    for (String written : statement.arguments()) {
+      if (draft.findNode(written).isPresent()) {
+        draft.statements.leftOut(statement, "node " + written + " is listed twice");
+      } else {
+        draft.statements.handled(statement);
+        node(statement.at(), written);
+      }
+    }
+  }
+
+  /** Adds a node whose address is not known, and returns its name. */
+  String node(SourcePosition at, String written) {
+    String name = draft.unusedNode(at, written);
+    draft.node(name, List.of(DraftDefinitions.hostName(name)));
+    return name;
+  }
+
+  private void failback(InputStatement statement) {
+    if (statement.value().matches("(?i)false|off|no?|0")) {
+      draft.stay();
+      draft.statements.valueHandled(statement);
+    } else if (statement.value().matches("(?i)true|on|y(es)?|1|legacy")) {
+      draft.statements.changed(
+          statement, "resources return to their preferred node, which is the default", "");
+    }
+  }
+
+  private void deadtime(InputStatement statement) {
+    draft.statements.valueHandled(statement);
+    ImportedDetection.of(
+            draft.notes, statement.at(), statement.shown(), Durations.readAny(statement.value()))
+        .ifPresent(draft::detection);
+  }
+
+  /** The advice for a directive that is not translated. */
+  static String advice(InputStatement statement) {
+    String name = statement.keyword();
     return switch (name) {
-      case "bcast", "mcast", "mcast6" -> "write the nodes' addresses on that network under links";
+      case "auto_failback", "deadtime", "node" ->
+          "it has no valid value, or a later line overrides it";
+      case "bcast", "mcast", "mcast6", "ucast" ->
+          "write the nodes' addresses on that network under links";
       case "keepalive" -> "heartbeat under cluster is the same";
       case "initdead" -> "startup-wait under cluster is the same";
       case "udpport" -> "port under cluster is the same";
       case "watchdog" -> "write it as watchdog into the had.yaml of each node";
       case "ping", "ping_group", "hbaping" ->
           "take the agent ping, and a location with a rule on its attribute";
-      case "stonith" -> deviceOf(values.isEmpty() ? "" : values.getFirst());
+      case "stonith" -> deviceOf(statement.value());
       case "respawn" -> "make it a resource of agent process, with clone: true";
       case "crm", "pacemaker" ->
           "if it was on, haresources did not count: hactl import pacemaker cib.xml";
@@ -90,8 +129,27 @@ final class HeartbeatCluster {
       draft.notes.leftOut(at, ("stonith_host " + shown).strip(), deviceOf(plugin));
       return;
     }
-    String node = arguments.getFirst();
+    Optional<String> target = draft.findNode(arguments.getFirst());
+    if (target.isEmpty()) {
+      draft.notes.toDo(
+          at,
+          "stonith_host for " + arguments.getFirst() + " is not imported: there is no such node",
+          "correct the node name, and import again");
+      return;
+    }
+    String node = target.get();
     String device = DraftDefinitions.named(node + "-bmc");
+    draft.notes.changed(
+        at,
+        "stonith_host "
+            + values.getFirst()
+            + " is a fence device of "
+            + node
+            + " that every node can use",
+        "");
+    if (arguments.size() > OF_IPMI.size()) {
+      draft.notes.leftOut(at, "the arguments after the interface of fence device " + device);
+    }
     Map<String, String> parameters = new LinkedHashMap<>();
     for (int i = 1; i < Math.min(arguments.size(), OF_IPMI.size()); i++) {
       String name = OF_IPMI.get(i);

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /**
  * Turns a cluster of Heartbeat into definitions: its resources from {@code haresources}, a group in
@@ -16,6 +15,7 @@ import java.util.function.BiConsumer;
  */
 public final class HeartbeatImport {
   private final DraftDefinitions draft = new DraftDefinitions("heartbeat");
+  private final HeartbeatCluster cluster = new HeartbeatCluster(draft);
 
   private HeartbeatImport() {}
 
@@ -28,9 +28,15 @@ public final class HeartbeatImport {
    */
   public static Imported of(String file, String haresources, Map<String, String> haCf) {
     HeartbeatImport heartbeat = new HeartbeatImport();
-    HeartbeatCluster cluster = new HeartbeatCluster(heartbeat.draft);
-    haCf.forEach((name, text) -> lines(name, text, cluster::directive));
-    lines(file, haresources, heartbeat::group);
+    HeartbeatCluster cluster = heartbeat.cluster;
+    List<InputStatement> directives = new ArrayList<>();
+    haCf.forEach((name, text) -> directives.addAll(heartbeat.statements(name, text)));
+    List<InputStatement> lines = heartbeat.statements(file, haresources);
+    if (directives.stream().noneMatch(s -> s.keyword().equals("node") && !s.value().isEmpty())) {
+      lines.forEach(heartbeat::preferredNode);
+    }
+    cluster.directives(directives);
+    lines.forEach(heartbeat::group);
     SourcePosition start = new SourcePosition(file, 1, 1);
     heartbeat.draft.notes.toDo(
         start,
@@ -43,73 +49,149 @@ public final class HeartbeatImport {
       heartbeat.draft.notes.toDo(
           start, "the other node is not known", "import with --ha-cf, or write it under nodes");
     }
-    return heartbeat.draft.done(start);
+    return heartbeat.draft.done(start, HeartbeatCluster::advice);
   }
 
-  /** Hands on the words of each line that says something; a backslash joins it with the next. */
-  private static void lines(
-      String file, String text, BiConsumer<SourcePosition, List<String>> line) {
-    int number = 1;
-    for (String written : text.split("(?<!\\\\)\n", -1)) {
-      String said = written.replaceAll("\\\\\n", " ").replaceFirst("(^|\\s)#.*", "").strip();
-      if (!said.isEmpty()) {
-        line.accept(new SourcePosition(file, number, 1), List.of(said.split("\\s+")));
+  /** One statement for each line. A backslash at the end joins a line with the next one. */
+  private List<InputStatement> statements(String file, String text) {
+    List<InputStatement> found = new ArrayList<>();
+    List<String> lines = text.lines().toList();
+    List<String> words = new ArrayList<>();
+    int first = 0;
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i).replaceFirst("(?s)#.*", "").strip();
+      boolean continued = line.endsWith("\\");
+      first = words.isEmpty() ? i + 1 : first;
+      Arrays.stream(line.substring(0, line.length() - (continued ? 1 : 0)).split("\\s+"))
+          .filter(word -> !word.isEmpty())
+          .forEach(words::add);
+      // A line that is commented out in the middle of a statement does not end it.
+      boolean comment = line.isEmpty() && lines.get(i).strip().endsWith("\\");
+      if (!words.isEmpty() && ((!continued && !comment) || i == lines.size() - 1)) {
+        var at = new SourcePosition(file, first, 1);
+        found.add(draft.statements.add(new InputStatement(at, "", words)));
+        words.clear();
       }
-      number += 1 + (int) written.chars().filter(c -> c == '\n').count();
     }
+    return found;
   }
 
   // ---- haresources
 
-  private void group(SourcePosition at, List<String> words) {
-    String preferred = words.getFirst();
-    draft.node(preferred, preferred);
-    Map<String, Map<String, Object>> members = new LinkedHashMap<>();
-    List<String> volumes = new ArrayList<>();
-    for (String word : words.subList(1, words.size())) {
-      List<String> parts = Arrays.asList(word.split("::", -1));
-      List<String> arguments = parts.subList(1, parts.size());
-      if (word.matches("[\\d.]+(/.*)?")) {
-        address(word, members);
-      } else if (parts.getFirst().matches("IPaddr2?|IPv6addr") && !arguments.isEmpty()) {
-        address(arguments.getFirst(), members);
-      } else if (parts.getFirst().equals("Filesystem") && arguments.size() >= 2) {
-        fileSystem(arguments, members);
-      } else if (parts.getFirst().equals("drbddisk") && !arguments.isEmpty()) {
-        volumes.add(volume(arguments.getFirst()));
-      } else if (parts.getFirst().equals("drbddisk")) {
-        draft.notes.toDo(
-            at,
-            "drbddisk names no volume, which means all that there are",
-            "name each in haresources as drbddisk::NAME, and import again");
-      } else {
-        service(at, parts.getFirst(), arguments, members);
-      }
+  private void preferredNode(InputStatement line) {
+    if (!line.arguments().isEmpty() && draft.findNode(line.keyword()).isEmpty()) {
+      cluster.node(line.at(), line.keyword());
     }
-    if (members.isEmpty()) {
+  }
+
+  private void group(InputStatement line) {
+    if (line.arguments().isEmpty()) {
+      draft.statements.toDo(
+          line,
+          "this line names a node but no resources",
+          "if it continues the previous line, end that line with a backslash");
       return;
     }
-    String group = draft.unused(preferred + "-services");
-    draft.group(group, members, List.of(preferred));
+    Map<String, Map<String, Object>> members = new LinkedHashMap<>();
+    List<String> volumes = new ArrayList<>();
+    line.arguments().forEach(word -> resource(line, word, members, volumes));
+    draft.statements.handled(line);
+    // Heartbeat ignores the letter case of node names.
+    Optional<String> preferred = draft.findNode(line.keyword());
+    if (preferred.isEmpty()) {
+      draft.notes.toDo(
+          line.at(),
+          "the preferred node " + line.keyword() + " is not in ha.cf, so no node is preferred",
+          "write prefers: {NODE: 100} at the group");
+    }
+    if (members.isEmpty()) {
+      draft.notes.toDo(
+          line.at(),
+          "this line has no service, so its preference for " + line.keyword() + " is not imported",
+          "add location and colocation constraints for the promoted role of its volumes");
+      return;
+    }
+    String group = draft.unused(preferred.orElse(line.keyword()) + "-services");
+    Map<String, Integer> scores =
+        preferred.map(node -> Map.of(node, DraftDefinitions.PREFERRED)).orElse(Map.of());
+    draft.group(group, members, scores, false);
     for (String volume : volumes) {
       draft.together(group, volume + ".promoted");
       draft.order(volume + ".promote", group);
     }
   }
 
-  /** {@code ADDRESS[/PREFIX][/INTERFACE[:LABEL]][/BROADCAST]}. */
-  private void address(String text, Map<String, Map<String, Object>> members) {
-    String[] parts = text.split("/");
-    Map<String, String> parameters = new LinkedHashMap<>();
-    parameters.put("address", parts[0]);
-    for (String part : Arrays.asList(parts).subList(1, parts.length)) {
-      if (part.matches("\\d{1,3}")) {
-        parameters.put("prefix", part);
-      } else if (!part.matches("[\\d.]*")) { // else the broadcast address, which follows from these
-        parameters.put("interface", part.replaceFirst(":.*", ""));
-      }
+  private void resource(
+      InputStatement line,
+      String word,
+      Map<String, Map<String, Object>> members,
+      List<String> volumes) {
+    List<String> parts = Arrays.asList(word.split("::", -1));
+    String script = parts.getFirst();
+    List<String> arguments = parts.subList(1, parts.size());
+    int used = arguments.size();
+    if (word.matches("[\\d.]+(/.*)?")) {
+      address(line, word, members);
+    } else if (script.matches("IPaddr2?|IPv6addr") && !arguments.isEmpty()) {
+      // An IPv6 address can contain the separator.
+      used = script.equals("IPv6addr") || !arguments.getFirst().contains(".") ? used : 1;
+      address(line, String.join("::", arguments.subList(0, used)), members);
+    } else if (script.equals("Filesystem") && arguments.size() >= 2) {
+      used = Math.min(used, HeartbeatScript.FILE_SYSTEM.parameters().size());
+      fileSystem(arguments, members);
+    } else if (script.equals("drbddisk") && !arguments.isEmpty()) {
+      used = 1;
+      volumeOrder(line, word, members, volumes);
+      volumes.add(volume(arguments.getFirst()));
+    } else if (script.equals("drbddisk")) {
+      draft.notes.toDo(
+          line.at(),
+          "drbddisk names no volume, which means all volumes",
+          "name each in haresources as drbddisk::NAME, and import again");
+    } else {
+      service(line.at(), script, arguments, members);
     }
-    members.put(draft.unused("ip-" + parts[0]), DraftDefinitions.resource("ip", parameters));
+    if (used < arguments.size()) {
+      String rest = String.join("::", arguments.subList(used, arguments.size()));
+      draft.notes.leftOut(line.at(), "the extra arguments '" + rest + "' of " + script);
+    }
+  }
+
+  /** A volume is promoted before its whole group, wherever it is in the line. */
+  private void volumeOrder(
+      InputStatement line,
+      String word,
+      Map<String, Map<String, Object>> members,
+      List<String> volumes) {
+    if (!volumes.isEmpty()) {
+      draft.notes.changed(
+          line.at(),
+          "the start order changed: " + word + " does not wait for " + String.join(", ", volumes),
+          "add an order constraint if one volume is stacked on another");
+    }
+    String text =
+        "the start order changed: "
+            + word
+            + " is promoted before "
+            + String.join(", ", members.keySet())
+            + ", not after";
+    if (members.values().stream().anyMatch(member -> !"ip".equals(member.get("agent")))) {
+      draft.notes.toDo(
+          line.at(),
+          text,
+          "if the volume depends on one of these, move that one out of the group and order it"
+              + " before the volume");
+    } else if (!members.isEmpty()) {
+      draft.notes.changed(line.at(), text, "");
+    }
+  }
+
+  private void address(InputStatement line, String text, Map<String, Map<String, Object>> members) {
+    HeartbeatAddress.parameters(draft.notes, line, text)
+        .ifPresent(parameters ->
+            members.put(
+                draft.unused("ip-" + parameters.get("address")),
+                DraftDefinitions.resource("ip", parameters)));
   }
 
   private void fileSystem(List<String> arguments, Map<String, Map<String, Object>> members) {

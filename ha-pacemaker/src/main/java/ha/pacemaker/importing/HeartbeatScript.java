@@ -48,7 +48,9 @@ record HeartbeatScript(String agent, List<String> parameters) {
   Map<String, String> named(List<String> arguments) {
     Map<String, String> named = new LinkedHashMap<>();
     for (int i = 0; i < Math.min(arguments.size(), parameters.size()); i++) {
-      named.put(parameters.get(i), arguments.get(i));
+      if (!arguments.get(i).isEmpty()) {
+        named.put(parameters.get(i), arguments.get(i));
+      }
     }
     return named;
   }

@@ -3,6 +3,7 @@ package ha.pacemaker.importing;
 import ha.model.DeviceId;
 import ha.model.Durations;
 import ha.model.NodeName;
+import ha.model.definition.AttributeSet;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.FenceSuccessor;
 import ha.model.definition.OptionNames;
@@ -10,6 +11,7 @@ import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
 import ha.model.definition.UnreliableFenceAgent;
 import ha.pacemaker.cib.Cib;
+import ha.pacemaker.cib.CibPositions;
 import ha.policy.options.OptionValues;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,6 +42,7 @@ final class ImportedDevices {
   private static final DeviceId WATCHDOG = new DeviceId("watchdog");
 
   private final Notes notes;
+  private final CibPositions positions;
 
   /** Names of nodes as they are defined, however they are spelled where devices name them. */
   private final SortedMap<String, String> nodes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -47,7 +50,8 @@ final class ImportedDevices {
   private final SortedMap<DeviceId, FenceDeviceDefinition> devices = new TreeMap<>();
   private final List<Use> uses = new ArrayList<>();
 
-  ImportedDevices(Notes notes, Collection<NodeName> nodes) {
+  ImportedDevices(Notes notes, CibPositions positions, Collection<NodeName> nodes) {
+    this.positions = positions;
     this.notes = notes;
     nodes.forEach(node -> this.nodes.put(node.value(), node.value()));
   }
@@ -110,11 +114,69 @@ final class ImportedDevices {
           "write unfence: true at the device");
     }
     Map<String, String> served = served(given, named, position);
+    for (String node : served.keySet()) {
+      if (!nodes.containsKey(node)) {
+        notes.leftOut(
+            position(resource, given.containsKey(LIST) ? LIST : MAP),
+            named + " lists " + node + ", which is not under nodes",
+            "if the name is misspelled, add the device to fence of the right node");
+      }
+    }
+    unused(resource, named, options, given);
     String priority = options.getOrDefault(PRIORITY, given.getOrDefault(PRIORITY, "0"));
     String delay =
         DELAYS.stream().flatMap(name -> Stream.ofNullable(given.get(name))).findFirst().orElse("");
     uses.add(new Use(id, served, OptionValues.score(priority, 0), delay.strip()));
     devices.put(id, device(resource, given, served));
+  }
+
+  /** Reports the settings of a resource that a fence device does not have. */
+  private void unused(
+      Primitive resource, String named, Map<String, String> options, Map<String, String> given) {
+    resource
+        .operations()
+        .forEach(op -> notes.leftOut(op.position(), "operation " + op.name() + " of " + named));
+    Map<String, String> used = new TreeMap<>(options);
+    used.keySet().retainAll(Set.of(PRIORITY, "provides"));
+    unused(resource, resource.options(), used, named);
+    unused(resource, resource.utilization(), Map.of(), named);
+    used = new TreeMap<>(given);
+    used.remove("pcmk_host_check");
+    if (options.containsKey(PRIORITY)) {
+      used.remove(PRIORITY);
+    }
+    if (!given.getOrDefault(MAP, "").isBlank() || !given.getOrDefault(LIST, "").isBlank()) {
+      OLD_LISTS.forEach(used::remove);
+    }
+    unused(resource, resource.parameters(), used, named);
+  }
+
+  private void unused(
+      Primitive resource, List<AttributeSet> sets, Map<String, String> used, String named) {
+    for (AttributeSet set : sets) {
+      set.values()
+          .forEach((name, value) -> {
+            SourcePosition at = positions.pair(set.id(), name).orElse(resource.position());
+            String text = positions.written(set.id(), name) + " of " + named;
+            if (set.rule().isPresent()) {
+              notes.toDo(
+                  at,
+                  text + " depends on a rule, but fence devices have no rules",
+                  "check the value in the result; use one device for each node if it differs");
+            } else if (!value.equals(used.get(name))) {
+              notes.leftOut(at, text + ": a fence device does not use it");
+            }
+          });
+    }
+  }
+
+  /** The position of a parameter of a resource. */
+  private SourcePosition position(Primitive resource, String parameter) {
+    return resource.parameters().stream()
+        .filter(set -> set.values().containsKey(parameter))
+        .flatMap(set -> positions.pair(set.id(), parameter).stream())
+        .findFirst()
+        .orElse(resource.position());
   }
 
   /**
@@ -201,7 +263,8 @@ final class ImportedDevices {
           "fence device " + id + " is of '" + type + "', which cannot be used here",
           "take the built-in agent ipmi, or a fence agent (fence_…)");
     }
-    FenceParameters parameters = new FenceParameters(notes, id, position, agent, successor);
+    FenceParameters parameters =
+        new FenceParameters(notes, id, name -> position(resource, name), agent, successor);
     return new FenceDeviceDefinition(id, agent, parameters.take(given, served), position);
   }
 

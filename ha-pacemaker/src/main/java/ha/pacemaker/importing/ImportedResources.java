@@ -252,9 +252,8 @@ final class ImportedResources {
     List<Primitive> members =
         g.members().stream().flatMap(member -> primitive(member, cloned).stream()).toList();
     if (members.isEmpty()) {
-      if (g.members().isEmpty()) {
-        notes.leftOut(g.position(), "group " + id + " is empty");
-      }
+      String why = g.members().isEmpty() ? " is empty" : " holds only fence devices";
+      notes.leftOut(g.position(), "group " + id + why);
       return Optional.empty();
     }
     return Optional.of(
@@ -270,6 +269,7 @@ final class ImportedResources {
     String id = c.id().value();
     Optional<? extends ResourceDefinition> child = resource(c.child(), true);
     if (child.isEmpty()) {
+      notes.leftOut(c.position(), "clone " + id + " holds nothing that is a resource here");
       return Optional.empty();
     }
     Clone here =

@@ -65,6 +65,26 @@ record ImportedSets(ImportedRules rules, CibPositions positions) {
         id, priority, set.rule().map(rule -> rules.clean(rule, id + "-rule", place)), set.values());
   }
 
+  /** Reports values that lose against another set. Sets that the reader added have no position. */
+  private void overridden(
+      AttributeSet set, SortedMap<String, String> values, SortedMap<String, String> stronger) {
+    values.forEach((name, value) -> {
+      if (!stronger.getOrDefault(name, value).equals(value)) {
+        positions
+            .pair(set.id(), name)
+            .ifPresent(at ->
+                rules
+                    .notes()
+                    .leftOut(
+                        at,
+                        positions.written(set.id(), name)
+                            + " in "
+                            + set.id()
+                            + ": another value overrides it"));
+      }
+    });
+  }
+
   /** In the order in which they count; their priorities say no more after that. */
   private List<AttributeSet> joined(
       List<AttributeSet> sets, SourcePosition place, ValueTaker taker) {
@@ -86,7 +106,9 @@ record ImportedSets(ImportedRules rules, CibPositions positions) {
               .map(rule -> rule.expressions().isEmpty() && rule.role().isEmpty())
               .orElse(true);
       if (always && !joined.isEmpty() && joined.getLast().rule().isEmpty()) {
-        values.putAll(joined.removeLast().values());
+        SortedMap<String, String> stronger = joined.removeLast().values();
+        overridden(set, values, stronger);
+        values.putAll(stronger);
       }
       joined.add(
           new AttributeSet(set.id(), Score.ZERO, always ? Optional.empty() : set.rule(), values));

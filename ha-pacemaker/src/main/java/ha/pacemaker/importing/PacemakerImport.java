@@ -54,7 +54,7 @@ public final class PacemakerImport {
     this.rules = new ImportedRules(notes, nodeIds);
     this.sets = new ImportedSets(rules, document.positions());
     this.options = new ImportedOptions(notes, document.positions());
-    this.fence = new ImportedDevices(notes, written.nodes().keySet());
+    this.fence = new ImportedDevices(notes, document.positions(), written.nodes().keySet());
     this.resources = new ImportedResources(notes, sets, options, fence);
   }
 
@@ -81,6 +81,10 @@ public final class PacemakerImport {
 
   private Imported run(Instant now) {
     document.leftovers().forEach(left -> notes.leftOut(left.position(), left.text()));
+    document
+        .ambiguities()
+        .forEach(
+            text -> notes.changed(text.position(), text.text(), "check the value in the result"));
     PacemakerLeftovers.note(written, notes);
     resources.take(written.resources().values());
     watchdogs();
@@ -145,6 +149,14 @@ public final class PacemakerImport {
 
   private String clusterName() {
     String name = corosync.flatMap(CorosyncConf::clusterName).orElse(written.cluster().name());
+    for (AttributeSet set : written.clusterOptions()) {
+      String other = set.values().getOrDefault("cluster-name", name);
+      if (!other.equals(name)) {
+        notes.leftOut(
+            document.positions().pair(set.id(), "cluster-name").orElse(start),
+            "cluster-name=" + other + ": the cluster is named " + name);
+      }
+    }
     if (name.isEmpty()) {
       return DEFAULTS;
     }

@@ -160,6 +160,45 @@ class CrmTextTest {
     assertThat(imported(CRM)).isEqualTo(imported(XML)).contains("/srv/my data");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '`',
+      value = {
+        "\"^\\s*ok\\x20\"; ^\\s*ok\\x20; false",
+        "\"a\\\"b\"; a\"b; false",
+        "'a\\b'; a\\b; false",
+        "\"\\\\host\\share\"; \\\\host\\share; true",
+        "a\\sb; asb; true",
+        "one\\|  other=1; one; false",
+        "\"one \\|  two\"; one two; false"
+      })
+  void backslashesAreReadAsCrmShellPrintsThem(String written, String value, boolean noted) {
+    Imported imported = read("primitive a Dummy params p=" + written.replace('|', '\n'));
+
+    assertThat(Cib.values(imported.definitions().primitives().getFirst().parameters()))
+        .containsEntry("p", value);
+    assertThat(imported.notes().toString().contains("backslash")).isEqualTo(noted);
+  }
+
+  @Test
+  void xmlCommandsAreRead() {
+    String text =
+        CRM.replace(
+                "group site files web",
+                """
+                xml <group id="site"> \\
+                  <primitive id="web" template="server"/> \\
+                </group>
+                """)
+            .replace(
+                "op_defaults op-options: timeout=30s",
+                "xml <meta_attributes id=\"op-options\">"
+                    + "<nvpair id=\"t\" name=\"timeout\" value=\"30s\"/></meta_attributes>");
+
+    assertThat(imported(text)).isEqualTo(imported(CRM.replace("site files web", "site web")));
+  }
+
   @Test
   void linesMayEndAsWindowsHasThemOrLieApart() {
     assertThat(imported("\uFEFF" + CRM.replace("\n", "\r\n"))).isEqualTo(imported(XML));
@@ -180,6 +219,7 @@ class CrmTextTest {
     "'primitive web Dummy\nclone web other', 'f:3:1: web is there twice, first on line 2; remove'",
     "'node bob\nnode 2: bob', 'f:3:1: bob is there twice, first on line 2'",
     "'tag l a\nlocation l a 1: b', 'f:3:1: l is there twice, first on line 2'",
+    "primitive a Dummy op start timeout=1 timeout=2, f:2:38: 'timeout' is set twice",
     "group g nobody, f:2:9: there is no resource 'nobody'",
     "location l a 100:, 'f:2:14: the command ends here, where a node is expected'",
     "primitive a Dummy nonsense, 'f:2:19: ''nonsense'', where the end of primitive is expected'",

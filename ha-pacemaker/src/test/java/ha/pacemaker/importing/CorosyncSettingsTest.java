@@ -41,7 +41,7 @@ class CorosyncSettingsTest {
         notes.sorted().stream().filter(n -> n.kind() == ImportNote.Kind.TO_DO).toList();
     assertThat(toDo).hasSize(1);
     assertThat(toDo.getFirst().toString()).contains("at 10.0.0.9", "kind: witness");
-    assertThat(notes.sorted()).noneMatch(n -> n.text().contains("ffsplit"));
+    assertThat(notes.sorted().toString()).contains("8:7: quorum.device.net.algorithm: ffsplit");
   }
 
   @Test

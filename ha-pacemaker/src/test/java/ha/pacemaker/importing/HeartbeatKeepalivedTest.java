@@ -73,7 +73,7 @@ class HeartbeatKeepalivedTest {
         .contains(
             "cluster: {name: heartbeat, detection: 30s, default-stickiness: 1000, fencing: false}",
             "carol: {links: [carol]}",
-            "with: {address: 10.0.0.80, interface: eth0, prefix: 24}",
+            "with: {address: 10.0.0.80, interface: eth0, label: eth0:0, prefix: 24}",
             "with: {device: /dev/drbd0, directory: /srv/data/, options: noatime, type: ext4}",
             "httpd: {agent: systemd:httpd",
             "prefers: {alice: 100}",
@@ -144,6 +144,27 @@ class HeartbeatKeepalivedTest {
   }
 
   @Test
+  void nodeNamesIgnoreLetterCaseAndNetmasksAreKept() {
+    Imported imported = ImportSample.HARESOURCES.imported(ImportSample.HARESOURCES.text);
+
+    assertThat(written(imported))
+        .contains("{address: 192.0.2.10, interface: eth0, label: eth0:1, prefix: 26}")
+        .doesNotContain("ALICE", "carol: ");
+    assertThat(imported.notes().toString())
+        .contains("haresources:4:1: '192.0.2.255' of address 192.0.2.11")
+        .contains("haresources:5:1: the start order changed: drbddisk::r1 is promoted before LVM")
+        .contains("haresources:7:1: the preferred node carol is not in ha.cf");
+  }
+
+  @Test
+  void aCommentThatEndsWithABackslashDoesNotHideTheNextLine() {
+    String text = "# alice old \\\nbob IPv6addr::2001:db8::1/64\n";
+
+    assertThat(written(HeartbeatImport.of("h", text, Map.of())))
+        .contains("{address: 2001:db8::1, prefix: 64}");
+  }
+
+  @Test
   void aDirectiveWithoutAValueSaysNothing() {
     Imported imported =
         HeartbeatImport.of(
@@ -156,7 +177,7 @@ class HeartbeatKeepalivedTest {
 
   @Test
   void anInstanceOfKeepalivedIsAGroupOfItsAddresses() {
-    Imported imported = KeepalivedImport.of("k.conf", KEEPALIVED);
+    Imported imported = keepalived("k.conf", KEEPALIVED);
 
     assertThat(written(imported))
         .contains(
@@ -164,28 +185,32 @@ class HeartbeatKeepalivedTest {
             "web1: {links: [10.0.0.1]}",
             "with: {address: 192.0.2.10, interface: eth1, label: eth1:1, prefix: 24}",
             "with: {address: 2001:db8::10, interface: eth0, prefix: 64}",
-            "with: {address: 10.9.0.1, interface: eth2}",
+            "with: {address: 10.9.0.1, interface: eth2, prefix: 32}",
             "prefers: {web1: 100}",
             "together: [inside, outside]");
     assertThat(imported.notes().toString())
         .contains(
-            "track_script {chk_proxy}",
-            "k.conf:17:1: 192.0.2.10; ",
-            "k.conf:19:1",
-            "virtual_router_id, authentication")
+            "k.conf:19:1: vrrp_instance outside: track_script: chk_proxy",
+            "k.conf:17:1: vrrp_instance outside: virtual_ipaddress_excluded: 192.0.2.10; ",
+            "k.conf:6:1: vrrp_instance outside: virtual_router_id 51",
+            "k.conf:8:1: vrrp_instance outside: authentication: auth_pass (hidden)")
         .doesNotContain("cr3t");
   }
 
   @Test
   void whatIsNotClosedIsShownInItsPlace() {
-    assertThatThrownBy(() -> KeepalivedImport.of("k", "\nvrrp_instance a {\n interface b\n"))
+    assertThatThrownBy(() -> keepalived("k", "\nvrrp_instance a {\n interface b\n"))
         .hasMessage("k:2:1: this block is not closed");
-    assertThatThrownBy(() -> KeepalivedImport.of("k", "a\n}\n}")).hasMessageStartingWith("k:2: ");
-    assertThatThrownBy(() -> KeepalivedImport.of("k", "global_defs {\n}\n"))
+    assertThatThrownBy(() -> keepalived("k", "a\n}\n}")).hasMessageStartingWith("k:2:1: ");
+    assertThatThrownBy(() -> keepalived("k", "global_defs {\n}\n"))
         .hasMessageContaining("no vrrp_instance has an address");
   }
 
-  private static String written(Imported imported) {
+  private static Imported keepalived(String file, String text) {
+    return KeepalivedImport.of(file, text, IncludedFiles::onDisk);
+  }
+
+  static String written(Imported imported) {
     String yaml = YamlWriter.write(imported.definitions());
     assertThat(new YamlReader().read("ha.yaml", yaml).findings())
         .extracting(Finding::severity)
