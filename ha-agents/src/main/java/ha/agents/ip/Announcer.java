@@ -18,8 +18,25 @@ final class Announcer {
   /** Series that go on, by address; a newer one or a stop ends an older one. */
   private final Map<InetAddress, AtomicBoolean> underWay = new ConcurrentHashMap<>();
 
+  private final Duration followUp;
+
   /**
-   * Announces {@code times} times in all.
+   * @param followUp the delay of one more announcement after a series, for a switch port that was
+   *     not forwarding yet
+   */
+  Announcer(Duration followUp) {
+    this.followUp = followUp;
+  }
+
+  /** Announces once, and leaves a series that is under way alone. */
+  static void once(Announcement announcement, int interfaceIndex) throws IOException {
+    try (PacketSocket socket = PacketSocket.open(announcement.protocol(), interfaceIndex)) {
+      send(socket, announcement);
+    }
+  }
+
+  /**
+   * Sends a series of {@code times} announcements, and the follow-up.
    *
    * @throws IOException if the first announcement cannot be sent
    */
@@ -51,8 +68,8 @@ final class Announcer {
   private void repeat(
       PacketSocket socket, Announcement announcement, int times, AtomicBoolean wanted) {
     try (socket) {
-      for (int i = 0; i < times; i++) {
-        Pause.of(BETWEEN);
+      for (int i = 0; i <= times; i++) {
+        Pause.of(i < times ? BETWEEN : followUp);
         if (!wanted.get()) {
           return;
         }

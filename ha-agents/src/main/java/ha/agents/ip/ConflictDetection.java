@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Asks whether somebody else has an IPv4 address, as RFC 5227, section 2.1, does it, in less time:
@@ -16,6 +18,7 @@ import java.util.Optional;
  */
 record ConflictDetection(MonoClock clock) {
   private static final int PROBES = 3;
+  private static final int MAX_OWNERS = 64;
   private static final Duration POLL = Duration.ofMillis(5);
   private static final byte[] NOBODY = new byte[4];
 
@@ -43,6 +46,30 @@ record ConflictDetection(MonoClock clock) {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * The MAC addresses that answer for an IPv4 or IPv6 address that this node already has. A host
+   * that only probes for the address is not among them, because it backs off.
+   */
+  Set<String> owners(Announcement ours, int interfaceIndex, Duration wait)
+      throws IOException, InterruptedException {
+    Set<String> owners = new TreeSet<>();
+    try (PacketSocket socket = PacketSocket.open(ours.protocol(), interfaceIndex)) {
+      socket.send(ours.probe(), ours.probeTo());
+      MonoTime until = clock.now().plus(wait);
+      while (clock.now().before(until)) {
+        Optional<byte[]> packet = socket.receive();
+        if (packet.isEmpty()) {
+          Pause.of(POLL);
+        } else if (owners.size() < MAX_OWNERS) {
+          ours.owner(packet.get())
+              .map(HexFormat.ofDelimiter(":")::formatHex)
+              .ifPresent(owners::add);
+        }
+      }
+    }
+    return owners;
   }
 
   private Optional<String> listen(

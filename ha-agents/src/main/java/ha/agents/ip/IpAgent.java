@@ -3,38 +3,41 @@ package ha.agents.ip;
 import ha.agents.AgentCall;
 import ha.agents.AgentDescription;
 import ha.agents.AgentResult;
-import ha.agents.AgentResult.NotRunning;
 import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.ResourceAgent;
 import ha.agents.Seen;
 import ha.agents.command.MonoClock;
 import ha.agents.command.Pause;
-import ha.model.ResourceId;
-import ha.model.Term;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Takes an address, tells the neighbours, gives it back. */
 public final class IpAgent implements ResourceAgent {
   private static final Logger LOG = LoggerFactory.getLogger(IpAgent.class);
+  private static final Duration FOLLOW_UP = Duration.ofSeconds(5);
 
   private final ConflictDetection probe;
-  private final Announcer announcer = new Announcer();
-
-  /** In which term each address was announced last: after a merge neighbours may know better. */
-  private final Map<ResourceId, Term> announced = new ConcurrentHashMap<>();
+  private final DuplicateCheck duplicates;
+  private final Announcer announcer;
+  private final AnnouncementSchedule schedule;
 
   public IpAgent(MonoClock clock) {
+    this(clock, new Announcer(FOLLOW_UP), new AnnouncementSchedule(clock));
+  }
+
+  IpAgent(MonoClock clock, Announcer announcer, AnnouncementSchedule schedule) {
     this.probe = new ConflictDetection(clock);
+    this.duplicates = new DuplicateCheck(clock);
+    this.announcer = announcer;
+    this.schedule = schedule;
   }
 
   @Override
@@ -161,7 +164,7 @@ public final class IpAgent implements ResourceAgent {
   /** Tells the neighbours; empty, or why that is not possible. */
   private Optional<String> announce(AgentCall call, IpParameters p, IpTool ip, String name)
       throws InterruptedException {
-    announced.put(call.resource(), call.term());
+    schedule.announced(call.resource(), call.term());
     if (p.announcements() == 0) {
       return Optional.empty();
     }
@@ -193,22 +196,51 @@ public final class IpAgent implements ResourceAgent {
 
   @Override
   public AgentResult monitor(AgentCall call) throws InterruptedException {
-    return look(call, IpParameters.of(call));
+    IpParameters p = IpParameters.of(call);
+    IpTool ip = new IpTool(call);
+    return ip.holders(p.address())
+        .then(holders ->
+            holders.isEmpty()
+                ? AgentResult.NOT_RUNNING
+                : AgentResult.inOrder(
+                    () -> judge(p, holders),
+                    () -> keepAnnounced(call, p, ip, holders.getFirst().called())));
   }
 
-  private AgentResult look(AgentCall call, IpParameters p) throws InterruptedException {
-    IpTool ip = new IpTool(call);
-    Seen<List<IpLink>> look = ip.holders(p.address());
-    if (!(look instanceof Seen.Known(List<IpLink> holders))) {
-      return look.problem();
-    }
-    AgentResult seen = holders.isEmpty() ? AgentResult.NOT_RUNNING : judge(p, holders);
-    if (seen instanceof Ok && !call.term().equals(announced.get(call.resource()))) {
-      String address = p.address().getHostAddress();
-      announce(call, p, ip, holders.getFirst().called())
+  /** A duplicate is only a warning: it would follow the address to every other node. */
+  private AgentResult keepAnnounced(AgentCall call, IpParameters p, IpTool ip, String name)
+      throws InterruptedException {
+    String address = p.address().getHostAddress();
+    if (!schedule.isAnnouncedIn(call.resource(), call.term())) {
+      announce(call, p, ip, name)
           .ifPresent(problem -> LOG.warn("Address {} cannot be announced: {}", address, problem));
+    } else if (schedule.isDue(call.resource())
+        && ip.link(name) instanceof Seen.Known(Optional<IpLink> link)
+        && link.isPresent()) {
+      repeat(call, p, link.get());
     }
-    return seen;
+    return schedule
+        .duplicate(call.resource())
+        .map(mac -> "another host (MAC address " + mac + ") also uses " + address)
+        .<AgentResult>map(problem -> new Ok(true, problem + "; remove the address from that host"))
+        .orElse(AgentResult.OK);
+  }
+
+  /** The announcement comes last, because the answer of a duplicate may redirect neighbors. */
+  private void repeat(AgentCall call, IpParameters p, IpLink link) throws InterruptedException {
+    Optional<String> duplicate = schedule.duplicate(call.resource());
+    Optional<Announcement> ours = link.hardware().map(mac -> new Announcement(p.address(), mac));
+    try {
+      if (ours.isPresent()) {
+        duplicate = duplicates.find(call, p, ours.get(), link.number());
+        if (p.announcements() > 0) {
+          Announcer.once(ours.get(), link.number());
+        }
+      }
+    } catch (IOException e) {
+      LOG.warn("Cannot check and announce {}: {}", p.address().getHostAddress(), e.getMessage());
+    }
+    schedule.repeated(call.resource(), duplicate);
   }
 
   /** How good it is as it stands; {@code holders} is not empty. */
@@ -231,7 +263,7 @@ public final class IpAgent implements ResourceAgent {
 
   @Override
   public AgentResult stop(AgentCall call) throws InterruptedException {
-    announced.remove(call.resource());
+    schedule.stopped(call.resource());
     IpParameters p = IpParameters.toStop(call);
     IpTool ip = new IpTool(call);
     Seen<List<IpLink>> look = ip.holders(p.address());
@@ -252,11 +284,11 @@ public final class IpAgent implements ResourceAgent {
         return removed;
       }
     }
-    return switch (look(call, p)) {
-      case NotRunning gone -> AgentResult.OK;
-      case Ok there -> AgentResult.failed(p.address().getHostAddress() + " is still there");
-      case AgentResult other -> other;
-    };
+    return ip.holders(p.address())
+        .then(left ->
+            left.isEmpty()
+                ? AgentResult.OK
+                : AgentResult.failed(p.address().getHostAddress() + " is still there"));
   }
 
   private static List<String> removal(IpParameters p, IpLink link) {

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Optional;
 
 /**
@@ -22,6 +24,8 @@ final class PacketSocket implements AutoCloseable {
   private static final int SOCK_DGRAM = 2;
   private static final int SOCK_CLOEXEC = 0x80000;
   private static final int MSG_DONTWAIT = 0x40;
+  private static final int SOL_SOCKET = 1;
+  private static final int SO_ATTACH_FILTER = 26;
   private static final int EAGAIN = 11;
   private static final int HARDWARE_ADDRESS_BYTES = 6;
   private static final int LARGEST_PACKET = 2048;
@@ -37,6 +41,8 @@ final class PacketSocket implements AutoCloseable {
       SystemCall.ofBytes("sendto", INT, ValueLayout.ADDRESS, SIZE, INT, ValueLayout.ADDRESS, INT);
   private static final SystemCall RECEIVE =
       SystemCall.ofBytes("recv", INT, ValueLayout.ADDRESS, SIZE, INT);
+  private static final SystemCall OPTION =
+      SystemCall.of("setsockopt", INT, INT, INT, ValueLayout.ADDRESS, INT);
   private static final SystemCall CLOSE = SystemCall.of("close", INT);
 
   private final Arena arena = Arena.ofShared();
@@ -60,12 +66,35 @@ final class PacketSocket implements AutoCloseable {
   static PacketSocket open(int protocol, int interfaceIndex) throws IOException {
     PacketSocket socket = new PacketSocket(protocol, interfaceIndex);
     try {
+      if (protocol == IPV6) {
+        socket.receiveOnlyIcmp6();
+      }
       call(BIND, socket.descriptor, socket.address(new byte[0]), ADDRESS_BYTES);
       return socket;
     } catch (IOException e) {
       socket.close();
       throw e;
     }
+  }
+
+  /** On a busy interface, other traffic would push the answers out of the receive buffer. */
+  private void receiveOnlyIcmp6() throws IOException {
+    // Classic BPF, each instruction as code, jump if true, jump if false, operand.
+    int[][] instructions = {
+      {0x30, 0, 0, 6}, // Load the byte "next header".
+      {0x15, 0, 1, 58}, // Skip one instruction unless it is ICMPv6.
+      {0x06, 0, 0, LARGEST_PACKET}, // Accept.
+      {0x06, 0, 0, 0} // Drop.
+    };
+    MemorySegment code = arena.allocate(SIZE, instructions.length);
+    ByteBuffer bytes = code.asByteBuffer().order(ByteOrder.nativeOrder());
+    for (int[] each : instructions) {
+      bytes.putShort((short) each[0]).put((byte) each[1]).put((byte) each[2]).putInt(each[3]);
+    }
+    MemorySegment program = arena.allocate(ValueLayout.ADDRESS, 2); // struct sock_fprog
+    program.set(ValueLayout.JAVA_SHORT, 0, (short) instructions.length);
+    program.setAtIndex(ValueLayout.ADDRESS, 1, code);
+    call(OPTION, descriptor, SOL_SOCKET, SO_ATTACH_FILTER, program, (int) program.byteSize());
   }
 
   /** The field order of {@code struct sockaddr_ll}; the protocol is big-endian. */

@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ha.agents.AgentContract;
+import ha.agents.AgentProvider;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Failed;
 import ha.agents.AgentResult.NotRunning;
+import ha.agents.AgentSettings;
 import ha.agents.Agents;
 import ha.agents.Calls;
 import ha.agents.Operation;
-import ha.agents.builtin.BuiltInProvider;
+import ha.agents.ResourceAgent;
+import ha.agents.command.MonoClock;
+import ha.model.MonoTime;
 import ha.model.Term;
+import ha.model.definition.AgentRef;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With a cable to a neighbour, both in network namespaces of their own. */
 @Tag(Namespace.TAG)
@@ -35,6 +42,8 @@ class IpAgentTest extends AgentContract {
 
   private static Optional<Namespace> here = Optional.empty();
   private static Optional<Namespace> there = Optional.empty();
+
+  private volatile MonoTime scheduleTime = new MonoTime(0);
 
   @BeforeAll
   static void connect() throws InterruptedException {
@@ -73,8 +82,29 @@ class IpAgentTest extends AgentContract {
 
   @Override
   protected Agents agents() {
-    return Agents.of(
-        List.of(here().agents(new BuiltInProvider())), Calls.agents(directory).settings());
+    IpAgent agent =
+        new IpAgent(
+            MonoClock.SYSTEM,
+            new Announcer(Duration.ofHours(1)),
+            new AnnouncementSchedule(() -> scheduleTime));
+    AgentProvider provider =
+        new AgentProvider() {
+          @Override
+          public Optional<ResourceAgent> agent(AgentRef ref, AgentSettings settings) {
+            return Optional.of(agent);
+          }
+
+          @Override
+          public List<AgentRef> agents(AgentSettings settings) {
+            return List.of(AgentRef.parse("ip"));
+          }
+        };
+    return Agents.of(List.of(here().agents(provider)), Calls.agents(directory).settings());
+  }
+
+  private AgentResult monitorAfter(int seconds) throws Exception {
+    scheduleTime = scheduleTime.plus(Duration.ofSeconds(seconds));
+    return perform(Operation.MONITOR);
   }
 
   @Override
@@ -290,5 +320,71 @@ class IpAgentTest extends AgentContract {
     assertThat(perform(Operation.STOP)).isEqualTo(AgentResult.OK);
     given();
     assertThat(perform(Operation.MONITOR)).isInstanceOf(NotRunning.class);
+  }
+
+  @Test
+  void aSeriesOfAnnouncementsHasAFollowUp() throws Exception {
+    Announcement announcement = new Announcement(InetAddress.getByName(ADDRESS), new byte[6]);
+    int index = here().index("eth9");
+    try (PacketSocket ears = listening(PacketSocket.ARP)) {
+      here()
+          .inside(() -> {
+            new Announcer(Duration.ofMillis(10)).announce(announcement, index, 1);
+            return true;
+          });
+      List<String> all = new ArrayList<>();
+      await()
+          .untilAsserted(() -> {
+            heard(ears).forEach(p -> all.add(HexFormat.of().formatHex(p)));
+            assertThat(all).filteredOn(arp(1, "000000000000")::equals).hasSize(2);
+          });
+    }
+  }
+
+  @Test
+  void aNeighborThatMissedTheAnnouncementsIsCorrectedPeriodically() throws Exception {
+    given("announcements", "1", "duplicate-check", "0s");
+    assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
+    String ours = here().hardware("eth9");
+
+    for (int seconds : List.of(10, 10, 3600, 30)) {
+      there().ip("neigh", "replace", ADDRESS, "lladdr", STALE, "dev", "far9", "nud", "stale");
+      assertThat(monitorAfter(seconds)).isEqualTo(AgentResult.OK);
+      await().until(() -> there().ip("neigh", "show", ADDRESS).contains(ours));
+    }
+    try (PacketSocket ears = listening(PacketSocket.ARP)) {
+      assertThat(monitorAfter(10)).isEqualTo(AgentResult.OK);
+      assertThat(heard(ears)).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {ADDRESS, ADDRESS6})
+  void aDuplicateIsReportedUntilItIsGone(String address) throws Exception {
+    given("address", address, "announcements", "1", "duplicate-check", "100ms");
+    here().ip("address", "add", address, "dev", "eth9", "nodad");
+    assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
+
+    there().ip("address", "add", address, "dev", "far9", "nodad");
+    try {
+      String theirs = there().hardware("far9");
+      await().until(() -> monitorAfter(30).reason().contains(theirs));
+      assertThat(monitorAfter(0))
+          .isInstanceOfSatisfying(AgentResult.Ok.class, ok -> assertThat(ok.degraded()).isTrue());
+    } finally {
+      there().ip("address", "del", address, "dev", "far9");
+    }
+
+    assertThat(monitorAfter(10)).isEqualTo(AgentResult.OK);
+  }
+
+  @Test
+  void anotherInterfaceOfThisNodeIsNoDuplicate() throws Exception {
+    // The other end of eth8 is on this node too, and answers for every local address.
+    given("address", "10.96.0.1", "prefix", "24", "interface", "eth8", "duplicate-check", "100ms");
+    assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
+
+    assertThat(monitorAfter(30)).isEqualTo(AgentResult.OK);
+    assertThat(perform(Operation.STOP)).isEqualTo(AgentResult.OK);
   }
 }
