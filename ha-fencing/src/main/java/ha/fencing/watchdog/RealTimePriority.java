@@ -2,9 +2,12 @@ package ha.fencing.watchdog;
 
 import ha.model.system.OptionalFiles;
 import ha.model.system.SystemCall;
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
@@ -36,6 +39,10 @@ public final class RealTimePriority {
   /** Stops all others while it collects garbage, so they wait for it. HotSpot's name. */
   private static final String VM_THREAD = "VM Thread";
 
+  private static final Path ROOT_GROUP = Path.of("/sys/fs/cgroup/cpu");
+  private static final String BUDGET = "cpu.rt_runtime_us";
+  private static final String GROUP_ADVICE =
+      "give the CPU cgroup of had a real-time budget (" + BUDGET + "), and ";
   private static final Path THREADS = Path.of("/proc/self/task");
   private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
 
@@ -99,16 +106,40 @@ public final class RealTimePriority {
       return prefer();
     }
     Optional<Integer> errno = schedule(0, SCHED_RR, priority);
+    if (errno.isPresent() && moveToRootGroup(0)) {
+      errno = schedule(0, SCHED_RR, priority);
+    }
     if (errno.isPresent()) {
       var _ = prefer();
       return Optional.of(
           "no real-time priority (sched_setscheduler(2), error "
               + errno.get()
-              + "), so a busy machine may be taken for a dead one: run as root, or set"
-              + " LimitRTPRIO=1 in the unit");
+              + "), so this node may be fenced when it is busy: "
+              + (Files.exists(ROOT_GROUP.resolve(BUDGET)) ? GROUP_ADVICE : "")
+              + "run had as root with CAP_SYS_NICE, or set LimitRTPRIO=1 in had.service");
     }
-    vmThread().ifPresent(thread -> schedule(thread, SCHED_RR, priority));
+    vmThread()
+        .filter(thread -> schedule(thread, SCHED_RR, priority).isPresent())
+        .filter(RealTimePriority::moveToRootGroup)
+        .ifPresent(thread -> schedule(thread, SCHED_RR, priority));
     return Optional.empty();
+  }
+
+  /**
+   * With CONFIG_RT_GROUP_SCHED, as on RHEL 8, even root gets real-time priority only in a CPU
+   * cgroup that has a real-time budget, and systemd gives its groups none. The thread stays in the
+   * unit's groups of all other controllers. Thread 0 is the calling one.
+   */
+  private static boolean moveToRootGroup(int thread) {
+    if (!Files.exists(ROOT_GROUP.resolve(BUDGET))) {
+      return false;
+    }
+    try {
+      Files.writeString(ROOT_GROUP.resolve("tasks"), thread + "\n", StandardOpenOption.WRITE);
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   private static Optional<String> prefer() {

@@ -1,11 +1,13 @@
 package ha.fencing.watchdog;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -19,23 +21,46 @@ final class RealTimePriorityTest {
   private static final int POLICY = 38;
 
   private static final String ROUND_ROBIN = "2";
+  private static final String GRANTED = "granted";
 
   /** In a process of its own: what is claimed is not given back. */
   @Test
   void whatIsNotRefusedIsInForce() throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "-Xmx64m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                RealTimePriorityTest.class.getName())
-            .redirectErrorStream(true)
-            .start();
-    List<String> said = process.inputReader().lines().toList();
+    run(List.of());
+  }
 
+  /** systemd creates such a group on RHEL 8 as soon as any unit has a CPU setting. */
+  @Test
+  void aCpuGroupWithoutRealTimeBudgetIsNoObstacle() throws IOException, InterruptedException {
+    Path root = Path.of("/sys/fs/cgroup/cpu");
+    assumeTrue(
+        Files.isWritable(root.resolve("cpu.rt_runtime_us"))
+            && read(Path.of("/proc/self/cgroup")).matches("(?s).*:cpu(,cpuacct)?:/\n.*")
+            && run(List.of()).contains(GRANTED),
+        "needs root in the root CPU cgroup, cgroup v1 and CONFIG_RT_GROUP_SCHED");
+    Path group = Files.createDirectory(root.resolve("had-test-" + ProcessHandle.current().pid()));
+    try {
+      String enter = "echo $$ >" + group.resolve("cgroup.procs") + " && exec \"$@\"";
+      assertThat(run(List.of("/bin/sh", "-c", enter, "sh"))).contains(GRANTED);
+    } finally {
+      Files.delete(group);
+    }
+  }
+
+  private static List<String> run(List<String> wrapper) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(wrapper);
+    command.addAll(
+        List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "--enable-native-access=ALL-UNNAMED",
+            "-Xmx64m",
+            "-cp",
+            System.getProperty("java.class.path"),
+            RealTimePriorityTest.class.getName()));
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    List<String> said = process.inputReader().lines().toList();
     assertThat(process.waitFor()).as(said.toString()).isZero();
+    return said;
   }
 
   /** Claims and compares with what the kernel says. */
@@ -46,6 +71,7 @@ final class RealTimePriorityTest {
       require(locked > 1000, "locked: " + locked);
     }
     Optional<String> refused = RealTimePriority.comeFirst();
+    System.out.println(refused.orElse(GRANTED));
     if (refused.isEmpty()) {
       require(fields(ownStat())[POLICY].equals(ROUND_ROBIN), "the thread does not come first");
       require(vmThread()[POLICY].equals(ROUND_ROBIN), "whoever stops it does not come first");
