@@ -52,7 +52,7 @@ record PlanProblems(Plan plan, ClusterRecord record, Instant at) {
     }
     record.failures().stream()
         .filter(f -> f.count().compareTo(OFTEN) >= 0 && !f.count().isInfinite())
-        .filter(f -> f.last().plus(LATELY).isAfter(at))
+        .filter(f -> Duration.between(f.last(), at).abs().compareTo(LATELY) < 0)
         .filter(f -> plan.problems().stream().noneMatch(p -> name(p).equals(f.resource().base())))
         .forEach(f -> found.add(again(f)));
     return found;

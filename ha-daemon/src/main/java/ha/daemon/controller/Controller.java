@@ -1,6 +1,7 @@
 package ha.daemon.controller;
 
 import ha.membership.agreement.AgreementEffect;
+import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -12,6 +13,7 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OwedPower;
 import ha.model.ledger.Position;
 import ha.model.plan.Plan;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,7 @@ public final class Controller {
   private final ExitUnclean exitUnclean = new ExitUnclean();
   private final OverrideLifter overrideLifter = new OverrideLifter();
   private final RecheckTimer recheck = new RecheckTimer();
+  private final ClockSteps clockSteps = new ClockSteps();
   private final EarlyMessages early = new EarlyMessages();
   private View view;
 
@@ -239,7 +242,16 @@ public final class Controller {
     }
   }
 
+  /** The pending wake-up and the plan were calculated for the time before the step. */
+  private void clockWasSet(Duration by, Step step) {
+    String direction = by.isNegative() ? "back" : "forward";
+    step.say("the system clock was set " + direction + " by " + Durations.rounded(by.abs()));
+    recheck.rang();
+    somethingChanged();
+  }
+
   private void tick(Step step) {
+    clockSteps.since(step.now()).ifPresent(by -> clockWasSet(by, step));
     local.tick(step);
     claim.changed(local, view.indexed()).ifPresent(step::add);
     if (leadership != null) {

@@ -26,6 +26,10 @@ final class MetricCounters {
                   kind -> kind, MetricCounters::name, (a, _) -> a, LinkedHashMap::new));
 
   private final Instant began;
+
+  /** True from the first new entry on, even if the clock is set back later. */
+  private boolean replayed;
+
   private final TreeMap<String, Long> history = new TreeMap<>();
   private final TreeMap<Long, MonoTime> asked = new TreeMap<>();
   private long decisions;
@@ -42,7 +46,8 @@ final class MetricCounters {
 
   void committed(LedgerEntry entry) {
     String kind = KINDS.get(entry.getClass());
-    if (kind != null && !entry.at().isBefore(began)) {
+    replayed |= !entry.at().isBefore(began);
+    if (kind != null && replayed) {
       history.merge(kind, 1L, Long::sum);
     }
   }

@@ -49,7 +49,9 @@ record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
     if (Files.exists(own)) {
       ServerCertificate kept = read(own, own);
       Instant end = kept.certificate().getNotAfter().toInstant();
-      if (Instant.now().plus(RENEWED_BEFORE).isBefore(end)) {
+      // A certificate that was created while the clock was ahead is not valid yet.
+      boolean valid = !kept.certificate().getNotBefore().toInstant().isAfter(Instant.now());
+      if (valid && Instant.now().plus(RENEWED_BEFORE).isBefore(end)) {
         return kept;
       }
     }

@@ -37,6 +37,7 @@ final class Sessions {
   /** Of links, and of sessions, that one user has; one more ends the oldest. */
   static final int MOST = 64;
 
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
   private static final int SECRET_BYTES = 32;
 
   private final Path file;
@@ -134,7 +135,10 @@ final class Sessions {
   }
 
   private boolean isGood(Pass pass) {
-    return clock.instant().isBefore(pass.until());
+    // Setting the clock back must not prolong a link or a session beyond its lifetime.
+    Duration life = sessions.containsKey(pass.hash()) ? SESSION_LIFE : LINK_LIFE;
+    Duration left = Duration.between(clock.instant(), pass.until());
+    return left.isPositive() && left.compareTo(life.plus(CLOCK_TOLERANCE)) <= 0;
   }
 
   /** On a full disk people get in all the same; but no session that has ended comes back. */

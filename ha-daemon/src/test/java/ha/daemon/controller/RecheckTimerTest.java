@@ -118,4 +118,21 @@ final class RecheckTimerTest {
 
     assertThat(alice.decisions).isEqualTo(before + 1);
   }
+
+  @Test
+  void aClockStepInEitherDirectionRenewsThePlanAndTheTimer() {
+    Stage alice = new Stage(ALICE, YAML);
+    alice.lead(ALICE, BOB);
+    Instant end = Samples.EPOCH.plus(Duration.ofDays(1));
+    wakes(alice, new OperatorOverride.Standby(BOB, Optional.of(end)));
+    alice.pass(Duration.ofMillis(50));
+    int before = alice.decisions;
+
+    assertThat(Stage.of(WakeAt.class, alice.setClock(Duration.ofSeconds(-1)))).isEmpty();
+    assertThat(Stage.of(WakeAt.class, alice.setClock(Duration.ofHours(-1))))
+        .containsExactly(new WakeAt(end));
+    assertThat(Stage.of(WakeAt.class, alice.setClock(Duration.ofHours(2))))
+        .containsExactly(new WakeAt(end));
+    assertThat(alice.decisions).isEqualTo(before + 2);
+  }
 }

@@ -141,6 +141,12 @@ final class Stage {
     return step(new CoreEvent.Tick());
   }
 
+  /** The system clock is set; the monotonic clock is unaffected. */
+  List<ControllerEffect> setClock(Duration by) {
+    wall = wall.plus(by);
+    return step(new CoreEvent.Tick());
+  }
+
   /** The plans that were asked for are there. */
   List<ControllerEffect> answer() {
     List<ControllerEffect> effects = new ArrayList<>();

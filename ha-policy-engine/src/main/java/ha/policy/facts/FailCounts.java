@@ -6,6 +6,7 @@ import ha.model.definition.OptionNames;
 import ha.model.history.OperationOutcome;
 import ha.model.snapshot.NodeState.FailureCount;
 import ha.model.snapshot.OperationRecord;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -32,8 +33,7 @@ public final class FailCounts {
     return !failures.isEmpty()
         && failures.stream()
             .allMatch(f ->
-                f.last().isAfter(Instant.EPOCH)
-                    && !f.last().plus(r.failureTimeout).isAfter(facts.now))
+                f.last().isAfter(Instant.EPOCH) && isOlder(facts, node, f.last(), r.failureTimeout))
         && !waitsForPerson(r, node);
   }
 
@@ -56,15 +56,26 @@ public final class FailCounts {
 
   /** Whether the node remembers an operation from before the time that failures count. */
   public static boolean oldHistory(DecisionFacts facts, Resource r, Node node) {
-    return node.history().stream().anyMatch(op -> means(op.resource(), r) && old(facts, r, op));
+    return node.history().stream()
+        .anyMatch(op -> means(op.resource(), r) && old(facts, r, node, op));
   }
 
   /** Whether the operation is older than the resource's failure-timeout. */
-  static boolean old(DecisionFacts facts, Resource r, OperationRecord op) {
+  static boolean old(DecisionFacts facts, Resource r, Node node, OperationRecord op) {
     return op.lastChange()
         .or(() -> op.timing().lastRun())
-        .map(t -> !t.plus(r.failureTimeout).isAfter(facts.now))
+        .map(t -> isOlder(facts, node, t, r.failureTimeout))
         .orElse(false);
+  }
+
+  /**
+   * Whether a time is at least {@code age} ago. A time that far in the future also counts, so that
+   * a clock that was set back does not prolong the wait. Pacemaker has no such rule.
+   */
+  static boolean isOlder(DecisionFacts facts, Node node, Instant time, Duration age) {
+    Duration elapsed = Duration.between(time, facts.now);
+    return (HistoryReader.isPacemakers(node.attributes) ? elapsed : elapsed.abs()).compareTo(age)
+        >= 0;
   }
 
   /** All failures recorded, saturating at INFINITY. */

@@ -93,7 +93,7 @@ final class OperationResults {
     if (r.failureTimeout.isZero() || RemoteFailures.waitsForFence(facts, r, op)) {
       return false;
     }
-    return FailCounts.old(facts, r, op) && FailCounts.effective(facts, r, node) == 0;
+    return FailCounts.old(facts, r, node, op) && FailCounts.effective(facts, r, node) == 0;
   }
 
   /**

@@ -73,7 +73,7 @@ public final class OutdatedFailures {
     boolean expired =
         !r.failureTimeout.isZero()
             && !RemoteFailures.reconnects(facts, r)
-            && FailCounts.old(facts, r, op);
+            && FailCounts.old(facts, r, node, op);
     if (failed
         && counted
         && !expired

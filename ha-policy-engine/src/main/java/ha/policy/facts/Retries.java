@@ -1,6 +1,7 @@
 package ha.policy.facts;
 
 import ha.model.snapshot.NodeState.FailureCount;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class Retries {
     List<FailureCount> forGood = failures.stream().filter(f -> f.retryAt().isEmpty()).toList();
     return !forGood.isEmpty() && FailCounts.sum(facts, node, forGood) >= r.migrationThreshold
         ? Optional.empty()
-        : failures.stream().flatMap(f -> f.retryAt().stream()).max(Comparator.naturalOrder());
+        : failures.stream().flatMap(f -> retryAt(facts, f).stream()).max(Comparator.naturalOrder());
   }
 
   /** When it will be tried there again, as things are. */
@@ -37,12 +38,21 @@ public final class Retries {
         && (runsAgain(r, node) || (isDue(facts, r, node) && isWaiting(facts, r)));
   }
 
-  /** Whether that moment has come; where the clock was set back, it would never come. */
+  /** A failure with a date in the future is due now, because the clock was set back. */
+  private static Optional<Instant> retryAt(DecisionFacts facts, FailureCount failure) {
+    return failure.retryAt().map(at -> failure.last().isAfter(facts.now) ? facts.now : at);
+  }
+
+  /** Whether that moment has come. */
   static boolean isDue(DecisionFacts facts, Resource r, Node node) {
-    return at(facts, r, node)
-        .filter(at ->
-            !at.isAfter(facts.now)
-                || FailCounts.failures(r, node).stream().anyMatch(f -> f.last().isAfter(facts.now)))
+    return at(facts, r, node).filter(at -> !at.isAfter(facts.now)).isPresent();
+  }
+
+  private static boolean isForgotten(DecisionFacts facts, Node node, FailureCount failure) {
+    return failure
+        .forgottenAt()
+        .map(at -> Duration.between(failure.last(), at))
+        .filter(age -> FailCounts.isOlder(facts, node, failure.last(), age))
         .isPresent();
   }
 
@@ -52,8 +62,7 @@ public final class Retries {
    */
   public static boolean hasSucceeded(DecisionFacts facts, Resource r, Node node) {
     return at(facts, r, node).isPresent()
-        && FailCounts.failures(r, node).stream()
-            .allMatch(f -> f.forgottenAt().filter(at -> !at.isAfter(facts.now)).isPresent())
+        && FailCounts.failures(r, node).stream().allMatch(f -> isForgotten(facts, node, f))
         && FailCounts.recorded(facts, r, node) >= r.migrationThreshold
         && alike(r).stream().anyMatch(p -> isTried(p, node) && p.pendingStart != node);
   }
