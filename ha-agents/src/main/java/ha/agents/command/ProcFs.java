@@ -70,8 +70,12 @@ public final class ProcFs {
     try (DirectoryStream<Path> all = Files.newDirectoryStream(root, ProcFs::isProcess)) {
       for (Path directory : all) {
         long pid = Long.parseLong(directory.getFileName().toString());
-        if (find(pid) instanceof Found.There there && there.view().alive()) {
+        Found process = find(pid);
+        if (process instanceof Found.There there && there.view().alive()) {
           found.add(there.view());
+        } else if (process instanceof Found.Unreadable) {
+          // Without a free file descriptor, every process would seem to be gone.
+          Files.newInputStream(Path.of("/dev/null")).close();
         }
       }
     } catch (java.nio.file.DirectoryIteratorException e) {

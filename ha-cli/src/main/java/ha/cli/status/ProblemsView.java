@@ -40,7 +40,7 @@ public record ProblemsView(ClusterStatus status, Supplier<ZoneId> zone) {
   public void waiting(Page page, Waiting waiting) {
     String names = Phrases.list(waiting.nodes());
     String age = Times.rough(Duration.between(waiting.since(), status.at()));
-    detail(page, "waits", Line.of("for " + names + ", since " + age));
+    detail(page, "waits", Line.of((names.isEmpty() ? "" : "for " + names + ", ") + "since " + age));
     if (!waiting.text().equals(status.quorum().reason())) {
       detail(page, "", Line.of(waiting.text()));
     }

@@ -172,6 +172,7 @@ record StatusBuilder(ApiView situation) {
         .definitions()
         .ifPresent(d -> all.addAll(new RedundancyWarnings(situation, d).problems()));
     all.addAll(AlertFailures.problems(situation));
+    all.addAll(HostWarnings.problems(situation));
     String waitsFor = situation.quorum().waiting().map(ClusterStatus.Waiting::text).orElse("");
     situation.diagnosis().problems().stream()
         .filter(problem -> !waitsFor.contains(problem.text()))

@@ -23,6 +23,10 @@ final class MemberAttributes {
     if (name.equals(WatchdogReport.ATTRIBUTE)) {
       return;
     }
+    if (HostProblem.isAttribute(name)) {
+      Optional.ofNullable(members.get(node)).ifPresent(member -> member.hostProblem(name, value));
+      return;
+    }
     SortedMap<String, String> present =
         record.attributes().getOrDefault(node, Collections.emptySortedMap());
     if (Optional.ofNullable(present.get(name)).equals(value)) {

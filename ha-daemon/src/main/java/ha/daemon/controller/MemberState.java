@@ -47,6 +47,7 @@ final class MemberState {
   private final Set<ResourceId> announcedLate = new TreeSet<>();
   private final Map<String, InFlight> inFlight = new LinkedHashMap<>();
   private final Map<String, Sent> unaccepted = new LinkedHashMap<>();
+  private final TreeMap<String, String> hostProblems = new TreeMap<>();
   private int looks;
   private long version;
   private boolean leaving;
@@ -123,12 +124,18 @@ final class MemberState {
     return new MemberFacts(leaving, history, List.copyOf(inFlight.values()));
   }
 
+  /** Sets or removes the attribute of a {@link HostProblem}. */
+  void hostProblem(String attribute, Optional<String> value) {
+    value.ifPresentOrElse(
+        v -> hostProblems.put(attribute, v), () -> hostProblems.remove(attribute));
+  }
+
   NodeReport report() {
     return new NodeReport(
         version,
         history.reported(),
         List.copyOf(inFlight.values()),
-        new TreeMap<>(),
+        hostProblems,
         leaving,
         arrivals.list(),
         leftovers.list());

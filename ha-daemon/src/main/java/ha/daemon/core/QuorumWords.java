@@ -79,7 +79,9 @@ final class QuorumWords {
       Duration age,
       LinkDiagnosis diagnosis) {
     if (missing.isEmpty()) {
-      return "";
+      return view.diskTrouble().isEmpty()
+          ? ""
+          : "free space on the state disk of " + view.self() + ", or make it writable again";
     }
     List<String> living =
         missing.stream()

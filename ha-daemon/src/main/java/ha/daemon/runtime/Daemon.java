@@ -65,6 +65,7 @@ public final class Daemon implements AutoCloseable {
   private final FactsEdge facts;
   private final AlertEdge alerts;
   private final DiskEdge disk;
+  private final HostWatch host;
   private final LaneThreads lanes;
   private final KeysEdge nodeKeys;
   private final MessageEdge messages;
@@ -121,7 +122,8 @@ public final class Daemon implements AutoCloseable {
     if (marker.isCurrent()) {
       loop.post(new CoreEvent.ForAgreement(new AgreementEvent.LastManIsCurrent()));
     }
-    disk = new DiskEdge(store, marker, loop::post, this::failed);
+    host = new HostWatch(new StateDiskCheck(config.stateDirectory()), loop::post);
+    disk = new DiskEdge(store, marker, host, loop::post, this::failed);
     linkCorrection = new LinkCorrection(config, overrides, loop::call, Thread::startVirtualThread);
     lanes = new LaneThreads(loop::post, this::failed);
     agents = new AgentEdge(config, loop, this::failed);
@@ -183,6 +185,7 @@ public final class Daemon implements AutoCloseable {
   private void loopIsAlive(NodeCore core, MonoTime now) {
     systemd.loopIsAlive(now);
     blackBox.beat(core.life());
+    host.tick(core.agreement().format(), now);
     alerts.loopIsAlive(core);
     fences.loopIsAlive(core, now);
     if (core.mayAct(now)) {
@@ -262,6 +265,7 @@ public final class Daemon implements AutoCloseable {
   public int serve(Runnable flushLog) throws InterruptedException {
     LOG.info("had of node {} begins", config.node());
     OwnJars.open();
+    host.start();
     blackBox.formerEnd().ifPresent(this::tellFormerEnd);
     FenceEdge.warmUp();
     // Ready means that orders are taken; agreement may have to wait for a peer that is off.
@@ -273,7 +277,7 @@ public final class Daemon implements AutoCloseable {
         (thread, e) -> LOG.error("Bug: {} ended by an exception", thread, e));
     try {
       RealTimePriority.lockMemory().ifPresent(LOG::info);
-      RealTimePriority.comeFirst().ifPresent(LOG::info);
+      RealTimePriority.comeFirst().ifPresent(LOG::warn);
       loop.run(core());
     } catch (RuntimeException | Error e) {
       failed(e);
@@ -463,6 +467,7 @@ public final class Daemon implements AutoCloseable {
             fences::close,
             agents::close,
             messages::close,
+            host::close,
             disk::close,
             blackBox::close,
             alerts::close,

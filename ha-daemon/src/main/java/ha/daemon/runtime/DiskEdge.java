@@ -8,6 +8,7 @@ import ha.membership.ledger.DiskWrite;
 import ha.membership.ledger.LedgerStore;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +21,7 @@ final class DiskEdge implements AutoCloseable {
   private final LedgerStore store;
   private final LastManMarker marker;
   private final Consumer<CoreEvent> loop;
+  private final HostWatch host;
   private final WorkThread thread;
 
   /** Why the last write failed, empty if it did not; of the disk's thread. */
@@ -31,10 +33,12 @@ final class DiskEdge implements AutoCloseable {
   DiskEdge(
       LedgerStore store,
       LastManMarker marker,
+      HostWatch host,
       Consumer<CoreEvent> loop,
       Consumer<Throwable> fatal) {
     this.store = store;
     this.marker = marker;
+    this.host = host;
     this.loop = loop;
     this.thread = new WorkThread(RealTimePriority.threads("disk"), fatal);
   }
@@ -58,9 +62,11 @@ final class DiskEdge implements AutoCloseable {
       if (!trouble.isEmpty()) {
         LOG.info("the ledger can be written again");
         trouble = "";
+        host.ledgerWritten(Optional.empty());
       }
     } catch (IOException e) {
-      String cause = String.valueOf(e.getMessage());
+      host.ledgerWritten(Optional.of(e));
+      String cause = host.stateDirectory() + ": " + StateDiskCheck.reason(e);
       if (!trouble.equals(cause)) {
         LOG.error("the ledger cannot be written: {}; trying again until it can", cause);
         trouble = cause;
