@@ -19,7 +19,7 @@ public record ProcessView(
     if (open < 1 || close < open) {
       throw new IllegalArgumentException("no process name in '" + line + "'");
     }
-    String[] rest = line.substring(close + 2).strip().split(" ");
+    String[] rest = line.substring(close + 1).strip().split(" ");
     if (rest.length < 20) {
       throw new IllegalArgumentException("too few fields in '" + line + "'");
     }

@@ -34,8 +34,9 @@ record Mount(
     int dash = words.indexOf("-");
     if (dash < 6
         || words.size() < dash + 4
-        || !words.getFirst().matches("[0-9]+")
-        || !words.get(1).matches("[0-9]+")) {
+        || !words.getFirst().matches("[0-9]{1,18}")
+        || !words.get(1).matches("[0-9]{1,18}")
+        || plain(line).indexOf(0) >= 0) {
       return Optional.empty();
     }
     String options = words.get(5) + "," + words.get(dash + 3);
@@ -56,7 +57,10 @@ record Mount(
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < written.length(); i++) {
       char c = written.charAt(i);
-      boolean octal = c == '\\' && i + 3 < written.length();
+      boolean octal =
+          c == '\\'
+              && i + 3 < written.length()
+              && written.substring(i + 1, i + 4).matches("[0-7]{3}");
       text.append(octal ? (char) Integer.parseInt(written.substring(i + 1, i + 4), 8) : c);
       i += octal ? 3 : 0;
     }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class DomainList {
   private static final Pattern LINE =
       Pattern.compile(
-          "(\\S.*?)\\s+(\\d+)\\s+(\\d+)\\s+(\\d+)\\s+([r-][b-][p-][s-][-rscwS?][d-])\\s+\\d+\\.\\d"
+          "(\\S.*?)\\s+(\\d{1,9})\\s+(\\d{1,18})\\s+(\\d+)"
+              + "\\s+([r-][b-][p-][s-][-rscwS?][d-])\\s+\\d+\\.\\d"
               + "(?:\\s+([0-9A-Fa-f]{8}(?:-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}))?"
               + "(?:\\s+(\\S+).*)?\\s*");
 

@@ -2,6 +2,7 @@ package ha.membership.ledger;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import ha.model.ledger.Position;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -19,6 +20,12 @@ public record LedgerSnapshot(
   /** Of an empty ledger. */
   public static final LedgerSnapshot EMPTY =
       new LedgerSnapshot(Position.START, MembershipRecord.EMPTY, "");
+
+  public LedgerSnapshot {
+    Objects.requireNonNull(position, "position");
+    Objects.requireNonNull(membership, "roll");
+    Objects.requireNonNull(state, "state");
+  }
 
   public LedgerSnapshot(Position position, MembershipRecord membership, String state) {
     this(position, membership, state, Optional.empty());

@@ -3,6 +3,7 @@ package ha.membership.ledger;
 import ha.model.Term;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,11 @@ import java.util.Optional;
  * @param voucher on a witness
  */
 public record LogEntry(long index, Term term, LedgerEntry entry, Optional<Voucher> voucher) {
+  public LogEntry {
+    Objects.requireNonNull(term, "term");
+    Objects.requireNonNull(entry, "entry");
+  }
+
   public LogEntry(long index, Term term, LedgerEntry entry) {
     this(index, term, entry, Optional.empty());
   }

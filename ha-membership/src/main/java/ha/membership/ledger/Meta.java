@@ -4,6 +4,7 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Term;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -22,6 +23,8 @@ public record Meta(
     Optional<LastMan> lastMan,
     List<NodeLife> fencing) {
   public Meta {
+    Objects.requireNonNull(incarnation, "incarnation");
+    Objects.requireNonNull(promised, "promised");
     fencing = List.copyOf(fencing);
   }
 

@@ -54,7 +54,7 @@ final class JsonTree {
         require((entries.isEmpty() || takes(",")) && takes("\""));
         String name = restOfText();
         require(takes(":"));
-        entries.put(name, value(depth + 1));
+        require(entries.put(name, value(depth + 1)) == null);
       }
       return entries;
     }

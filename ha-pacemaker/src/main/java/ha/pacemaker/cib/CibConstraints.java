@@ -91,7 +91,12 @@ final class CibConstraints {
   }
 
   private static Optional<Integer> number(XmlElement e, String attribute) {
-    return e.attribute(attribute).map(Integer::parseInt);
+    Optional<String> text = e.attribute(attribute);
+    if (text.isPresent() && !text.get().matches("[+-]?\\d{1,9}")) {
+      throw new IllegalArgumentException(
+          e.position() + ": " + attribute + " is '" + text.get() + "', but a number is expected");
+    }
+    return text.map(Integer::parseInt);
   }
 
   private Constraint order(XmlElement e) {

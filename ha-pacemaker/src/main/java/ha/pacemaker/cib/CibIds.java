@@ -6,14 +6,14 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 
 /** Names that Pacemaker allows and we do not, spelled with the characters that we have. */
-final class CibIds {
+public final class CibIds {
   private CibIds() {}
 
-  static ResourceId resource(String written) {
+  public static ResourceId resource(String written) {
     return new ResourceId(spelled(written, 255));
   }
 
-  static NodeName node(String written) {
+  public static NodeName node(String written) {
     return new NodeName(spelled(written, 63));
   }
 

@@ -14,6 +14,7 @@ import ha.model.definition.ResourceDefinition.Group;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
 import ha.pacemaker.cib.Cib;
+import ha.pacemaker.cib.CibIds;
 import ha.pacemaker.importing.ImportedSets.Pair;
 import ha.policy.facts.RemoteNodes;
 import ha.policy.options.OptionValues;
@@ -33,6 +34,9 @@ import java.util.stream.Stream;
 /** Takes over resources; those that are fence devices go their own way. */
 final class ImportedResources {
   private static final Set<String> STANDARDS = Set.of("ocf", "systemd", "lsb", "service", "fence");
+
+  /** Constraints on later replicas of a bundle are reported as naming an unknown node. */
+  private static final int MAX_GUESTS = 1000;
 
   private final Notes notes;
   private final ImportedSets sets;
@@ -85,8 +89,8 @@ final class ImportedResources {
     Set<NodeName> nodes = new TreeSet<>();
     for (ResourceDefinition resource : taken.values()) {
       if (resource instanceof Bundle bundle) {
-        for (int i = 0; i < bundle.container().replicas(); i++) {
-          nodes.add(new NodeName(bundle.id() + "-" + i));
+        for (int i = 0; i < Math.min(bundle.container().replicas(), MAX_GUESTS); i++) {
+          nodes.add(CibIds.node(bundle.id() + "-" + i));
         }
       } else {
         resource.primitives().forEach(primitive -> remoteNodes(primitive, nodes));
@@ -97,11 +101,11 @@ final class ImportedResources {
 
   private static void remoteNodes(Primitive primitive, Set<NodeName> into) {
     if (RemoteNodes.connects(primitive.agent())) {
-      into.add(new NodeName(primitive.id().value()));
+      into.add(CibIds.node(primitive.id().value()));
     }
     primitive.options().stream()
         .flatMap(set -> Stream.ofNullable(set.values().get(OptionNames.Resource.REMOTE_NODE)))
-        .forEach(guest -> into.add(new NodeName(guest)));
+        .forEach(guest -> into.add(CibIds.node(guest)));
   }
 
   /** Adds the resource and everything in it. */

@@ -9,6 +9,7 @@ import ha.model.definition.NodeDefinition;
 import ha.model.definition.OptionNames;
 import ha.model.definition.SourcePosition;
 import ha.pacemaker.cib.CibDocument;
+import ha.pacemaker.cib.CibIds;
 import ha.pacemaker.cib.CorosyncConf;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -303,8 +304,12 @@ public final class PacemakerImport {
               notes.leftOut(position, member + " in tag " + tag + ": it is no resource here");
             }
           }
-          if (!here.isEmpty() && (!template || used.contains(tag))) {
-            tags.put(tag, here);
+          String name = CibIds.resource(tag).value();
+          if (!here.isEmpty() && (!template || used.contains(name))) {
+            tags.put(name, here);
+            if (!name.equals(tag)) {
+              notes.changed(position, "tag '" + tag + "' is named " + name, "");
+            }
             if (template) {
               notes.changed(
                   position,

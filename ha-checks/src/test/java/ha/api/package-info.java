@@ -1,0 +1,4 @@
+@NullMarked
+package ha.api;
+
+import org.jspecify.annotations.NullMarked;

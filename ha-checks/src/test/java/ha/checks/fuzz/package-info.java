@@ -1,0 +1,5 @@
+/** Fuzz targets for the project's own parsers. See docs/FUZZING.md. */
+@NullMarked
+package ha.checks.fuzz;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package ha.membership.links;
+
+import org.jspecify.annotations.NullMarked;
