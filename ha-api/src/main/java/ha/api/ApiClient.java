@@ -76,11 +76,13 @@ public final class ApiClient {
       channel.configureBlocking(false);
       SelectionKey key = channel.register(selector, SelectionKey.OP_WRITE);
       ByteBuffer out = ByteBuffer.wrap(request.get());
-      while (out.hasRemaining()) {
-        await(selector, end, limit);
-        if (channel.write(out) < 0) {
-          throw new IOException("the daemon closed the connection");
+      try {
+        while (out.hasRemaining()) {
+          await(selector, end, limit);
+          channel.write(out);
         }
+      } catch (IOException e) {
+        // A daemon that refuses a request early closes the connection. Its answer is still there.
       }
       key.interestOps(SelectionKey.OP_READ);
       HttpAnswer answer = new HttpAnswer(LARGEST_ANSWER);

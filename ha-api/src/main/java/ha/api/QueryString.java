@@ -34,8 +34,8 @@ public final class QueryString {
   /**
    * Reads the raw (still encoded) query string; empty for none.
    *
-   * @throws IllegalArgumentException if a parameter is unknown, missing or not of its type; the
-   *     message says which are known
+   * @throws IllegalArgumentException if a parameter is unknown, missing, not of its type or out of
+   *     bounds
    */
   public static <Q extends Record> Q read(String raw, Class<Q> type) {
     List<String> known =
@@ -50,7 +50,7 @@ public final class QueryString {
       }
       values.put(name, equals < 0 ? "" : decode(part.substring(equals + 1)));
     }
-    return ApiJson.read(Json.bytes(values), type);
+    return RequestLimits.read(Json.bytes(values), type);
   }
 
   private static String decode(String text) {

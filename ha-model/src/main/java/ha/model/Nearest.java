@@ -6,6 +6,9 @@ import java.util.Optional;
 
 /** Finds the name that was probably meant. */
 public final class Nearest {
+  /** Cells of all cost tables of one search. A suggestion is not worth more time or memory. */
+  private static final long MAX_CELLS = 2_000_000;
+
   private Nearest() {}
 
   /**
@@ -15,9 +18,14 @@ public final class Nearest {
   public static Optional<String> to(String name, Collection<String> candidates) {
     int limit = Math.max(1, name.length() / 3);
     Optional<String> best = Optional.empty();
+    long cells = 0;
     for (String candidate : candidates) {
       if (Math.abs(name.length() - candidate.length()) > limit) {
-        continue; // Spares the table of costs, which for a huge name would be huge.
+        continue;
+      }
+      cells += (long) name.length() * candidate.length();
+      if (cells > MAX_CELLS) {
+        break;
       }
       int edits = distance(fold(name), fold(candidate));
       if (edits <= limit) {

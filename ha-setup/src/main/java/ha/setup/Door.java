@@ -5,19 +5,30 @@ import ha.setup.JoinMessage.Knock;
 import ha.setup.JoinMessage.Refused;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import javax.net.ssl.SSLServerSocket;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets servers in that know the code, one at a time, for a limited time. A wrong secret costs the
@@ -26,42 +37,88 @@ import javax.net.ssl.SSLServerSocket;
  */
 public final class Door implements AutoCloseable {
   private static final int MOST_WRONG = 5;
-  private static final Duration FIRST_WORD = Duration.ofSeconds(10);
 
-  private final SSLServerSocket socket;
+  /** For the TLS handshake and the first message together. */
+  private static final Duration AUTHENTICATION_TIMEOUT = Duration.ofSeconds(10);
+
+  // Connections that have not presented the secret yet.
+  static final int MAX_PENDING_PER_ADDRESS = 4;
+  private static final int MAX_PENDING = 32;
+
+  private static final Pattern SECRET_FIELD = Pattern.compile("\"secret\":\"([^\"]*)\"");
+
+  private final List<ServerSocket> listeners;
+  private final SSLSocketFactory tls;
   private final JoinCode code;
   private final long end;
+  private final Duration timeout;
   private final SynchronousQueue<Applicant> applicants = new SynchronousQueue<>();
   private final AtomicInteger wrong = new AtomicInteger();
+  private final Set<Socket> pending = ConcurrentHashMap.newKeySet();
+  private volatile boolean closed;
 
-  private Door(SSLServerSocket socket, JoinCode code, Duration life) {
-    this.socket = socket;
+  private Door(
+      List<ServerSocket> listeners,
+      SSLSocketFactory tls,
+      JoinCode code,
+      Duration life,
+      Duration timeout) {
+    this.listeners = listeners;
+    this.tls = tls;
     this.code = code;
     this.end = System.nanoTime() + life.toNanos();
+    this.timeout = timeout;
   }
 
   /**
    * Opens one.
    *
-   * @param addresses of this machine, by which the other can reach it
+   * @param addresses of this machine, by which the other can reach it; it listens only on these
    * @param port TCP; 0: any
    */
   public static Door open(List<InetAddress> addresses, int port, Duration life) throws IOException {
+    return open(addresses, port, life, AUTHENTICATION_TIMEOUT);
+  }
+
+  /** As {@link #open(List, int, Duration)}, with another time to present the secret. */
+  static Door open(List<InetAddress> addresses, int port, Duration life, Duration timeout)
+      throws IOException {
     ServerCertificate certificate = ServerCertificate.create("hactl init", Duration.ofDays(2));
-    SSLServerSocket socket =
-        (SSLServerSocket) certificate.context().getServerSocketFactory().createServerSocket(port);
-    socket.setEnabledProtocols(new String[] {"TLSv1.3"});
+    SSLSocketFactory tls = certificate.context().getSocketFactory();
+    List<ServerSocket> listeners = listen(addresses, port);
     byte[] secret = new byte[JoinCode.SECRET_BYTES];
     new SecureRandom().nextBytes(secret);
     JoinCode code =
         new JoinCode(
             addresses.subList(0, Math.min(addresses.size(), JoinCode.MOST_ADDRESSES)),
-            socket.getLocalPort(),
+            listeners.getFirst().getLocalPort(),
             JoinCode.fingerprint(certificate.certificate()),
             HexFormat.of().formatHex(secret));
-    Door door = new Door(socket, code, life);
-    Thread.ofVirtual().name("door").start(door::welcome);
+    Door door = new Door(listeners, tls, code, life, timeout);
+    listeners.forEach(
+        listener -> Thread.ofVirtual().name("door").start(() -> door.welcome(listener)));
     return door;
+  }
+
+  /** Skips an address that is not configured, because its link may be down. */
+  private static List<ServerSocket> listen(List<InetAddress> addresses, int port)
+      throws IOException {
+    List<ServerSocket> listeners = new ArrayList<>();
+    try {
+      for (InetAddress address : new LinkedHashSet<>(addresses)) {
+        if (address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null) {
+          int same = listeners.isEmpty() ? port : listeners.getFirst().getLocalPort();
+          listeners.add(new ServerSocket(same, 0, address));
+        }
+      }
+    } catch (IOException e) {
+      listeners.forEach(JoinConnection::close);
+      throw e;
+    }
+    if (listeners.isEmpty()) {
+      throw new IOException("this server has none of the link addresses " + addresses);
+    }
+    return listeners;
   }
 
   /** What opens it, for {@code hactl join}. */
@@ -71,7 +128,7 @@ public final class Door implements AutoCloseable {
 
   /** Waits for the next server that knows the code; empty once the door is closed. */
   public Optional<Applicant> next() throws InterruptedException {
-    while (!socket.isClosed() && System.nanoTime() < end) {
+    while (!closed && System.nanoTime() < end) {
       Applicant applicant = applicants.poll(1, TimeUnit.SECONDS);
       if (applicant != null) {
         return Optional.of(applicant);
@@ -86,14 +143,14 @@ public final class Door implements AutoCloseable {
     return wrong.get() >= MOST_WRONG;
   }
 
-  private void welcome() {
-    while (!socket.isClosed()) {
+  private void welcome(ServerSocket listener) {
+    while (!closed) {
       try {
-        Socket visitor = socket.accept();
-        if (socket.isClosed()) { // It came just then.
-          visitor.close();
-        } else {
+        Socket visitor = listener.accept();
+        if (!closed && admit(visitor)) {
           Thread.ofVirtual().start(() -> hear(visitor));
+        } else {
+          visitor.close();
         }
       } catch (SocketException e) {
         close(); // By whoever opened it, as a rule.
@@ -103,16 +160,33 @@ public final class Door implements AutoCloseable {
     }
   }
 
+  private synchronized boolean admit(Socket visitor) {
+    long fromThere =
+        pending.stream().filter(s -> s.getInetAddress().equals(visitor.getInetAddress())).count();
+    return fromThere < MAX_PENDING_PER_ADDRESS
+        && pending.size() < MAX_PENDING
+        && pending.add(visitor);
+  }
+
+  /** A read timeout would restart with each byte, so a timer closes the socket instead. */
+  private void closeIfStillPending(Socket visitor) {
+    CompletableFuture.delayedExecutor(timeout.toMillis(), TimeUnit.MILLISECONDS)
+        .execute(() -> {
+          if (pending.remove(visitor)) {
+            JoinConnection.close(visitor);
+          }
+        });
+  }
+
   private void hear(Socket visitor) {
+    closeIfStillPending(visitor);
     try {
-      visitor.setSoTimeout((int) FIRST_WORD.toMillis()); // also for TLS's own greeting
-      JoinConnection connection = new JoinConnection(visitor);
-      Knock knock = connection.hear(Knock.class, FIRST_WORD);
-      if (!isSecret(knock.secret())) {
+      SSLSocket encrypted = (SSLSocket) tls.createSocket(visitor, null, true);
+      encrypted.setEnabledProtocols(new String[] {"TLSv1.3"});
+      JoinConnection connection = new JoinConnection(encrypted);
+      JoinMessage first = connection.receive(timeout, this::startsWithSecret);
+      if (!pending.remove(visitor) || !(first instanceof Knock knock) || !accepts(knock.secret())) {
         connection.close();
-        if (wrong.incrementAndGet() >= MOST_WRONG) {
-          close();
-        }
         return;
       }
       Applicant applicant =
@@ -128,17 +202,33 @@ public final class Door implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       JoinConnection.close(visitor);
+    } finally {
+      pending.remove(visitor);
     }
   }
 
-  private boolean isSecret(String said) {
-    return MessageDigest.isEqual(
-        said.getBytes(StandardCharsets.US_ASCII),
-        code.secret().getBytes(StandardCharsets.US_ASCII));
+  /** The first message of a server with hundreds of interfaces is long. Its secret comes first. */
+  private boolean startsWithSecret(String start) {
+    Matcher field = SECRET_FIELD.matcher(start);
+    return field.find() && accepts(field.group(1));
+  }
+
+  /** Counts a wrong secret. */
+  private boolean accepts(@Nullable String secret) {
+    boolean correct =
+        secret != null
+            && MessageDigest.isEqual(
+                secret.getBytes(StandardCharsets.US_ASCII),
+                code.secret().getBytes(StandardCharsets.US_ASCII));
+    if (!correct && wrong.incrementAndGet() >= MOST_WRONG) {
+      close();
+    }
+    return correct;
   }
 
   @Override
   public void close() {
-    JoinConnection.close(socket);
+    closed = true;
+    listeners.forEach(JoinConnection::close);
   }
 }

@@ -11,10 +11,15 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.function.Predicate;
 
 /** Both ends of a conversation through the door: one JSON value a line. For one thread. */
 public final class JoinConnection implements AutoCloseable {
   private static final int LONGEST = 16 * 1024 * 1024;
+
+  /** Bytes that are read from a peer that has not presented the secret. */
+  static final int MAX_BEFORE_SECRET = 64 << 10;
+
   private static final String AGAIN = "type the same line there again; what is done stays done";
 
   private final Socket socket;
@@ -42,12 +47,25 @@ public final class JoinConnection implements AutoCloseable {
 
   /** Waits for what the other says. */
   public JoinMessage hear(Duration limit) throws SetupFailure {
+    return receive(limit, _ -> true);
+  }
+
+  /**
+   * Waits for a message.
+   *
+   * @param isTrusted gets the start of a long message, and decides whether the rest is read
+   */
+  JoinMessage receive(Duration limit, Predicate<String> isTrusted) throws SetupFailure {
     try {
       socket.setSoTimeout(Math.toIntExact(limit.toMillis()));
       ByteArrayOutputStream line = new ByteArrayOutputStream();
       for (int next = in.read(); next != '\n'; next = in.read()) {
         if (next < 0 || line.size() > LONGEST) {
           throw lost(new IOException("closed"));
+        }
+        if (line.size() == MAX_BEFORE_SECRET
+            && !isTrusted.test(line.toString(StandardCharsets.UTF_8))) {
+          throw lost(new IOException("the message is too long"));
         }
         line.write(next);
       }

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.setup.survey.MachineFacts;
 import ha.setup.survey.Machines;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 /** Who comes in, over loopback. */
@@ -63,6 +68,67 @@ class DoorTest {
       guest.connection().say(new JoinMessage.Known("web", BOB, "ha"));
       assertThat(first.join().host().cluster()).isEqualTo("web");
       first.join().connection().close();
+      guest.close();
+    }
+  }
+
+  private static Socket connect(Door door) throws IOException {
+    Socket socket =
+        new Socket(InetAddress.getLoopbackAddress(), JoinCode.parse(door.code()).port());
+    socket.setSoTimeout(60_000);
+    return socket;
+  }
+
+  @Test
+  void acceptsOnlyAFewConnectionsAndOnlyOnTheGivenAddresses() throws Exception {
+    List<Socket> held = new ArrayList<>();
+    Duration hour = Duration.ofHours(1);
+    try (Door door = Door.open(List.of(InetAddress.getLoopbackAddress()), 0, hour, hour)) {
+      for (int i = 0; i <= Door.MAX_PENDING_PER_ADDRESS; i++) {
+        held.add(connect(door));
+      }
+      assertThat(held.getLast().getInputStream().read()).isNegative();
+
+      int port = JoinCode.parse(door.code()).port();
+      try (ServerSocket other = new ServerSocket(port, 0, InetAddress.ofLiteral("127.0.0.2"))) {
+        assertThat(other.isBound()).isTrue();
+      }
+    } finally {
+      held.forEach(JoinConnection::close);
+    }
+  }
+
+  @Test
+  void sendingSlowlyDoesNotExtendTheDeadline() throws Exception {
+    List<InetAddress> loopback = List.of(InetAddress.getLoopbackAddress());
+    try (Door door = Door.open(loopback, 0, Duration.ofMinutes(5), Duration.ofMillis(200));
+        Socket slow = connect(door)) {
+      // The header of a TLS handshake record of 16,000 bytes.
+      slow.getOutputStream().write(new byte[] {22, 3, 3, 0x3e, (byte) 0x80});
+      assertThatThrownBy(
+              () -> {
+                for (int i = 0; i < 1000; i++) {
+                  slow.getOutputStream().write(0);
+                  LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+                }
+              })
+          .isInstanceOf(IOException.class);
+    }
+  }
+
+  @Test
+  void aLongFirstMessageIsReadOnlyAfterTheSecret() throws Exception {
+    MachineFacts large = Machines.of("b".repeat(JoinConnection.MAX_BEFORE_SECRET));
+    try (Door door = open(Duration.ofMinutes(5))) {
+      String guess = with(door.code(), "", "11".repeat(16));
+      assertThatThrownBy(() -> JoinClient.knock(guess, large)).hasMessageContaining("lost");
+
+      CompletableFuture<Void> refused =
+          CompletableFuture.runAsync(() ->
+              assertThatThrownBy(() -> JoinClient.knock(door.code(), large)).hasMessage("no"));
+      Applicant guest = door.next().orElseThrow();
+      guest.connection().say(new JoinMessage.Refused("no", ""));
+      refused.join();
       guest.close();
     }
   }

@@ -18,6 +18,9 @@ import java.util.Optional;
 public final class InputFile {
   private static final int MEBIBYTE = 1 << 20;
 
+  /** A small compressed file must not take long, or much memory, to be refused. */
+  private static final int MAX_DECOMPRESSED_MIB = 64;
+
   private final String label;
   private final byte[] content;
 
@@ -65,9 +68,20 @@ public final class InputFile {
     try (InputStream in = input ? context.in() : Files.newInputStream(Path.of(name))) {
       byte[] content = in.readNBytes(enough);
       Optional<Compression> packing = Compression.of(content);
-      return packing.isPresent() && content.length < enough
-          ? packing.get().unpack(content, enough, context)
-          : content;
+      if (packing.isEmpty() || content.length >= enough) {
+        return content;
+      }
+      int maximum = MAX_DECOMPRESSED_MIB * MEBIBYTE;
+      byte[] unpacked = packing.get().unpack(content, Math.min(enough, maximum + 1), context);
+      if (unpacked.length > maximum) {
+        throw new CommandFailure(
+            Kind.USAGE,
+            "the file decompresses to more than " + MAX_DECOMPRESSED_MIB + " MiB",
+            label(name),
+            "",
+            "decompress it first, and name the result");
+      }
+      return unpacked;
     }
   }
 

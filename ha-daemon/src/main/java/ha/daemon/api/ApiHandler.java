@@ -148,7 +148,11 @@ public final class ApiHandler {
       String message = "no such endpoint: " + call.method() + " " + call.path();
       answer(number, ApiReply.failed(Kind.NOT_FOUND, message, ""), out);
     } else if (endpoint.get().equals(Endpoints.PROGRESS)) {
-      progress(number, call, now, out);
+      try {
+        progress(number, call, now, out);
+      } catch (RuntimeException e) {
+        conclude(number, Lane.SHORT, Considered.bug(call.toString(), e), ClusterRecord.EMPTY, out);
+      }
     } else {
       Queued queued = new Queued(number, call, endpoint.get(), now.plus(PATIENCE), 1);
       if (queue.add(queued)) {
@@ -169,7 +173,15 @@ public final class ApiHandler {
   private static void write(long number, Lane lane, Record answer, List<ApiEffect> out) {
     out.add(
         new ApiEffect.Consider(
-            number, lane == Lane.URGENT ? lane : Lane.SHORT, () -> Considered.answered(answer)));
+            number, lane == Lane.URGENT ? lane : Lane.SHORT, () -> written(answer)));
+  }
+
+  private static Considered written(Record answer) {
+    try {
+      return Considered.answered(answer);
+    } catch (RuntimeException e) {
+      return Considered.bug("writing a " + answer.getClass().getSimpleName(), e);
+    }
   }
 
   // ---- considering ---------------------------------------------------------------------------

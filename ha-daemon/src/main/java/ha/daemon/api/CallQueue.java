@@ -62,8 +62,10 @@ final class CallQueue {
     Asker asker = new Asker(queued.call().author(), queued.call().browser().isPresent());
     boolean many = lane.values().stream().mapToInt(Deque::size).sum() >= MOST;
     boolean tooLong = length + queued.call().body().length() > LONGEST;
-    // Whoever comes alone is taken, however long it is; and nobody is kept out by others' many.
-    if ((many && lane.containsKey(asker)) || (tooLong && !lane.isEmpty())) {
+    boolean first = !lane.containsKey(asker);
+    boolean firstOfRoot = first && queued.call().groups().isEmpty();
+    // Many calls of other users keep nobody out, and their long calls do not keep root out.
+    if ((many && !first) || (tooLong && !lane.isEmpty() && !firstOfRoot)) {
       return false;
     }
     lane.computeIfAbsent(asker, _ -> new ArrayDeque<>()).add(queued);

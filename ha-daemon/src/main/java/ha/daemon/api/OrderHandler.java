@@ -42,12 +42,36 @@ import java.util.stream.Stream;
 record OrderHandler(ApiView situation, Definitions definitions, String author) {
   private static final Duration MOVE_DEADLINE = Duration.ofMinutes(15);
 
+  /** Characters. The cluster state holds all reasons, and it must fit in one message. */
+  private static final int MAX_ALL_REASONS = 1_000_000;
+
+  /** Characters of a reason that is always accepted. */
+  private static final int SHORT_REASON = 50;
+
   /** What an order amounts to; {@code text} says it in one sentence. */
   private static ToRecord accepted(List<LedgerEntry> entries, String text) {
     return new ToRecord(entries, false, (cursor, _) -> new OrderAccepted(cursor, text));
   }
 
   ToRecord take(Order order) throws Refusal {
+    ToRecord accepted = accept(order);
+    if (accepted.entries().stream().anyMatch(LedgerEntry.OverrideSet.class::isInstance)) {
+      requireRoomFor(order.reason());
+    }
+    return accepted;
+  }
+
+  private void requireRoomFor(String reason) throws Refusal {
+    long used = situation.record().overrides().stream().mapToLong(o -> o.reason().length()).sum();
+    if (reason.length() > SHORT_REASON && used + reason.length() > MAX_ALL_REASONS) {
+      throw new Refusal(
+          Kind.USAGE,
+          "the reasons of all active overrides would exceed " + MAX_ALL_REASONS + " characters",
+          "give a reason of at most " + SHORT_REASON + " characters, or remove other overrides");
+    }
+  }
+
+  private ToRecord accept(Order order) throws Refusal {
     return switch (order) {
       case Order.MigrateOrder o -> migrate(o);
       case Order.StandbyOrder o ->

@@ -1,12 +1,14 @@
 package ha.daemon.call;
 
-import ha.api.ApiJson;
+import ha.api.ApiError;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.Queries;
 import ha.api.QueryString;
+import ha.api.RequestLimits;
 import ha.model.NodeName;
 import ha.model.json.Json;
+import ha.model.limit.LimitExceededException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -70,10 +72,40 @@ public record ApiCall(
   /**
    * What the body says.
    *
-   * @throws IllegalArgumentException if it is not of that type
+   * @throws IllegalArgumentException if it is not of that type, or a field is out of bounds
    */
   public <T> T read(Class<T> type) {
-    return ApiJson.read(body.getBytes(StandardCharsets.UTF_8), type);
+    return RequestLimits.read(body.getBytes(StandardCharsets.UTF_8), type);
+  }
+
+  /** The error if the call is too long to be decoded. Takes constant time. */
+  public Optional<ApiError> sizeError() {
+    long head = (long) method.length() + path.length() + query.length() + author.length();
+    if (head > RequestLimits.SMALL_BYTES) {
+      return Optional.of(RequestLimits.tooLong("the request line", RequestLimits.SMALL_BYTES));
+    }
+    int maximum = RequestLimits.bodyBytes(method, path);
+    return body.length() > maximum
+        ? Optional.of(RequestLimits.tooLong("the request body", maximum))
+        : Optional.empty();
+  }
+
+  /** The error if a field is out of bounds. Decodes the request, so the core must not call this. */
+  public Optional<ApiError> boundsError() {
+    try {
+      endpoint()
+          .ifPresent(e -> {
+            Record _ =
+                e.method() == Endpoint.Method.GET
+                    ? QueryString.read(query, e.request())
+                    : read(e.request());
+          });
+      return Optional.empty();
+    } catch (LimitExceededException e) {
+      return Optional.of(RequestLimits.error(String.valueOf(e.getMessage())));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty(); // The handler reports it, if it needs the request at all.
+    }
   }
 
   /** Without the body, which may hold a secret. */

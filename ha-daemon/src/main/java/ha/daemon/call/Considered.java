@@ -6,6 +6,8 @@ import ha.api.NodeNeeds;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -29,6 +31,15 @@ public sealed interface Considered {
   /** It is answered with this, written as JSON here. */
   static Considered answered(Record answer) {
     return new Answered(ApiReply.ok(answer));
+  }
+
+  /** The call is answered with an internal error, and the stack trace is logged. */
+  static Considered bug(String where, Throwable cause) {
+    StringWriter stack = new StringWriter();
+    cause.printStackTrace(new PrintWriter(stack));
+    return new Answered(
+        ApiReply.failed(ApiError.Kind.INTERNAL, "internal error: " + cause, "journalctl -u had"),
+        Optional.of("Bug in " + where + ": " + stack));
   }
 
   /** It is not done. */

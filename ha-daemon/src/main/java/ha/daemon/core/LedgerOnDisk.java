@@ -5,6 +5,7 @@ import ha.membership.ledger.LogEntry;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.EntryLimits;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -16,7 +17,9 @@ import java.util.function.Function;
 record LedgerOnDisk(ClusterRecord record, Definitions definitions) {
   static ClusterRecord snapshot(Durable durable) {
     String state = durable.snapshot().state();
-    return state.isEmpty() ? ClusterRecord.EMPTY : Json.read(state, ClusterRecord.class);
+    return state.isEmpty()
+        ? ClusterRecord.EMPTY
+        : EntryLimits.FIELDS.clamp(Json.read(state, ClusterRecord.class));
   }
 
   /** The record with all entries after {@code snapshot}. */

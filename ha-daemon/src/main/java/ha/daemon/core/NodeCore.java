@@ -35,6 +35,7 @@ import ha.model.json.Json;
 import ha.model.json.JsonText;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.EntryLimits;
 import ha.model.ledger.Position;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -184,6 +185,9 @@ public final class NodeCore {
         counters.decided(e.number(), now);
         controller(e);
       }
+      // Clamped here too: a node repeats an attribute until the log has exactly its value.
+      case CoreEvent.AttributeSet e -> controller(EntryLimits.FIELDS.clamp(e));
+      case CoreEvent.AttributeOrdered e -> controller(EntryLimits.FIELDS.clamp(e));
       case CoreEvent.ForController e -> controller(e);
       case CoreEvent.Called e -> called(Calls.Origin.here(e.number()), e.call());
       case CoreEvent.CallConsidered e -> {
@@ -201,7 +205,8 @@ public final class NodeCore {
 
   /** One after the other: what a step wants is carried out before the next step is taken. */
   private void agreement(AgreementEvent event) {
-    forAgreement.add(event);
+    boolean appends = event instanceof AgreementEvent.Append;
+    forAgreement.add(appends ? EntryLimits.FIELDS.clamp(event) : event);
     if (carryingOut) {
       return;
     }
@@ -398,8 +403,8 @@ public final class NodeCore {
     NodeName cameIn = origin.from().orElse(self);
     boolean witness = agreement.isWitness(cameIn);
     Optional<ApiError> refusal =
-        origin
-            .falsehood(call)
+        call.sizeError()
+            .or(() -> origin.falsehood(call))
             .or(() ->
                 witness ? WitnessRights.refusal(call, cameIn, origin.isHere()) : Optional.empty())
             .or(() -> Rights.refusal(call, controller.definitions()));

@@ -12,8 +12,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
+import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
@@ -21,7 +24,6 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.handler.GracefulHandler;
-import org.eclipse.jetty.unixdomain.server.UnixDomainServerConnector;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.slf4j.Logger;
@@ -56,15 +58,16 @@ public final class ApiServer implements AutoCloseable {
   public static ApiServer start(
       Path socket, String node, Function<ApiCall, CompletableFuture<ApiReply>> loop)
       throws IOException {
-    return start(socket, node, loop, ApiDoor.PATIENCE);
+    return start(
+        socket, new SocketUsers(node), threads -> new ApiDoor(loop, ApiDoor.PATIENCE, threads));
   }
 
-  /** As {@link #start(Path, String, Function)}, with another patience with the loop. */
-  static ApiServer start(
-      Path socket,
-      String node,
-      Function<ApiCall, CompletableFuture<ApiReply>> loop,
-      Duration patience)
+  /**
+   * As {@link #start(Path, String, Function)}.
+   *
+   * @param doors creates the handler of requests for the server's thread pool
+   */
+  static ApiServer start(Path socket, SocketUsers users, Function<Executor, ApiDoor> doors)
       throws IOException {
     checkPlace(socket);
     Files.deleteIfExists(socket);
@@ -81,18 +84,23 @@ public final class ApiServer implements AutoCloseable {
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);
     http.setSendDateHeader(false);
-    UnixDomainServerConnector connector =
-        new UnixDomainServerConnector(server, 1, 1, new HttpConnectionFactory(http));
+    LimitedConnector connector =
+        new LimitedConnector(server, new HttpConnectionFactory(http), users::isRoot);
     connector.setUnixDomainPath(socket);
     connector.setIdleTimeout(ApiDoor.PATIENCE.multipliedBy(2).toMillis());
     server.addConnector(connector);
-    ApiDoor door = new ApiDoor(loop, patience, threads);
-    Callers callers = new Callers();
+    ApiDoor door = doors.apply(threads);
     Handler handler =
         new Handler.Abstract.NonBlocking() {
           @Override
           public boolean handle(Request request, Response response, Callback callback) {
-            door.take(request, callers.of(request, node), response, callback);
+            String login =
+                Objects.requireNonNullElse(request.getHeaders().get(ApiSocket.LOGIN), "");
+            connector
+                .uid(request)
+                .ifPresentOrElse(
+                    uid -> door.take(request, users.visitor(uid, login), response, callback),
+                    () -> callback.failed(new EofException("the connection is closed")));
             return true;
           }
         };

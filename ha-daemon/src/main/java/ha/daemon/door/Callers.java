@@ -1,9 +1,7 @@
 package ha.daemon.door;
 
-import ha.api.ApiSocket;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -11,15 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
-import org.eclipse.jetty.server.Request;
 
-/** Who is at the other end of a connection, as the kernel and this machine's users say. */
+/** Looks up the groups of callers, and caches them for a short time. Thread-safe. */
 public final class Callers {
-  private static final Pattern GOOD_LOGIN = Pattern.compile("[\\p{L}\\p{N}_.@\\\\-]{1,64}");
-
   /** A directory of users may be far away, and not answer. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -28,29 +23,12 @@ public final class Callers {
 
   private record Known(CompletableFuture<List<String>> groups, long sinceNanos) {
     boolean isOld() {
-      return System.nanoTime() - sinceNanos > REMEMBERED.toNanos();
+      return groups.isCompletedExceptionally()
+          || System.nanoTime() - sinceNanos > REMEMBERED.toNanos();
     }
   }
 
   private final Map<String, Known> known = new ConcurrentHashMap<>();
-
-  /** Who sends a request through the socket of {@code node}. */
-  public CompletableFuture<Visitor> of(Request request, String node) {
-    Object transport = request.getConnectionMetaData().getConnection().getEndPoint().getTransport();
-    if (!(transport instanceof SocketChannel channel)) {
-      throw new IllegalStateException("a caller without a socket");
-    }
-    try {
-      String user = ApiSocket.peer(channel).user().getName();
-      boolean root = ApiSocket.peerIsTrusted(channel);
-      String login = Optional.ofNullable(request.getHeaders().get(ApiSocket.LOGIN)).orElse("");
-      boolean other = root && GOOD_LOGIN.matcher(login).matches() && !login.equals(user);
-      String author = (other ? login + "(" + user + ")" : user) + "@" + node;
-      return groups(user, root).thenApply(groups -> new Visitor(author, groups, Optional.empty()));
-    } catch (IOException e) {
-      return CompletableFuture.failedFuture(e);
-    }
-  }
 
   /**
    * What a call of that user carries.
@@ -88,7 +66,7 @@ public final class Callers {
               return names(ended);
             }
             id.destroyForcibly();
-            return List.<String>of();
+            throw new CompletionException(SocketUsers.directoryTimeout(PATIENCE));
           });
     } catch (IOException e) {
       return CompletableFuture.completedFuture(List.of());

@@ -26,7 +26,15 @@ public record DoorBackend(
     Audit audit) {
   /** Has somebody's call answered, under the eyes of the audit. */
   public CompletableFuture<ApiReply> ask(ApiCall call) {
-    return audit.watched(call, loop);
+    return audit.watched(call, this::askIfWithinBounds);
+  }
+
+  /** The call would otherwise wait in a queue first, or reach a leader of an older version. */
+  private CompletableFuture<ApiReply> askIfWithinBounds(ApiCall call) {
+    Optional<ApiError> error = refusal(call).isEmpty() ? call.boundsError() : Optional.empty();
+    return error
+        .map(e -> CompletableFuture.completedFuture(ApiReply.failed(e)))
+        .orElseGet(() -> loop.apply(call));
   }
 
   /** What the caller is at this moment. */

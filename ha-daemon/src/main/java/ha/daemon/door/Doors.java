@@ -47,7 +47,11 @@ public final class Doors implements AutoCloseable {
             call -> Rights.role(call, Optional.of(definitions)),
             InstantSource.system());
     backend = new DoorBackend(config.node(), loop, () -> definitions, new Callers(), audit);
-    socket = ApiServer.start(config.socket(), config.node().value(), backend::ask);
+    socket =
+        ApiServer.start(
+            config.socket(),
+            new SocketUsers(config.node().value()),
+            threads -> new ApiDoor(backend::ask, backend::role, ApiDoor.Timeouts.SOCKET, threads));
     admit();
     if (config.console().opening() == NodeConfig.Opening.ALWAYS
         || Files.exists(config.stateDirectory().resolve(WebConsole.SESSIONS))) {

@@ -1,5 +1,6 @@
 package ha.daemon.door;
 
+import ha.api.RequestLimits;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -9,7 +10,7 @@ import java.util.Deque;
  */
 final class RequestMemory {
   /** What every call may bring. */
-  static final int NOTHING_BYTES = 16 << 10;
+  static final int NOTHING_BYTES = RequestLimits.SMALL_BYTES;
 
   private final Deque<Waiter> outside = new ArrayDeque<>();
   private long freeBytes;

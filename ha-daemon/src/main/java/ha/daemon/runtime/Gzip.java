@@ -1,5 +1,6 @@
 package ha.daemon.runtime;
 
+import ha.model.limit.LimitExceededException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,6 +15,9 @@ import java.util.zip.GZIPOutputStream;
 final class Gzip {
   /** What a node says that reads packed answers. */
   static final String GZIP = "gzip";
+
+  /** A message of 16 MiB could otherwise expand to many times the size of the heap. */
+  static final int MAX_UNPACKED_BYTES = 32 << 20;
 
   /** Bytes; less is on its way at once. */
   private static final int WORTH_IT = 8 << 10;
@@ -39,14 +43,19 @@ final class Gzip {
   /**
    * What was packed, or the same if it was not.
    *
-   * @throws IllegalArgumentException if it is damaged
+   * @throws IllegalArgumentException if it is damaged or expands beyond the limit
    */
   static byte[] unpack(byte[] payload) {
     if (payload.length == 0 || payload[0] != FIRST) {
       return payload;
     }
     try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(payload))) {
-      return in.readAllBytes();
+      byte[] json = in.readNBytes(MAX_UNPACKED_BYTES);
+      if (in.read() >= 0) {
+        throw new LimitExceededException(
+            "a message decompresses to more than " + MAX_UNPACKED_BYTES + " bytes");
+      }
+      return json;
     } catch (IOException e) {
       throw new IllegalArgumentException("not packed as it should be: " + e.getMessage(), e);
     }

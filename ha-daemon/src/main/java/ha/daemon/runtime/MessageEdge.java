@@ -1,11 +1,11 @@
 package ha.daemon.runtime;
 
-import ha.api.ApiJson;
 import ha.api.NodeStatus;
 import ha.api.NodeStatus.LinkState;
 import ha.api.NodeStatus.OneWay;
 import ha.api.NodeStatus.OtherKey;
 import ha.daemon.api.LinkDiagnosis;
+import ha.daemon.call.ApiReply;
 import ha.daemon.controller.CoreEffect;
 import ha.daemon.controller.CoreEvent;
 import ha.fencing.watchdog.RealTimePriority;
@@ -127,9 +127,16 @@ final class MessageEdge implements LinksListener, AutoCloseable {
         return;
       }
       PeerMessage message = keys.keys().outgoing(effect.to(), effect.message());
-      byte[] json = Json.bytes(new DaemonMessage.Peer(effect.life(), message));
-      links.send(effect.to(), readingCompact.contains(effect.to()) ? Gzip.pack(json) : json);
+      DaemonMessage frame = new DaemonMessage.Peer(effect.life(), message);
+      send(effect.to(), frame, readingCompact.contains(effect.to()));
     });
+  }
+
+  private void send(NodeName to, DaemonMessage frame, boolean compress) {
+    MessageCodec.encode(frame, compress)
+        .ifPresentOrElse(
+            payload -> links.send(to, payload),
+            () -> LOG.error("dropped a message to {}: it exceeds the maximum message size", to));
   }
 
   /**
@@ -150,20 +157,32 @@ final class MessageEdge implements LinksListener, AutoCloseable {
 
   void send(CoreEffect.SendController effect) {
     DaemonMessage frame = new DaemonMessage.Controller(effect.message());
-    sender.execute(() -> links.send(effect.to(), Json.bytes(frame)));
+    sender.execute(() -> send(effect.to(), frame, false));
   }
 
   void send(CoreEffect.ForwardCall effect) {
     DaemonMessage frame =
         new DaemonMessage.Call(effect.number(), effect.call(), List.of(Gzip.GZIP));
-    sender.execute(() -> links.sendBetween(effect.to(), Json.bytes(frame)));
+    sender.execute(() ->
+        MessageCodec.encode(frame, false)
+            .ifPresentOrElse(
+                payload -> links.sendBetween(effect.to(), payload),
+                () -> {
+                  ApiReply refusal = MessageCodec.tooLarge("the request", effect.to());
+                  loop.accept(new CoreEvent.CallAnswered(effect.to(), effect.number(), refusal));
+                }));
   }
 
   void send(CoreEffect.ForwardAnswer effect) {
     DaemonMessage frame = new DaemonMessage.Reply(effect.number(), effect.reply());
     sender.execute(() -> {
-      byte[] json = Json.bytes(frame);
-      links.sendBetween(effect.to(), unpacking.contains(effect.to()) ? Gzip.pack(json) : json);
+      byte[] payload =
+          MessageCodec.encode(frame, unpacking.contains(effect.to()))
+              .orElseGet(() -> {
+                ApiReply refusal = MessageCodec.tooLarge("the answer", self);
+                return Json.bytes(new DaemonMessage.Reply(effect.number(), refusal));
+              });
+      links.sendBetween(effect.to(), payload);
     });
   }
 
@@ -281,9 +300,7 @@ final class MessageEdge implements LinksListener, AutoCloseable {
 
   /** In whichever form it has travelled. */
   static DaemonMessage read(byte[] payload) {
-    return CompactBeat.is(payload)
-        ? CompactBeat.read(payload)
-        : ApiJson.read(Gzip.unpack(payload), DaemonMessage.class);
+    return CompactBeat.is(payload) ? CompactBeat.read(payload) : MessageCodec.decode(payload);
   }
 
   /** What the core hears when another node has sent this. */

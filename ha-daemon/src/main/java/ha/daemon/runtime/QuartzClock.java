@@ -1,5 +1,6 @@
 package ha.daemon.runtime;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.Properties;
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
 final class QuartzClock implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(QuartzClock.class);
   private static final String TASK = "task";
+  private static final Duration MAX_WAIT = Duration.ofDays(365);
 
   private final Scheduler scheduler;
   private long jobs;
@@ -46,15 +48,18 @@ final class QuartzClock implements AutoCloseable {
 
   /**
    * Runs {@code task} on a thread of its own at this moment, or at once if it is past; instead of
-   * one that still waits.
+   * one that still waits. For a moment more than a year away it runs early, after a year.
    */
   void set(Instant moment, Runnable task) {
+    // Date cannot represent every Instant.
+    Instant limit = Instant.now().plus(MAX_WAIT);
+    Date start = Date.from(moment.isAfter(limit) ? limit : moment);
     JobKey former = new JobKey(Long.toString(jobs));
     JobDetail job = JobBuilder.newJob(Wake.class).withIdentity(Long.toString(++jobs)).build();
     job.getJobDataMap().put(TASK, task);
     try {
       scheduler.deleteJob(former);
-      scheduler.scheduleJob(job, TriggerBuilder.newTrigger().startAt(Date.from(moment)).build());
+      scheduler.scheduleJob(job, TriggerBuilder.newTrigger().startAt(start).build());
     } catch (SchedulerException e) {
       LOG.warn("cannot schedule: {}", e.getMessage());
     }

@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
 /** Whole nodes that hear each other at once and whose disks never fail, in virtual time. */
@@ -58,6 +59,9 @@ final class Bus {
 
   /** What becomes of a message on its way. */
   UnaryOperator<PeerMessage> edge = message -> message;
+
+  /** Sees each effect before it is carried out. */
+  BiConsumer<NodeName, CoreEffect> observer = (_, _) -> {};
 
   Plan plan = Plan.EMPTY;
   Decider decider = (definitions, snapshot, at) -> plan;
@@ -175,6 +179,11 @@ final class Bus {
     return core(name).step(event, mono, wall);
   }
 
+  /** Delivers an event after those that already wait. */
+  void later(NodeName name, CoreEvent event) {
+    waiting.add(() -> step(name, event));
+  }
+
   void settle() {
     while (!waiting.isEmpty()) {
       waiting.remove().run();
@@ -188,6 +197,7 @@ final class Bus {
   }
 
   private void carryOut(NodeName from, CoreEffect effect) {
+    observer.accept(from, effect);
     switch (effect) {
       case CoreEffect.OfAgreement(AgreementEffect.Beat e) ->
           cores.keySet().stream()

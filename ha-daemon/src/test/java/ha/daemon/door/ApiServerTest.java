@@ -50,12 +50,15 @@ final class ApiServerTest {
   private ApiServer serve(Function<ApiCall, CompletableFuture<ApiReply>> loop) throws IOException {
     return ApiServer.start(
         directory.resolve("api.sock"),
-        "alice",
-        call -> {
-          calls.add(call);
-          return loop.apply(call);
-        },
-        Duration.ofMillis(200));
+        new SocketUsers("alice"),
+        threads ->
+            new ApiDoor(
+                call -> {
+                  calls.add(call);
+                  return loop.apply(call);
+                },
+                Duration.ofMillis(200),
+                threads));
   }
 
   private static CompletableFuture<ApiReply> answering(ApiCall call) {
@@ -106,7 +109,7 @@ final class ApiServerTest {
   }
 
   /** The kernel remembers as whom a thread connects. */
-  private static <T> T asNobody(Callable<T> what) throws Exception {
+  static <T> T asNobody(Callable<T> what) throws Exception {
     CompletableFuture<T> done = new CompletableFuture<>();
     Thread.ofPlatform()
         .start(() -> {

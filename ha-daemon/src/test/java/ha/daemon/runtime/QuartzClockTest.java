@@ -12,6 +12,15 @@ class QuartzClockTest {
   private final BlockingQueue<String> rung = new LinkedBlockingQueue<>();
 
   @Test
+  void acceptsAMomentThatDateCannotRepresent() throws Exception {
+    try (QuartzClock clock = new QuartzClock("far")) {
+      clock.set(Instant.MAX, () -> rung.add("far"));
+      clock.set(Instant.EPOCH, () -> rung.add("past"));
+      assertThat(rung.poll(30, TimeUnit.SECONDS)).isEqualTo("past");
+    }
+  }
+
+  @Test
   void runsWhatIsPastAtOnceAndOfWhatWaitsTheNewest() throws Exception {
     try (QuartzClock clock = new QuartzClock("test")) {
       clock.set(Instant.EPOCH, () -> rung.add("past"));

@@ -1,7 +1,10 @@
 package ha.membership.ledger;
 
 import ha.model.Shell;
+import java.io.BufferedInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -92,15 +95,38 @@ public final class DirectoryDisk implements Disk {
     try {
       return Files.readAllBytes(file);
     } catch (IOException e) {
-      throw new IOException(
-          file
-              + " cannot be read ("
-              + e.getMessage()
-              + "); expected a file of the ledger. If this file system was damaged, check it (fsck)"
-              + " and, while hactl status elsewhere shows another node as leader, move the"
-              + " directory away: what it held comes from there",
-          e);
+      throw unreadable(file, e);
     }
+  }
+
+  @Override
+  public InputStream stream(String name) throws IOException {
+    Path file = directory.resolve(name);
+    try {
+      return new FilterInputStream(new BufferedInputStream(Files.newInputStream(file))) {
+        @Override
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+          try {
+            return in.read(buffer, offset, length);
+          } catch (IOException e) {
+            throw unreadable(file, e);
+          }
+        }
+      };
+    } catch (IOException e) {
+      throw unreadable(file, e);
+    }
+  }
+
+  private static IOException unreadable(Path file, IOException cause) {
+    return new IOException(
+        file
+            + " cannot be read ("
+            + cause.getMessage()
+            + "); expected a file of the ledger. If this file system was damaged, check it (fsck)"
+            + " and, while hactl status elsewhere shows another node as leader, move the"
+            + " directory away: what it held comes from there",
+        cause);
   }
 
   @Override

@@ -1,6 +1,8 @@
 package ha.membership.ledger;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
 
 /**
@@ -13,6 +15,11 @@ public interface Disk extends AutoCloseable {
 
   /** Whole content of a file. */
   byte[] read(String name) throws IOException;
+
+  /** The content of a file that may be too large to read at once. */
+  default InputStream stream(String name) throws IOException {
+    return new ByteArrayInputStream(read(name));
+  }
 
   /** Creates or replaces a file; durable only after {@link #sync} and {@link #syncDirectory}. */
   void write(String name, byte[] content) throws IOException;

@@ -1,20 +1,19 @@
 package ha.membership.ledger;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /** A length, a CRC-32C over length and content, and the content; four bytes say where it begins. */
 final class LedgerFrame {
   private static final int MAGIC = 0x48414c31;
-  private static final int HEAD = 12;
+
+  /** Bytes before the content. */
+  static final int HEAD = 12;
 
   private LedgerFrame() {}
-
-  /** The frames that a file begins with, and how far they reach. */
-  record Scan(List<byte[]> contents, int validLength) {}
 
   static byte[] of(byte[] content) {
     return ByteBuffer.allocate(HEAD + content.length)
@@ -25,22 +24,23 @@ final class LedgerFrame {
         .array();
   }
 
-  /** Reads frames up to the end or to the first that is not whole. */
-  static Scan scan(byte[] file) {
-    List<byte[]> contents = new ArrayList<>();
-    int at = 0;
-    while (wholeAt(file, at)) {
-      int length = ByteBuffer.wrap(file).getInt(at + 4);
-      contents.add(Arrays.copyOfRange(file, at + HEAD, at + HEAD + length));
-      at += HEAD + length;
+  /** The content of the next frame; empty at the end of the stream or if the frame is damaged. */
+  static Optional<byte[]> next(InputStream in) throws IOException {
+    ByteBuffer head = ByteBuffer.wrap(in.readNBytes(HEAD));
+    if (head.limit() < HEAD || head.getInt(0) != MAGIC || head.getInt(4) < 0) {
+      return Optional.empty();
     }
-    return new Scan(contents, at);
+    // Allocates only for the bytes that exist, whatever a damaged length claims.
+    byte[] content = in.readNBytes(head.getInt(4));
+    boolean intact =
+        content.length == head.getInt(4) && head.getInt(8) == checksum(content, 0, content.length);
+    return intact ? Optional.of(content) : Optional.empty();
   }
 
-  /** Whether a whole frame begins somewhere after {@code from}: then that place is not the end. */
-  static boolean anyAfter(byte[] file, int from) {
-    for (int at = from + 1; at <= file.length - HEAD; at++) {
-      if (wholeAt(file, at)) {
+  /** True if an intact frame follows the damaged one with which {@code tail} starts. */
+  static boolean anyAfterDamage(byte[] tail) {
+    for (int at = 1; at <= tail.length - HEAD; at++) {
+      if (wholeAt(tail, at)) {
         return true;
       }
     }

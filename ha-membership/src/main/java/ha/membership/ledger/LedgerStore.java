@@ -2,8 +2,10 @@ package ha.membership.ledger;
 
 import ha.model.Incarnation;
 import ha.model.json.Json;
+import ha.model.ledger.EntryLimits;
 import ha.model.ledger.Position;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -143,35 +145,53 @@ public final class LedgerStore implements AutoCloseable {
   private void readGeneration() throws IOException {
     LedgerSnapshot snapshot = single(SNAPSHOT + generation, LedgerSnapshot.class);
     String name = LOG + generation;
-    byte[] file = disk.read(name);
-    LedgerFrame.Scan scan = LedgerFrame.scan(file);
-    if (scan.validLength() < file.length) {
-      if (LedgerFrame.anyAfter(file, scan.validLength())) {
-        throw new CorruptLedgerException(
-            name, "bytes from " + scan.validLength() + " on are wrong, but later ones are right");
-      }
-      notes.add(
-          "Cut the last "
-              + (file.length - scan.validLength())
-              + " bytes of "
-              + name
-              + ", a write that a crash left unfinished.");
-      disk.truncate(name, scan.validLength());
-      disk.sync(name);
-    }
-    logLength = scan.validLength();
     long first = snapshot.position().index() + 1;
     List<LogEntry> entries = new ArrayList<>();
     long commit = snapshot.position().index();
-    for (byte[] content : scan.contents()) {
-      Batch batch = parse(name, content, Batch.class);
-      commit = Math.max(commit, batch.commit());
-      for (LogEntry entry : batch.entries()) {
-        place(name, entries, entry, first);
+    long validLength = 0;
+    // Frame by frame, and clamped: older versions wrote logs that are larger than the heap.
+    try (InputStream in = disk.stream(name)) {
+      for (var frame = LedgerFrame.next(in); frame.isPresent(); frame = LedgerFrame.next(in)) {
+        validLength += LedgerFrame.HEAD + frame.get().length;
+        Batch batch = parse(name, frame.get(), Batch.class);
+        commit = Math.max(commit, batch.commit());
+        for (LogEntry entry : batch.entries()) {
+          place(name, entries, clamped(entry), first);
+        }
       }
     }
+    cutTornWrite(name, validLength);
+    logLength = validLength;
     commit = Math.min(commit, first - 1 + entries.size());
     durable = new Durable(durable.meta(), snapshot, entries, commit);
+  }
+
+  private static LogEntry clamped(LogEntry read) {
+    return new LogEntry(
+        read.index(), read.term(), EntryLimits.FIELDS.clamp(read.entry()), read.voucher());
+  }
+
+  private void cutTornWrite(String name, long validLength) throws IOException {
+    byte[] tail;
+    try (InputStream in = disk.stream(name)) {
+      in.skipNBytes(validLength);
+      tail = in.readAllBytes();
+    }
+    if (tail.length == 0) {
+      return;
+    }
+    if (LedgerFrame.anyAfterDamage(tail)) {
+      throw new CorruptLedgerException(
+          name, "bytes from " + validLength + " on are wrong, but later ones are right");
+    }
+    notes.add(
+        "Cut the last "
+            + tail.length
+            + " bytes of "
+            + name
+            + ", a write that a crash left unfinished.");
+    disk.truncate(name, validLength);
+    disk.sync(name);
   }
 
   private static void place(String name, List<LogEntry> entries, LogEntry entry, long first)
@@ -189,12 +209,13 @@ public final class LedgerStore implements AutoCloseable {
     if (!disk.list().contains(name)) {
       throw new CorruptLedgerException(name, "is missing");
     }
-    byte[] file = disk.read(name);
-    LedgerFrame.Scan scan = LedgerFrame.scan(file);
-    if (scan.contents().size() != 1 || scan.validLength() != file.length) {
-      throw new CorruptLedgerException(name, "its checksum is wrong");
+    try (InputStream in = disk.stream(name)) {
+      Optional<byte[]> content = LedgerFrame.next(in);
+      if (content.isEmpty() || in.read() >= 0) {
+        throw new CorruptLedgerException(name, "its checksum is wrong");
+      }
+      return parse(name, content.get(), type);
     }
-    return parse(name, scan.contents().getFirst(), type);
   }
 
   private static <T> T parse(String name, byte[] content, Class<T> type)

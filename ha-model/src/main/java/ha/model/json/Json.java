@@ -2,6 +2,7 @@ package ha.model.json;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import ha.model.limit.LimitExceededException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SortedMap;
@@ -67,6 +68,38 @@ public final class Json {
     } catch (JacksonException e) {
       throw new IllegalArgumentException(
           "not a JSON " + type.getSimpleName() + ": " + e.getOriginalMessage(), e);
+    }
+  }
+
+  /**
+   * Checks the number of values without decoding them. The objects for a document of many short
+   * values need far more memory than its text.
+   *
+   * @throws LimitExceededException if there are more than {@code maximum}
+   */
+  public static void requireValuesAtMost(byte[] json, int maximum) {
+    if (json.length <= maximum) {
+      return;
+    }
+    int values = 0;
+    boolean inString = false;
+    for (int i = 0; i < json.length; i++) {
+      byte next = json[i];
+      if (next == '"') {
+        inString = !inString;
+      } else if (inString && next == '\\') {
+        i++;
+      } else if (!inString && (next == ',' || next == '[' || next == '{')) {
+        values++;
+      }
+    }
+    // Jackson would take a zero byte as a sign of UTF-16, in which this count is wrong.
+    if (json[0] == 0 || json[1] == 0 || json[2] == 0 || json[3] == 0) {
+      throw new IllegalArgumentException("the JSON text is not encoded in UTF-8");
+    }
+    if (values > maximum) {
+      throw new LimitExceededException(
+          "the JSON text has " + values + " values; the maximum is " + maximum);
     }
   }
 

@@ -120,9 +120,9 @@ public record ClusterRecord(
         f.resource(), f.operation(), f.interval(), f.count(), f.last(), f.retryAt(), ban);
   }
 
-  /** The record after {@code entry}, which stands at {@code at} in the ledger. */
+  /** The record after {@code entry}, which is at {@code at} in the log. Accepts any entry. */
   public ClusterRecord apply(Position at, LedgerEntry entry) {
-    return new RecordUpdate(this).apply(at, entry);
+    return new RecordUpdate(this).apply(at, EntryLimits.FIELDS.clamp(entry));
   }
 
   /**

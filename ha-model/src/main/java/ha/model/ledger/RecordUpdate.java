@@ -93,7 +93,9 @@ final class RecordUpdate {
         // Only its text is kept.
       }
     }
-    HistoryText.of(former, at, entry).ifPresent(e -> history = appended(history, e, HISTORY_KEPT));
+    HistoryText.of(former, at, entry)
+        .map(EntryLimits.FIELDS::clamp)
+        .ifPresent(e -> history = appended(history, e, HISTORY_KEPT));
     return new ClusterRecord(
         at,
         term,

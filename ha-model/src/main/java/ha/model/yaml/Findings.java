@@ -61,6 +61,11 @@ final class Findings {
     return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
   }
 
+  /** True if there are more findings than will be shown. */
+  boolean isFull() {
+    return all.size() > MOST;
+  }
+
   boolean hasErrors() {
     return all.stream().anyMatch(finding -> finding.severity() == Severity.ERROR);
   }

@@ -66,7 +66,8 @@ final class ReadContext {
           position,
           "there is no " + kind + " '" + name + "'",
           "a name from " + section,
-          Spelling.meant(name, known, "define it under " + section));
+          // The search for a similar name is too slow for thousands of errors.
+          Spelling.meant(name, findings.isFull() ? Set.of() : known, "define it under " + section));
     }
     return known.contains(name);
   }

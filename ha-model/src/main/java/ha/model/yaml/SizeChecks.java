@@ -33,6 +33,7 @@ final class SizeChecks {
           "at most " + MOST_RESOURCES,
           "divide them among several clusters");
     }
+    InstanceChecks.run(definitions, findings);
     List<NodeDefinition> nodes =
         definitions.nodes().values().stream().filter(NodeDefinition::hasLinks).toList();
     if (nodes.size() > MOST_NODES) {

@@ -27,21 +27,31 @@ final class YamlParser {
   private static final Set<Tag> STANDARD_TAGS =
       Set.of(Tag.STR, Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL, Tag.SEQ, Tag.MAP, Tag.MERGE);
 
+  /** Entries that merge keys may copy, including those that another entry overrides. */
+  private static final long MAX_MERGED = 1_000_000;
+
   private final String file;
   private final Findings findings;
   private final DuplicateKeys repeated;
   private final IdentityHashMap<Node, Yaml> done = new IdentityHashMap<>();
   private final IdentityHashMap<Node, Boolean> open = new IdentityHashMap<>();
+  private long mergesLeft;
 
-  private YamlParser(String file, Findings findings, DuplicateKeys repeated) {
+  private YamlParser(String file, Findings findings, DuplicateKeys repeated, long maxMerged) {
     this.file = file;
     this.findings = findings;
     this.repeated = repeated;
+    this.mergesLeft = maxMerged;
   }
 
   /** The document's root, or empty after a finding that says why there is none. */
   static Optional<Yaml> parse(String file, String text, Findings findings, DuplicateKeys repeated) {
-    return new YamlParser(file, findings, repeated).root(text);
+    return new YamlParser(file, findings, repeated, MAX_MERGED).root(text);
+  }
+
+  /** As {@link #parse}, for a file that was accepted earlier. Merges are not limited. */
+  static Optional<Yaml> parseRecorded(String file, String text, Findings findings) {
+    return new YamlParser(file, findings, DuplicateKeys.AN_ERROR, Long.MAX_VALUE).root(text);
   }
 
   private Optional<Yaml> root(String text) {
@@ -52,6 +62,8 @@ final class YamlParser {
             .setAllowNonScalarKeys(true)
             .setMaxAliasesForCollections(Integer.MAX_VALUE)
             .setCodePointLimit(Integer.MAX_VALUE)
+            // The reader copies a value each time it refills its buffer, which is quadratic.
+            .setBufferSize(Math.max(1024, text.length() / 16))
             .build();
     try {
       Optional<Node> node =
@@ -68,6 +80,9 @@ final class YamlParser {
   }
 
   private Optional<Yaml> checked(Yaml root) {
+    if (mergesLeft < 0) {
+      return Optional.empty();
+    }
     if (isTooLarge(root)) {
       findings.error(
           root.position(),
@@ -145,7 +160,7 @@ final class YamlParser {
 
   private Yaml mapping(MappingNode node, SourcePosition position) {
     Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
-    List<Yaml.Entry> merged = new ArrayList<>();
+    List<Yaml> sources = new ArrayList<>();
     for (NodeTuple tuple : node.getValue()) {
       SourcePosition where = position(tuple.getKeyNode().getStartMark());
       if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
@@ -155,13 +170,32 @@ final class YamlParser {
       lookAt(key, where, true);
       Yaml value = atKey(convert(tuple.getValueNode()), where);
       if (key.isPlain() && key.getValue().equals("<<")) {
-        value.items().forEach(source -> merged.addAll(merged(source)));
+        if (mayMerge(value.items().size(), where)) {
+          sources.addAll(value.items());
+        }
       } else {
         enter(entries, new Yaml.Entry(key.getValue(), where, value));
       }
     }
-    merged.forEach(entry -> entries.putIfAbsent(entry.key(), entry)); // The first counts.
+    for (Yaml source : sources) {
+      if (mayMerge(source.entries().size(), position)) {
+        merged(source).forEach(entry -> entries.putIfAbsent(entry.key(), entry)); // First wins.
+      }
+    }
     return new Yaml.Mapping(List.copyOf(entries.values()), position);
+  }
+
+  /** Counts entries before they are copied, and reports the first excess. */
+  private boolean mayMerge(int count, SourcePosition position) {
+    if (mergesLeft >= 0 && count > mergesLeft) {
+      findings.error(
+          position,
+          "merge keys (<<) copy more than " + MAX_MERGED + " entries in this file",
+          "",
+          "merge smaller mappings, or use templates");
+    }
+    mergesLeft -= count;
+    return mergesLeft >= 0;
   }
 
   private void enter(Map<String, Yaml.Entry> entries, Yaml.Entry entry) {

@@ -2,6 +2,7 @@ package ha.model.yaml;
 
 import ha.model.definition.Definitions;
 import ha.model.definition.SourcePosition;
+import ha.model.limit.Bounds;
 import ha.model.system.TextFile;
 import ha.model.system.TextFile.NotText;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.Optional;
  */
 public final class YamlReader {
   /** Longest file, in characters or bytes. */
-  public static final int LONGEST = 4 * 1024 * 1024;
+  public static final int LONGEST = Bounds.CONFIGURATION.characters();
 
   private final CronValidator cron;
   private final Optional<AgentCatalog> catalog;
@@ -86,11 +87,28 @@ public final class YamlReader {
     return new ReadResult(Optional.empty(), findings.sorted());
   }
 
+  private static Optional<Yaml> withinLimits(String file, String text, Findings findings) {
+    if (Bounds.CONFIGURATION.hasTooManyLines(text)) {
+      findings.error(
+          new SourcePosition(file, 1, 1),
+          "the file has too many lines",
+          "at most " + Bounds.CONFIGURATION.lines(),
+          "remove comments and empty lines");
+      return Optional.empty();
+    }
+    return YamlParser.parse(file, text, findings, DuplicateKeys.AN_ERROR)
+        .filter(root -> ExpandedSize.isAcceptable(root, findings))
+        .filter(root -> ConstraintPairs.isAcceptable(root, findings));
+  }
+
   private ReadResult definitions(String file, String text) {
     Findings findings = new Findings();
-    Optional<Yaml> root =
-        YamlParser.parse(file, text, findings, DuplicateKeys.AN_ERROR)
-            .map(new MisspeltKeys(ResourceReader.WHOLE, findings)::mended);
+    // A configuration that an older version has accepted must stay readable.
+    Optional<Yaml> parsed =
+        lenient
+            ? YamlParser.parseRecorded(file, text, findings)
+            : withinLimits(file, text, findings);
+    Optional<Yaml> root = parsed.map(new MisspeltKeys(ResourceReader.WHOLE, findings)::mended);
     if (root.isEmpty()) {
       return new ReadResult(Optional.empty(), findings.sorted());
     }

@@ -1,0 +1,87 @@
+package ha.api;
+
+import ha.model.definition.AccessRole;
+import ha.model.json.Json;
+import ha.model.limit.Bounds;
+import ha.model.limit.FieldBounds;
+import ha.model.limit.LimitExceededException;
+import java.util.List;
+import java.util.Map;
+
+/** The bounds of every request. The daemon decodes queries and bodies only through this class. */
+public final class RequestLimits {
+  /** Bytes of a body that a viewer may send. Also the limit for the request line. */
+  public static final int SMALL_BYTES = 16 << 10;
+
+  /** Bytes of any body. The longest configuration file fits, encoded as JSON. */
+  public static final int LARGE_BYTES = 2 * Bounds.CONFIGURATION.characters();
+
+  private static final int USUAL_BYTES = 64 << 10;
+
+  /** A value of two bytes becomes an object that is many times larger. */
+  private static final int MAX_VALUES = 1_000_000;
+
+  private static final List<Endpoint<?, ?>> LARGE =
+      List.of(
+          Endpoints.APPLY, Endpoints.NODE_LACKS, Endpoints.SHARE_ALERTS, Endpoints.RELAY_ALERTS);
+
+  /** For data that daemons derive from the configuration and send to each other. */
+  private static final Bounds DERIVED =
+      Bounds.DEFAULT.withCharacters(Bounds.CONFIGURATION.characters()).withElements(100_000);
+
+  public static final FieldBounds FIELDS =
+      new FieldBounds(
+          Bounds.DEFAULT,
+          Map.of(
+              "reason",
+              Bounds.DEFAULT.withCharacters(1000),
+              "until",
+              Bounds.EXPIRY,
+              "yaml",
+              Bounds.CONFIGURATION,
+              "letter",
+              Bounds.DEFAULT.withCharacters(32 << 10),
+              "needs",
+              DERIVED,
+              "byName",
+              DERIVED,
+              "message",
+              DERIVED));
+
+  private RequestLimits() {}
+
+  /** The maximum size in bytes of the body of a request with this method and path. */
+  public static int bodyBytes(String method, String path) {
+    return Endpoints.find(method, path).map(RequestLimits::bodyBytes).orElse(SMALL_BYTES);
+  }
+
+  private static int bodyBytes(Endpoint<?, ?> endpoint) {
+    if (LARGE.contains(endpoint)) {
+      return LARGE_BYTES;
+    }
+    return endpoint.role() == AccessRole.VIEWER ? SMALL_BYTES : USUAL_BYTES;
+  }
+
+  /** The error for a request that exceeds a limit. */
+  public static ApiError error(String message) {
+    return ApiError.of(ApiError.Kind.USAGE, message, "see Limits in docs/API.md");
+  }
+
+  /** The error for a part of a request that has too many bytes. */
+  public static ApiError tooLong(String part, int maximum) {
+    return error(part + " is longer than " + maximum + " bytes");
+  }
+
+  /**
+   * Decodes a request.
+   *
+   * @throws LimitExceededException if a field is out of bounds
+   * @throws IllegalArgumentException if it is not JSON of that type
+   */
+  public static <T> T read(byte[] json, Class<T> type) {
+    Json.requireValuesAtMost(json, MAX_VALUES);
+    T request = ApiJson.read(json, type);
+    FIELDS.check(request);
+    return request;
+  }
+}
