@@ -36,7 +36,11 @@ public final class LedgerStore implements AutoCloseable {
   private boolean tailSuspect;
 
   /** What one write to the log held; JSON. */
-  record Batch(List<LogEntry> entries, long commit) {}
+  record Batch(List<LogEntry> entries, long commit) {
+    Batch {
+      entries = List.copyOf(entries);
+    }
+  }
 
   private LedgerStore(Disk disk) throws IOException {
     this.disk = disk;
@@ -221,7 +225,8 @@ public final class LedgerStore implements AutoCloseable {
   private static <T> T parse(String name, byte[] content, Class<T> type)
       throws CorruptLedgerException {
     try {
-      return Json.read(content, type);
+      return Optional.ofNullable(Json.read(content, type))
+          .orElseThrow(() -> new IllegalArgumentException("its content is null"));
     } catch (IllegalArgumentException e) {
       throw CorruptLedgerException.unknownForm(name, String.valueOf(e.getMessage()));
     }
