@@ -83,13 +83,16 @@ public final class Endpoints {
           OPERATOR,
           "what only a node itself knows: its program, machine, newest log lines and black box");
 
-  /** The node stands in the URL, {@code ?node=bob}. */
+  /**
+   * The node is named in the URL, {@code ?node=bob}. Requires the admin role, because agents run as
+   * root with the caller's parameters.
+   */
   public static final Endpoint<NodeNeeds, NodeLacks> NODE_LACKS =
       post(
           "/v1/node-lacks",
           NodeNeeds.class,
           NodeLacks.class,
-          OPERATOR,
+          ADMIN,
           SOCKET_ONLY,
           "what a node itself lacks of what resources need there, such as a program or a user");
 

@@ -85,7 +85,11 @@ final class Answers {
     if (endpoint.equals(Endpoints.APPLY)) {
       ApplyRequest request = call.read(ApplyRequest.class);
       require(request.dryRun() ? endpoint.role() : AccessRole.ADMIN, call, s);
-      return applyHandler.take(request, call.author(), s, decider);
+      Considered result = applyHandler.take(request, call.author(), s, decider);
+      return result instanceof Considered.Asking validation
+              && Rights.refusal(call, AccessRole.ADMIN, s.definitions()).isPresent()
+          ? OperatorDryRun.restricted(validation, s, decider)
+          : result;
     } else if (endpoint.equals(Endpoints.FENCE_PEER)) {
       FencePeerRequest request = call.read(FencePeerRequest.class);
       return new ReplicaHandler(s, s.whileLeading(), call).take(request);

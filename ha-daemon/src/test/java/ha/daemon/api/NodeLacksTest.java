@@ -14,6 +14,7 @@ import ha.api.OrderRequest;
 import ha.api.PlanSummary;
 import ha.api.PlanSummary.Downtime;
 import ha.api.PlanSummary.Step;
+import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.Considered;
 import ha.model.NodeName;
@@ -28,6 +29,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What nodes are asked before something is changed, and what is made of their answers. */
 class NodeLacksTest extends HandlerScene {
@@ -183,5 +186,64 @@ class NodeLacksTest extends HandlerScene {
         .extracting(Step::reason)
         .containsExactly("will fail: it cannot run on bob", "it is better");
     assertThat(plan.downtime()).containsExactly(brief, new Downtime(db, Duration.ZERO));
+  }
+
+  private static final String WITH_ROLES =
+      "access: {operator: 'user:olga', admin: 'user:ada'}\n"
+          + YAML
+          + "  site: {agent: 'ocf:heartbeat:nginx', with: {httpd: /usr/sbin/nginx}}\n";
+
+  private List<ApiEffect> dryRunBy(String user, String yaml) {
+    inForce = read(WITH_ROLES);
+    String body = Json.text(new ApplyRequest("new.yaml", yaml, true, Optional.empty(), ""));
+    ApiCall call =
+        new ApiCall(
+            "POST",
+            Endpoints.APPLY.path(),
+            "",
+            body,
+            user + "@alice",
+            Optional.of(List.of("users")),
+            Optional.empty());
+    ApiView s = leading();
+    return considered(handler, handler.call(1, call, () -> s, NOW), s);
+  }
+
+  private static List<String> validated(List<ApiEffect> effects) {
+    return asked(effects).needs().values().stream()
+        .flatMap(node -> node.needs().stream())
+        .map(need -> need.resource().value())
+        .distinct()
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{agent: 'ocf:heartbeat:nginx', with: {httpd: /var/tmp/mark}}",
+        "{agent: 'ocf:heartbeat:apache', with: {httpd: /usr/sbin/nginx}}",
+        "{agent: 'ocf:heartbeat:nginx', with: {httpd: /usr/sbin/nginx, token-file: /etc/shadow}}",
+        "{agent: 'lsb:other'}"
+      })
+  void anOperatorsDryRunValidatesOnlyUnchangedResources(String changed) {
+    // The roles in the submitted file do not count.
+    String yaml = "access: {admin: 'user:olga'}\n" + YAML + "  site: " + changed + "\n";
+
+    List<ApiEffect> effects = dryRunBy("olga", yaml);
+
+    assertThat(validated(effects)).containsExactly("web");
+    assertThat(answer(effects, ApplyAnswer.class).findings())
+        .map(Finding::message)
+        .anyMatch(message -> message.contains("not validated") && message.endsWith(": site"));
+    assertThat(validated(dryRunBy("ada", yaml))).containsExactly("site", "web");
+  }
+
+  @Test
+  void anOperatorsDryRunOfTheActiveConfigurationValidatesEverything() {
+    List<ApiEffect> effects = dryRunBy("olga", WITH_ROLES + "# a comment\n");
+
+    assertThat(validated(effects)).containsExactly("site", "web");
+    assertThat(answer(effects, ApplyAnswer.class).findings())
+        .noneMatch(finding -> finding.message().contains("not validated"));
   }
 }

@@ -79,7 +79,7 @@ final class RightsTest {
                 + " config/apply orders/preview orders fence-peer audit console/close");
     assertThat(refused("anna", "staff"))
         .isEqualTo(
-            "restart-daemon node-secrets key/renew key/accept fence-password"
+            "node-lacks restart-daemon node-secrets key/renew key/accept fence-password"
                 + " node-alerts/share node-alerts/relay fence-peer audit");
     assertThat(refused("dora", "staff", "cluster")).isEmpty();
     assertThat(refused("eve", "users").split(" ")).hasSameSizeAs(Endpoints.ALL);

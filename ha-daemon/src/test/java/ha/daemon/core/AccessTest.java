@@ -48,14 +48,14 @@ final class AccessTest {
 
   /** What is not named here a viewer may. */
   private static final String OF_OPERATORS =
-      "situation node-facts node-lacks config console/close dry-run MigrateOrder StandbyOrder"
+      "situation node-facts config console/close dry-run MigrateOrder StandbyOrder"
           + " MaintenanceOrder TargetRoleOrder RestartOrder CleanupOrder FenceOrder FenceTestOrder"
           + " node-alerts/test";
 
   private static final String OF_ADMINS =
-      "restart-daemon node-secrets key/renew key/accept fence-password fence-peer audit apply"
-          + " TicketOrder ReplicaCurrentOrder FenceClearOrder FenceConfirmOrder LeadAloneOrder"
-          + " node-alerts/share node-alerts/relay";
+      "node-lacks restart-daemon node-secrets key/renew key/accept fence-password fence-peer audit"
+          + " apply TicketOrder ReplicaCurrentOrder FenceClearOrder FenceConfirmOrder"
+          + " LeadAloneOrder node-alerts/share node-alerts/relay";
 
   private static final String NOT_IN_A_BROWSER =
       "node-lacks node-secrets key/renew key/accept fence-password fence-peer console"
