@@ -39,7 +39,10 @@ import org.slf4j.LoggerFactory;
  * disk.
  */
 public final class Audit implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger("audit");
+  /** The logger that repeats each entry in the log of the daemon. */
+  public static final String LOGGER = "audit";
+
+  private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
 
   /** Of one user and result in a {@link #WINDOW}; what comes beyond is counted. */
   static final int MOST_ATTEMPTS = 20;
@@ -84,7 +87,7 @@ public final class Audit implements AutoCloseable {
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
-  /** Has {@code loop} answer a call, and writes it down if it changes something or is refused. */
+  /** Has {@code loop} answer a call, and records it if it has an effect or is refused. */
   public CompletableFuture<ApiReply> watched(
       ApiCall call, Function<ApiCall, CompletableFuture<ApiReply>> loop) {
     Deed deed = Deed.of(call);
@@ -92,7 +95,9 @@ public final class Audit implements AutoCloseable {
     BiConsumer<Result, String> note =
         (result, detail) -> {
           AuditEntry entry = entry(call.user(), call.browser(), role, deed, result, detail);
-          if (result == Result.ALLOWED && !call.isTo(Endpoints.CONSOLE)) {
+          if (result == Result.ALLOWED
+              && deed.effect() == Deed.Effect.CHANGE
+              && !call.isTo(Endpoints.CONSOLE)) {
             thread.execute(() -> write(changes, entry));
           } else {
             attempted(entry);
@@ -102,13 +107,13 @@ public final class Audit implements AutoCloseable {
     // The loop's thread only hands its answer over.
     CompletableFuture<ApiReply> noted =
         answer.thenCompose(reply ->
-            deed.changes() || result(reply) == Result.REFUSED
+            deed.effect() != Deed.Effect.NONE || result(reply) == Result.REFUSED
                 ? CompletableFuture.runAsync(() -> note.accept(result(reply), detail(reply)))
                     .thenApply(_ -> reply)
                 : CompletableFuture.completedFuture(reply));
     var _ =
         noted.whenComplete((_, failure) -> {
-          if (failure != null && answer.cancel(false) && deed.changes()) {
+          if (failure != null && answer.cancel(false) && deed.effect() != Deed.Effect.NONE) {
             note.accept(Result.FAILED, "no answer; it may have been done");
           }
         });
@@ -132,7 +137,7 @@ public final class Audit implements AutoCloseable {
             call.user(),
             call.browser(),
             roles.apply(call),
-            new Deed(what, "", false),
+            new Deed(what, "", Deed.Effect.NONE),
             refusal.isPresent() ? Result.REFUSED : Result.ALLOWED,
             refusal.orElse("")));
   }

@@ -3,6 +3,11 @@ package ha.daemon.door;
 import ha.api.ApplyRequest;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
+import ha.api.FencePasswordChange;
+import ha.api.KeyAcceptance;
+import ha.api.KeyRenewal;
+import ha.api.NodeNeeds;
+import ha.api.NodeNeeds.Need;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.daemon.call.ApiCall;
@@ -12,39 +17,67 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a call asks for, in words for the audit. Of its body only what is known to hold no secret is
- * taken.
- *
- * @param changes something, if it is done
+ * The audit's description of a call. It uses only those parts of the body that contain no secret.
  */
-record Deed(String what, String reason, boolean changes) {
+record Deed(String what, String reason, Effect effect) {
+  /** The effect of a call that succeeds. */
+  enum Effect {
+    NONE,
+    /** Changes nothing, but runs agents with parameters from the request. */
+    VALIDATION,
+    CHANGE
+  }
+
   /** These bring a body only to ask; what a device says of its peer stands in the history. */
   private static final List<Endpoint<?, ?>> ONLY_ASKING =
-      List.of(Endpoints.PREVIEW, Endpoints.WHAT_IF, Endpoints.NODE_LACKS, Endpoints.FENCE_PEER);
+      List.of(Endpoints.PREVIEW, Endpoints.WHAT_IF, Endpoints.FENCE_PEER);
 
   static Deed of(ApiCall call) {
-    Optional<Endpoint<?, ?>> endpoint = call.endpoint();
     String name = (call.path().replaceFirst("^/v1/", "") + " " + call.query()).strip();
-    boolean changes =
-        endpoint
-            .filter(e -> e.method() == Endpoint.Method.POST && !ONLY_ASKING.contains(e))
-            .isPresent();
-    try {
-      if (endpoint.filter(Endpoints.ORDER::equals).isPresent()) {
-        Order order = call.read(OrderRequest.class).order();
-        return new Deed(words(order), order.reason(), true);
-      } else if (endpoint.filter(Endpoints.PREVIEW::equals).isPresent()) {
-        // hactl asks this before it orders, so here is where its user is refused.
-        Order order = call.read(OrderRequest.class).order();
-        return new Deed("preview of " + words(order), order.reason(), false);
-      } else if (endpoint.filter(Endpoints.APPLY::equals).isPresent()) {
-        ApplyRequest applied = call.read(ApplyRequest.class);
-        return new Deed(name + " file=" + applied.file(), applied.reason(), !applied.dryRun());
-      }
-    } catch (IllegalArgumentException e) {
-      return new Deed(name + ", unreadable", "", changes);
+    Optional<Endpoint<?, ?>> posted =
+        call.endpoint().filter(e -> e.method() == Endpoint.Method.POST);
+    if (posted.isEmpty()) {
+      return new Deed(name, "", Effect.NONE);
     }
-    return new Deed(name, "", changes);
+    Effect effect = ONLY_ASKING.contains(posted.get()) ? Effect.NONE : Effect.CHANGE;
+    try {
+      return described(call, name, effect);
+    } catch (IllegalArgumentException e) {
+      return new Deed(name + ", unreadable", "", effect);
+    }
+  }
+
+  private static Deed described(ApiCall call, String name, Effect effect) {
+    if (call.isTo(Endpoints.ORDER) || call.isTo(Endpoints.PREVIEW)) {
+      // hactl requests a preview before it orders, so its user is refused at the preview.
+      Order order = call.read(OrderRequest.class).order();
+      String prefix = effect == Effect.NONE ? "preview of " : "";
+      return new Deed(prefix + words(order), order.reason(), effect);
+    } else if (call.isTo(Endpoints.APPLY)) {
+      ApplyRequest apply = call.read(ApplyRequest.class);
+      String what = name + " file=" + apply.file();
+      return apply.dryRun()
+          ? new Deed("dry run of " + what, apply.reason(), Effect.VALIDATION)
+          : new Deed(what, apply.reason(), effect);
+    }
+    return new Deed(
+        name + object(call), "", call.isTo(Endpoints.NODE_LACKS) ? Effect.VALIDATION : effect);
+  }
+
+  private static String object(ApiCall call) {
+    if (call.isTo(Endpoints.ACCEPT_KEY)) {
+      KeyAcceptance accepted = call.read(KeyAcceptance.class);
+      return " node=" + accepted.node() + " public-key=" + accepted.key();
+    } else if (call.isTo(Endpoints.RENEW_KEY)) {
+      return " without=" + call.read(KeyRenewal.class).without();
+    } else if (call.isTo(Endpoints.FENCE_PASSWORD)) {
+      FencePasswordChange change = call.read(FencePasswordChange.class);
+      return " device=%s atDevice=%s without=%s"
+          .formatted(change.device(), change.atDevice(), change.without());
+    } else if (call.isTo(Endpoints.NODE_LACKS)) {
+      return " agents=" + call.read(NodeNeeds.class).needs().stream().map(Need::agent).toList();
+    }
+    return "";
   }
 
   /** As in {@code StandbyOrder node=bob on=true}. */

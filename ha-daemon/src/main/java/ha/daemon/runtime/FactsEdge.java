@@ -125,8 +125,8 @@ final class FactsEdge implements AutoCloseable {
     }
     return ApiReply.ok(
         call.isTo(Endpoints.NODE_LACKS)
-            ? new NodeLacks(config.node(), agents.apply(Json.read(call.body(), NodeNeeds.class)))
-            : new NodeFacts(config.node(), Instant.now(), facts(), log.lines(), boxLines()));
+            ? new NodeLacks(config.node(), agents.apply(call.read(NodeNeeds.class)))
+            : new NodeFacts(config.node(), Instant.now(), facts(), log.linesFor(call), boxLines()));
   }
 
   private ApiReply restart(ApiCall call) {

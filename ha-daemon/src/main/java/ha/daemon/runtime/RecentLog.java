@@ -2,9 +2,10 @@ package ha.daemon.runtime;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import ha.daemon.call.ApiCall;
+import ha.daemon.door.Audit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -29,14 +31,13 @@ final class RecentLog extends AppenderBase<ILoggingEvent> {
   private static final int KEPT = 3000;
   private static final long LARGEST_FILE = 512 * 1024;
   private static final Duration FAREWELL = Duration.ofSeconds(1);
-  private static final String PATTERN =
-      "%d{yyyy-MM-dd'T'HH:mm:ss.SSSX,UTC} %-5level %logger{0}: %msg%n%ex{8}";
+  private static final Pattern AUDIT_LINE = LogLayout.linesOf(Audit.LOGGER);
 
   private final Logger source;
   private final Path file;
   private final Path older;
   private final ArrayDeque<String> lines = new ArrayDeque<>();
-  private final PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+  private final LogLayout layout = new LogLayout();
 
   /** What no file holds yet; the empty one is the last. */
   private final BlockingQueue<Optional<String>> unwritten = new LinkedBlockingQueue<>(KEPT);
@@ -49,9 +50,8 @@ final class RecentLog extends AppenderBase<ILoggingEvent> {
     older = directory.resolve("recent-log.1");
     setContext(context);
     setName("recent");
-    encoder.setContext(context);
-    encoder.setPattern(PATTERN);
-    encoder.start();
+    layout.setContext(context);
+    layout.start();
   }
 
   /** Begins to listen to the whole process's log, and to keep it in {@code directory}. */
@@ -86,7 +86,7 @@ final class RecentLog extends AppenderBase<ILoggingEvent> {
 
   @Override
   protected void append(ILoggingEvent event) {
-    String text = new String(encoder.encode(event), StandardCharsets.UTF_8).stripTrailing();
+    String text = layout.doLayout(event).stripTrailing();
     text.lines().forEach(this::add);
     boolean kept = unwritten.offer(Optional.of(text));
     if (!kept) {
@@ -108,6 +108,12 @@ final class RecentLog extends AppenderBase<ILoggingEvent> {
     synchronized (lines) {
       return List.copyOf(lines);
     }
+  }
+
+  /** The lines that this caller may read: only root gets the audit entries among them. */
+  List<String> linesFor(ApiCall call) {
+    boolean root = call.groups().isEmpty();
+    return lines().stream().filter(line -> root || !AUDIT_LINE.matcher(line).find()).toList();
   }
 
   // ---- on disk -------------------------------------------------------------------------------

@@ -8,11 +8,15 @@ import ha.api.AuditEntry;
 import ha.api.AuditPage;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
+import ha.api.FencePasswordChange;
+import ha.api.KeyAcceptance;
+import ha.api.KeyRenewal;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.Queries;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.definition.AccessRole;
 import ha.model.json.Json;
@@ -95,10 +99,8 @@ final class AuditTest {
 
   @Test
   void questionsStandThereOnlyIfRefused() {
-    ApplyRequest dry = new ApplyRequest("a.yaml", "", true, Optional.empty(), "");
     call(ANNA, Endpoints.STATUS, new Queries.All(), DONE);
     call(ANNA, Endpoints.PREVIEW, standby(""), DONE);
-    call(ANNA, Endpoints.APPLY, dry, DONE);
     call(ANNA, Endpoints.CONFIG, new Queries.All(), DENIED);
     call(ANNA, Endpoints.ORDER, standby(""), ApiReply.failed(ApiError.Kind.NO_QUORUM, "alone", ""));
 
@@ -173,5 +175,30 @@ final class AuditTest {
       small.add(entry);
     }
     assertThat(small.entries()).hasSize(3);
+  }
+
+  @Test
+  void aDryRunIsRecordedBecauseItRunsAgents() {
+    call(ANNA, Endpoints.APPLY, new ApplyRequest("a.yaml", "", true, Optional.empty(), ""), DONE);
+
+    assertThat(entries())
+        .map(AuditEntry::what)
+        .containsExactly("dry run of config/apply file=a.yaml");
+    assertThat(directory.resolve("changes")).as("dry runs displace no changes").doesNotExist();
+  }
+
+  @Test
+  void aChangeOfASecretNamesItsObject() {
+    var password = new FencePasswordChange(new DeviceId("bmc"), "CANARY", true, List.of(ALICE));
+    call(ANNA, Endpoints.FENCE_PASSWORD, password, DONE);
+    call(ANNA, Endpoints.RENEW_KEY, new KeyRenewal(List.of(ALICE)), DONE);
+    call(ANNA, Endpoints.ACCEPT_KEY, new KeyAcceptance(ALICE, "AAAA"), DONE);
+
+    assertThat(entries())
+        .map(AuditEntry::what)
+        .containsExactly(
+            "fence-password device=bmc atDevice=true without=[alice]",
+            "key/renew without=[alice]",
+            "key/accept node=alice public-key=AAAA");
   }
 }

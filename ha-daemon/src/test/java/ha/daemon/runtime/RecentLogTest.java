@@ -2,9 +2,12 @@ package ha.daemon.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.Endpoints;
+import ha.daemon.door.Visitor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -44,5 +47,33 @@ final class RecentLogTest {
 
     assertThat(Files.readAllLines(file)).hasSize(1);
     assertThat(directory.toFile().list()).containsOnly("recent-log", "recent-log.1");
+  }
+
+  @Test
+  void aMessageCannotControlTheTerminalOrForgeAnEntry() {
+    assertThat(logged("red\033[31m\r\007!\n2026-01-01T00:00:00.000Z INFO  had: forged"))
+        .satisfiesExactly(
+            line -> assertThat(line).endsWith("red [31m  !"),
+            line -> assertThat(line).startsWith(" 2026"));
+  }
+
+  @Test
+  void onlyRootReadsAuditEntriesInTheLog() {
+    String name = RecentLogTest.class.getName();
+    RecentLog log = RecentLog.begin(directory, name);
+    try {
+      LoggerFactory.getLogger(name + ".audit").error("{\"user\":\"ada\"}");
+      LOG.error("other");
+      Visitor root = new Visitor("root@alice", Optional.empty(), Optional.empty());
+      Visitor operator = new Visitor("olga@alice", Optional.of(List.of("ops")), Optional.empty());
+
+      assertThat(log.linesFor(root.call(Endpoints.NODE_FACTS))).hasSize(2);
+      assertThat(log.linesFor(operator.call(Endpoints.NODE_FACTS)))
+          .singleElement()
+          .asString()
+          .endsWith("other");
+    } finally {
+      log.end();
+    }
   }
 }
