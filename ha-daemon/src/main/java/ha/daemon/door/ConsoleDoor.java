@@ -138,8 +138,12 @@ final class ConsoleDoor extends Handler.Abstract {
     return backend
         .callers()
         .groups(session.user(), session.root())
-        .thenApply(groups ->
-            new Visitor(session.user() + "@" + backend.node(), groups, Optional.of(browser)));
+        .thenApply(groups -> {
+          // Every account has a group. The suffix keeps a deleted one from matching "user:NAME".
+          boolean unknown = groups.filter(List::isEmpty).isPresent();
+          String user = session.user() + (unknown ? "(unknown account)" : "");
+          return new Visitor(user + "@" + backend.node(), groups, Optional.of(browser));
+        });
   }
 
   /** The least that anybody does here: as a call, whose rights can be asked for. */

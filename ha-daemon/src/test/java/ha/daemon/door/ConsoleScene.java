@@ -56,6 +56,7 @@ abstract class ConsoleScene {
   volatile Instant now = Instant.now();
   volatile Definitions definitions = definitions("viewer");
   volatile String status = "well";
+  String user = "daemon";
   DoorBackend backend;
   WebConsole console;
   HttpClient client;
@@ -68,9 +69,10 @@ abstract class ConsoleScene {
     }
   }
 
-  /** In which anna has that role, or none. */
+  /** Gives that role, or none, to an account that every Linux has and to one that is deleted. */
   static Definitions definitions(String role) {
-    String access = role.isEmpty() ? "" : "access: {" + role + ": \"user:anna\"}\n";
+    String access =
+        role.isEmpty() ? "" : "access: {" + role + ": ['user:daemon', 'user:ha-gone']}\n";
     String yaml = "cluster: {name: test}\nnodes: {alice: {links: [127.0.0.1]}}\n" + access;
     return new YamlReader().read("test.yaml", yaml).definitions().orElseThrow();
   }
@@ -129,13 +131,13 @@ abstract class ConsoleScene {
                 endpoint.path(),
                 "",
                 "{}",
-                "anna@alice",
+                user + "@alice",
                 Optional.of(List.of()),
                 Optional.empty()))
         .join();
   }
 
-  /** Anna's browser, with a new link. */
+  /** The user's browser, with a new link. */
   Browser browser() {
     return new Browser(
         URI.create(Json.read(ask(Endpoints.CONSOLE).body(), ConsoleLink.class).link()));

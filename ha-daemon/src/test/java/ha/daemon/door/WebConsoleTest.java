@@ -54,15 +54,15 @@ final class WebConsoleTest extends ConsoleScene {
         .contains("Secure", "HttpOnly", "SameSite=Strict");
     assertThat(browser.send("GET", "/v1/session", "").body())
         .isEqualTo(
-            "{\"user\":\"anna\",\"role\":\"viewer\",\"node\":\"alice\",\"cluster\":\"test\"}");
+            "{\"user\":\"daemon\",\"role\":\"viewer\",\"node\":\"alice\",\"cluster\":\"test\"}");
     assertThat(new Browser(browser.link).logIn().statusCode()).isEqualTo(401);
     assertThat(browser.send("DELETE", "/v1/session", "").statusCode()).isEqualTo(200);
     assertThat(browser.status("/v1/status")).isEqualTo(401);
     assertThat(audit())
         .containsExactly(
-            "ALLOWED anna 127.0.0.1 log in",
+            "ALLOWED daemon 127.0.0.1 log in",
             "REFUSED  127.0.0.1 log in",
-            "ALLOWED anna 127.0.0.1 log out");
+            "ALLOWED daemon 127.0.0.1 log out");
   }
 
   @Test
@@ -87,7 +87,7 @@ final class WebConsoleTest extends ConsoleScene {
     assertThat(browser.send(browser.bare("/v1/status")).statusCode()).isEqualTo(403);
     assertThat(browser.send(browser.bare("/v1/events").header("Sec-Fetch-Site", "same-site")))
         .returns(403, HttpResponse::statusCode);
-    assertThat(audit()).contains("REFUSED anna 127.0.0.1 GET /v1/status");
+    assertThat(audit()).contains("REFUSED daemon 127.0.0.1 GET /v1/status");
   }
 
   @Test
@@ -117,7 +117,7 @@ final class WebConsoleTest extends ConsoleScene {
         Json.read(browser.send("POST", "/v1/config/apply?a=b", body).body(), ApiCall.class);
 
     assertThat(call.body()).hasSameSizeAs(body);
-    assertThat(List.of(call.query(), call.author())).containsExactly("a=b", "anna@alice");
+    assertThat(List.of(call.query(), call.author())).containsExactly("a=b", "daemon@alice");
   }
 
   @Test
@@ -256,10 +256,20 @@ final class WebConsoleTest extends ConsoleScene {
 
     try (EventStreams streams = new EventStreams(backend, Duration.ofMillis(10))) {
       streams.add(
-          "anna", () -> CompletableFuture.completedFuture(true), stuck, Callback.from(ended));
+          "daemon", () -> CompletableFuture.completedFuture(true), stuck, Callback.from(ended));
 
       assertThat(ended).failsWithin(PATIENCE).withThrowableOfType(ExecutionException.class);
       assertThat(writes).as("nothing piles up").hasValue(1);
     }
+  }
+
+  @Test
+  void theSessionOfADeletedAccountHasNoRole() {
+    user = "ha-gone";
+
+    HttpResponse<String> answer = loggedIn().send("GET", "/v1/status", "");
+
+    assertThat(answer.statusCode()).isEqualTo(403);
+    assertThat(answer.body()).contains("ha-gone(unknown account) has none");
   }
 }
