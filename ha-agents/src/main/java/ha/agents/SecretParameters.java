@@ -1,26 +1,50 @@
 package ha.agents;
 
 import ha.model.SecretNames;
+import ha.model.secret.SecretMasking;
 import java.util.Map;
 
 /**
- * Parameters that are called like secrets. Programs repeat in their messages what they were given,
- * and messages go into logs and the history.
+ * Masks the secrets in a resource's parameters. Programs repeat their arguments and environment in
+ * their messages, and these messages reach the status, the history, alerts and the log.
  */
 public final class SecretParameters {
   private SecretParameters() {}
 
-  /**
-   * The text without the values of such parameters. To be asked before anything is cut off: a part
-   * of a secret is not recognized.
-   */
+  /** The text without the secrets in these parameters. */
   public static String masked(String text, Map<String, String> parameters) {
-    String result = text;
-    for (Map.Entry<String, String> parameter : parameters.entrySet()) {
-      if (SecretNames.isSecret(parameter.getKey()) && !parameter.getValue().isEmpty()) {
-        result = result.replace(parameter.getValue(), "<masked>");
-      }
+    if (text.isEmpty()) {
+      return text;
     }
-    return result;
+    SecretMasking masking = new SecretMasking();
+    parameters.forEach((name, value) -> {
+      masking.learn(name, value);
+      learn(masking, value);
+    });
+    return masking.maskedMessage(text);
+  }
+
+  /** The same result, with a reason that contains none of the secrets in these parameters. */
+  public static AgentResult masked(AgentResult result, Map<String, String> parameters) {
+    String reason = masked(result.reason(), parameters);
+    return switch (result) {
+      case AgentResult.Ok ok -> new AgentResult.Ok(ok.degraded(), reason);
+      case AgentResult.Promoted promoted -> new AgentResult.Promoted(promoted.degraded(), reason);
+      case AgentResult.NotRunning _ -> new AgentResult.NotRunning(reason);
+      case AgentResult.Failed failed ->
+          new AgentResult.Failed(failed.kind(), failed.code(), reason);
+      case AgentResult.TimedOut _ -> new AgentResult.TimedOut(reason);
+      case AgentResult.Unknown _ -> new AgentResult.Unknown(reason);
+    };
+  }
+
+  /** Learns the secrets in a value that may be a command line or a list of variables. */
+  public static void learn(SecretMasking masking, String value) {
+    masking.learn(value);
+    try {
+      masking.learnArguments(Words.of(value));
+    } catch (IllegalArgumentException e) {
+      // A value with an unclosed quote is never split into arguments.
+    }
   }
 }

@@ -7,7 +7,9 @@ import ha.api.Endpoints;
 import ha.api.SituationAnswer;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
+import ha.model.snapshot.Snapshot;
 import ha.model.yaml.YamlReader;
+import ha.policy.whatif.LookAhead;
 import ha.policy.whatif.WhatIf;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -231,5 +234,36 @@ class SimulateTest {
     all[0] = "simulate";
     System.arraycopy(arguments, 0, all, 1, arguments.length);
     return new Run.How(directory.resolve("no.sock")).hactl(all);
+  }
+
+  @Test
+  void aSavedSituationHasNoSecretsAndProducesTheSamePlan() throws IOException {
+    String text =
+        """
+        cluster: {name: test}
+        nodes: {alice: {links: [127.0.0.1], fence: [pdu]}}
+        fence-devices: {pdu: {agent: fence_dummy, with: {ip: 'https://a:CANARY1@pdu'}}}
+        alerts: {chat: {webhook: 'https://chat.example.org/CANARY2'}}
+        resources:
+          shop: {agent: 'ocf:heartbeat:pgsql', with: {password: shop, env: 'PGPASSWORD=CANARY3'}}
+        """;
+    Definitions definitions = YamlReader.definitionsIn("a.yaml", text).orElseThrow();
+    Instant at = Instant.parse("2026-03-04T12:00:00Z");
+    Snapshot running =
+        new LookAhead(definitions, at, _ -> new TreeMap<>()).settled(WhatIf.allUp(definitions));
+    Path saved = Files.writeString(directory.resolve("now.json"), "");
+    Run live;
+    try (FakeDaemon daemon = new FakeDaemon(directory.resolve("api.sock"))) {
+      daemon.on(
+          Endpoints.SITUATION,
+          _ -> SituationAnswer.of(new ClusterSituation(at, 7, definitions, running)));
+      live = new Run.How(daemon.socket()).hactl("simulate", "--save", saved.toString());
+    }
+
+    assertThat(live.err()).contains("has masked secrets");
+    assertThat(saved).content().doesNotContain("CANARY").contains("\"password\" : \"<masked>\"");
+    assertThat(Files.getPosixFilePermissions(saved)).hasSize(2);
+    assertThat(simulate("--snapshot", saved.toString()).out().lines().skip(1))
+        .containsExactlyElementsOf(live.out().lines().skip(1).toList());
   }
 }

@@ -6,6 +6,7 @@ import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentResult.Unknown;
 import ha.agents.Operation;
 import ha.agents.ResourceAgent;
+import ha.agents.SecretParameters;
 import ha.agents.command.Pause;
 import ha.model.Durations;
 import java.time.Duration;
@@ -71,7 +72,9 @@ final class Invocation {
     Future<?> timeout = AgentThreads.after(call.remaining().plus(GRACE), invocation::interrupt);
     String idle = invocation.thread.getName();
     invocation.thread.setName(call.operation().wireName() + " " + call.resource());
-    Optional<AgentResult> answer = perform(agent, call, gate);
+    // Every result of every agent passes here.
+    Optional<AgentResult> answer =
+        perform(agent, call, gate).map(r -> SecretParameters.masked(r, call.parameters()));
     invocation.thread.setName(idle);
     timeout.cancel(false);
     invocation.returned(answer);

@@ -6,10 +6,10 @@ import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.Promoted;
 import ha.agents.Observer;
 import ha.agents.ResourceAgent;
+import ha.agents.SecretParameters;
 import ha.agents.Watch;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.definition.AgentRef;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,7 +43,7 @@ final class ResourceWatches {
         return;
       }
     }
-    ResourceObserver observer = new ResourceObserver(resource, call.agent());
+    ResourceObserver observer = new ResourceObserver(call);
     try {
       Watch begun = agent.watch(call, observer);
       synchronized (this) {
@@ -86,12 +86,12 @@ final class ResourceWatches {
   /** Takes what one agent notices of one resource. */
   private final class ResourceObserver implements Observer {
     private final ResourceId resource;
-    private final AgentRef agent;
+    private final AgentCall call;
     private boolean over;
 
-    ResourceObserver(ResourceId resource, AgentRef agent) {
-      this.resource = resource;
-      this.agent = agent;
+    ResourceObserver(AgentCall call) {
+      this.resource = call.resource();
+      this.call = call;
     }
 
     @Override
@@ -100,7 +100,8 @@ final class ResourceWatches {
         over = true;
         watches.remove(resource);
       }
-      noticed.accept(new ExecutorEvent.Noticed(resource, agent, result));
+      AgentResult masked = SecretParameters.masked(result, call.parameters());
+      noticed.accept(new ExecutorEvent.Noticed(resource, call.agent(), masked));
     }
 
     @Override

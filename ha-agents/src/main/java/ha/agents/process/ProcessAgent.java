@@ -208,13 +208,13 @@ public final class ProcessAgent implements ResourceAgent {
     }
   }
 
-  /** At most the last 2 KiB. */
+  /** At most the last 2 KiB. The cut is marked, because it may split a secret. */
   private static String end(Path log) throws IOException {
     try (RandomAccessFile in = new RandomAccessFile(log.toFile(), "r")) {
       byte[] bytes = new byte[(int) Math.min(2048, in.length())];
       in.seek(in.length() - bytes.length);
       in.readFully(bytes);
-      return new String(bytes, StandardCharsets.UTF_8);
+      return (bytes.length < in.length() ? "…" : "") + new String(bytes, StandardCharsets.UTF_8);
     }
   }
 

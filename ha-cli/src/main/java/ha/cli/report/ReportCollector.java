@@ -13,6 +13,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.json.Json;
 import ha.model.ledger.Revision;
+import ha.model.secret.SecretMasking;
 import ha.model.snapshot.Standing;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -67,7 +68,7 @@ final class ReportCollector {
     Optional<Revision> newest =
         ask("config.yaml", Endpoints.CONFIG, new Queries.OfRevision(Optional.empty()));
     newest.ifPresent(revision -> {
-      masking.learn(revision.yaml());
+      YamlSecrets.learn(masking, revision.yaml());
       texts.put("config.yaml", revision.yaml());
     });
     json("config-revisions.json", Endpoints.CONFIG_REVISIONS, ALL)
@@ -77,7 +78,10 @@ final class ReportCollector {
   /** Logs may repeat what was taken out of the definitions since. */
   private void learn(long revision) {
     Queries.OfRevision query = new Queries.OfRevision(Optional.of(revision));
-    session.attempt(Endpoints.CONFIG, query).done().map(Revision::yaml).ifPresent(masking::learn);
+    session
+        .attempt(Endpoints.CONFIG, query)
+        .done()
+        .ifPresent(r -> YamlSecrets.learn(masking, r.yaml()));
   }
 
   private void decisions(ResourceId resource) {

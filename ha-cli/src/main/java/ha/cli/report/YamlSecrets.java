@@ -1,8 +1,9 @@
 package ha.cli.report;
 
+import ha.agents.SecretParameters;
 import ha.model.SecretNames;
+import ha.model.secret.SecretMasking;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -22,7 +23,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 final class YamlSecrets {
   private final String text;
   private final Deque<Level> levels = new ArrayDeque<>();
-  private final List<String> found = new ArrayList<>();
+  private final SecretMasking masking;
   private boolean inAlerts;
 
   /** A mapping or a sequence that the reader is in. */
@@ -39,21 +40,22 @@ final class YamlSecrets {
     }
   }
 
-  private YamlSecrets(String text) {
+  private YamlSecrets(String text, SecretMasking masking) {
+    this.masking = masking;
     this.text = text;
   }
 
-  /** Values, and each of their lines as written; up to the first mistake if it is no YAML. */
-  static List<String> in(String text) {
-    YamlSecrets secrets = new YamlSecrets(text);
+  /** Learns values, and each of their lines as written; after a syntax error, as free text. */
+  static void learn(SecretMasking masking, String text) {
+    masking.learn(text);
+    YamlSecrets secrets = new YamlSecrets(text, masking);
     try {
       for (Event event : new Parse(LoadSettings.builder().build()).parseString(text)) {
         secrets.take(event);
       }
     } catch (YamlEngineException e) {
-      return secrets.found;
+      // The rest was learned as free text.
     }
-    return secrets.found;
   }
 
   private void take(Event event) {
@@ -68,6 +70,7 @@ final class YamlSecrets {
         if (valueIsSecret() || (inAlerts && scalar.getValue().contains("://"))) {
           add(scalar);
         }
+        SecretParameters.learn(masking, scalar.getValue());
         passed(scalar.getValue());
       }
       default -> {} // of no meaning here
@@ -94,12 +97,12 @@ final class YamlSecrets {
   }
 
   private void add(ScalarEvent scalar) {
-    found.add(scalar.getValue());
+    masking.addIfLong(scalar.getValue());
     int from = scalar.getStartMark().map(this::offset).orElse(0);
     int to = scalar.getEndMark().map(this::offset).orElse(0);
     List<String> written = text.substring(from, to).lines().map(String::strip).toList();
     if (written.size() > 1) {
-      found.addAll(written);
+      written.forEach(masking::addIfLong);
     }
   }
 

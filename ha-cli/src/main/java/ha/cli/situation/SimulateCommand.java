@@ -4,10 +4,8 @@ import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
-import ha.model.json.Json;
 import ha.policy.whatif.Injection;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +28,9 @@ public final class SimulateCommand implements Callable<Integer> {
       OptionSpec.builder("--save")
           .type(Path.class)
           .paramLabel("FILE")
-          .description("Also writes the situation to a file, without what is imagined.")
+          .description(
+              "Also write the situation to a file, without the simulated events and without"
+                  + " secrets.")
           .build();
 
   /** How a plan is shown. */
@@ -96,7 +96,11 @@ public final class SimulateCommand implements Callable<Integer> {
       return;
     }
     try {
-      Files.writeString(file, Json.pretty(facts.situation()) + "\n");
+      SavedSituation saved = new SavedSituation(facts.situation());
+      saved.write(file);
+      if (saved.isMasked()) {
+        context.err().println("note: " + file + " has masked secrets and no alert recipients");
+      }
     } catch (IOException e) {
       throw new CommandFailure(
           Kind.INTERNAL, "it cannot be written: " + e, file.toString(), "", "name another");

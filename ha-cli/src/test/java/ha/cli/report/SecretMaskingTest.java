@@ -2,6 +2,7 @@ package ha.cli.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.model.secret.SecretMasking;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +30,7 @@ class SecretMaskingTest {
 
   @Test
   void aSecretIsHiddenWhereverElseItStands() {
-    masking.learn("resources:\n  db: {with: {passwd: 'correct horse', user: me}}\n");
+    YamlSecrets.learn(masking, "resources:\n  db: {with: {passwd: 'correct horse', user: me}}\n");
     assertThat(masking.masked("monitor of db failed: login with correct horse refused"))
         .isEqualTo("monitor of db failed: login with <masked> refused");
   }
@@ -41,7 +42,7 @@ class SecretMaskingTest {
         alerts: {chat: {webhook: 'https://chat.example.org/4711'}}
         resources: {web: {with: {url: 'http://localhost/health'}}}
         """;
-    masking.learn(yaml);
+    YamlSecrets.learn(masking, yaml);
     assertThat(masking.masked(yaml)).doesNotContain("4711").contains("/health");
   }
 
@@ -60,16 +61,18 @@ class SecretMaskingTest {
         "start: [/opt/x, --password, CANARY]",
         "env: {credentials: {user: CANARY}}",
         "environment: \"PGPASSWORD=CANARY\"",
+        "environment: \"'DB_PASSWORD=correct CANARY staple' A=b\"",
+        "url: postgres://app:CANARY@db/shop",
         "log line: login with dbpass=CANARY, refused"
       })
   void nothingOfASecretIsLeft(String text) {
-    masking.learn(text);
+    YamlSecrets.learn(masking, text);
     assertThat(masking.masked(text)).doesNotContain("CANARY", "TWO", "staple");
   }
 
   @Test
   void secretsAreHiddenInJsonToo() {
-    masking.learn("password: 'a\"b c'");
+    YamlSecrets.learn(masking, "password: 'a\"b c'");
     assertThat(masking.masked("{\"reason\" : \"login with a\\\"b c refused\"}"))
         .isEqualTo("{\"reason\" : \"login with <masked> refused\"}");
   }
@@ -80,7 +83,7 @@ class SecretMaskingTest {
     String told = "\\\\\\\"".repeat(50_000);
     String text =
         "{\"former-end\" : \"" + told + "\", \"password\" : \"" + told + "\", \"x\" : \"y\"}";
-    masking.learn(text);
+    YamlSecrets.learn(masking, text);
     assertThat(masking.masked(text)).endsWith("\"password\" : \"<masked>\", \"x\" : \"y\"}");
   }
 }

@@ -1,5 +1,7 @@
 package ha.fencing.agent;
 
+import java.util.Map;
+import ha.model.secret.SecretMasking;
 import ha.fencing.device.Secret;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -21,11 +23,13 @@ record AgentRun(OptionalInt exitCode, String output, String errors) {
   }
 
   /** The last lines that it said, for people, without the secrets. */
-  String lastWords(List<Secret> secrets) {
+  String lastWords(List<Secret> secrets, Map<String, String> parameters) {
+ SecretMasking masking = new SecretMasking();
+ parameters.forEach(masking::learn);
     byte[] words = (errors.isBlank() ? output : errors).getBytes(StandardCharsets.UTF_8);
     secrets.forEach(secret -> blot(words, secret.bytes()));
     List<String> lines =
-        new String(words, StandardCharsets.UTF_8)
+        masking.maskedMessage(new String(words, StandardCharsets.UTF_8))
             .lines()
             .map(String::strip)
             .filter(line -> !line.isEmpty())
