@@ -1,5 +1,7 @@
 package ha.cli;
 
+import ha.api.ClusterStatus;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ConfigRevisions;
@@ -9,14 +11,24 @@ import ha.api.FenceHistory;
 import ha.api.HistoryPage;
 import ha.model.ledger.Revision;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code hactl backup} and {@code hactl restore}. */
 class BackupTest extends CommandTest {
@@ -82,14 +94,21 @@ class BackupTest extends CommandTest {
     delete(etc);
     Files.delete(root.resolve("key"));
 
-    Run asked = run().terminal().typing("n\n").hactl("restore", file.toString());
+    Run asked =
+        run()
+            .terminal()
+            .typing("n\n")
+            .hactl("restore", file.toString(), "--allow-path", root.toString());
     assertThat(asked.code()).isEqualTo(ExitCode.REFUSED);
     assertThat(asked.out()).contains("node alice", "writes    " + etc.resolve("secrets/bob-bmc"));
     assertThat(etc).doesNotExist();
 
-    Run restored = run().hactl("restore", file.toString(), "--yes");
+    Run restored =
+        run().hactl("restore", file.toString(), "--yes", "--allow-path", root.toString());
     assertThat(restored.code()).as(restored.err()).isEqualTo(ExitCode.OK);
-    assertThat(restored.out()).contains("writes    ").doesNotContain(SECRET);
+    assertThat(restored.out())
+        .contains("writes    ", "systemctl enable --now had")
+        .doesNotContain(SECRET);
     assertThat(etc.resolve("secrets/bob-bmc")).hasContent(SECRET);
     assertThat(root.resolve("key")).hasContent(SECRET + "-key");
     assertThat(Files.getPosixFilePermissions(root.resolve("key"))).hasSize(2);
@@ -136,5 +155,92 @@ class BackupTest extends CommandTest {
     Files.writeString(file, "something else");
     assertThat(backup().err()).contains("is there already");
     assertThat(run().hactl("restore", file.toString(), "--yes").err()).contains("is no backup");
+  }
+
+  /** Makes a backup, and changes its entries as someone with a ZIP tool would. */
+  private void editedBackup(Consumer<Map<String, String>> edit) throws IOException {
+    assertThat(backup().code()).isEqualTo(ExitCode.OK);
+    Map<String, String> entries = new TreeMap<>();
+    try (ZipInputStream in = new ZipInputStream(Files.newInputStream(file))) {
+      for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+        entries.put(entry.getName(), new String(in.readAllBytes(), StandardCharsets.UTF_8));
+      }
+    }
+    edit.accept(entries);
+    try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(file))) {
+      for (Map.Entry<String, String> entry : entries.entrySet()) {
+        out.putNextEntry(new ZipEntry(entry.getKey()));
+        out.write(entry.getValue().getBytes(StandardCharsets.UTF_8));
+      }
+    }
+    Files.delete(etc.resolve("secrets/bob-bmc"));
+  }
+
+  private String refusal(String... options) {
+    List<String> arguments = new ArrayList<>(List.of("restore", file.toString(), "--yes"));
+    arguments.addAll(List.of(options));
+    Run refused = run().hactl(arguments.toArray(String[]::new));
+    assertThat(refused.code()).isNotZero();
+    assertThat(etc.resolve("secrets/bob-bmc")).doesNotExist();
+    return refused.err().replaceAll("\\s+", " ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"/etc/../cron.d/job", "/etc/./job", "//job", "/etc/a\nb", "/etc/had.yaml/a"})
+  void anInvalidPathIsNeverRestored(String path) throws IOException {
+    editedBackup(entries -> entries.put("files" + root + path, "x"));
+
+    assertThat(refusal("--allow-path", root.toString())).contains("nothing was changed");
+  }
+
+  @Test
+  void aFileOutsideTheConfigurationDirectoryIsRefused() throws IOException {
+    editedBackup(entries -> entries.put("files" + root + "/etc2/job", "x"));
+
+    assertThat(refusal()).contains("etc2/job", "--allow-path").doesNotContain("/key");
+  }
+
+  @Test
+  void theBackupCannotDeclareAPathAsExpected() throws IOException {
+    editedBackup(entries -> {
+      entries.put("files" + etc + "/had.yaml", "node: alice\ncluster-file: ../job\n");
+      entries.compute(
+          "backup.json", (_, about) -> String.valueOf(about).replace("etc/first.yaml", "job"));
+    });
+
+    assertThat(refusal()).contains("/job", "--allow-path");
+  }
+
+  @Test
+  void aNewDirectoryGetsOnlyTheStandardFiles() throws IOException {
+    editedBackup(_ -> {});
+    delete(etc);
+
+    assertThat(refusal()).contains("first.yaml", "/key").doesNotContain("had.yaml", "bob-bmc");
+  }
+
+  @Test
+  void clusterStateIsAlsoFoundThroughThisServersConfiguration() throws IOException {
+    editedBackup(_ -> {});
+    Files.writeString(etc.resolve("had.yaml"), "node: alice\nstate-directory: ../moved\n");
+    Files.writeString(Files.createDirectories(root.resolve("moved/ledger")).resolve("meta"), "{}");
+
+    assertThat(refusal()).contains("this node has a record", "moved/ledger");
+  }
+
+  @Test
+  void aRestoredNodeThatWaitsForTheOthersDoesNotLookUnconfigured() {
+    ClusterStatus s = Samples.waitingForPeer();
+    daemon()
+        .on(
+            Endpoints.STATUS,
+            _ ->
+                new ClusterStatus(s.at(), s.cluster(), s.answeredBy(), Optional.empty(), s.term(), s.quorum(), 0,
+                    Optional.empty(), false, false, s.nodes(), List.of(), List.of(), List.of(), List.of(), Optional.empty()));
+
+    assertThat(run().hactl("status").out())
+        .contains("shown when the cluster has formed")
+        .doesNotContain("none defined", "no fence device");
   }
 }

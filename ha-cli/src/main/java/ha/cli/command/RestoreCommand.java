@@ -8,10 +8,13 @@ import ha.cli.ExitCode;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Tone;
+import ha.model.Phrases;
 import ha.model.system.PrivateFiles;
+import ha.setup.StartAtBoot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Puts a node's files back on a server whose whole cluster is gone. The definitions become the"
           + " first ones of a new cluster.",
+      "Verifies the whole backup first, and enables had.service.",
       "Where a record is left nothing is done: what the cluster has done since is worth more."
     },
     footer = {"", "Example: hactl restore alice.zip"})
@@ -43,6 +47,12 @@ final class RestoreCommand implements Callable<Integer> {
       description = "Do not ask.")
   private boolean yes;
 
+  @Option(
+      names = "--allow-path",
+      paramLabel = "PATH",
+      description = "Also restore this file or directory outside /etc/had. May be repeated.")
+  private List<Path> allowed = new ArrayList<>();
+
   RestoreCommand(Context context) {
     this.context = context;
   }
@@ -50,27 +60,42 @@ final class RestoreCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Backup backup = read();
+    RestorePlan plan = new RestorePlan(backup);
     try {
-      Path ledger = Path.of(backup.about().ledger());
-      refuseWhereARecordIs(ledger);
-      // By these it would not hear the nodes that were installed anew.
-      Path knownKeys = ledger.resolveSibling("known-keys");
-      SortedMap<Path, byte[]> files = files(backup);
-      tell(backup, files, knownKeys);
+      for (Path ledger : plan.ledgers()) {
+        refuseWhereARecordIs(ledger);
+      }
+      refuseUnexpectedPaths(plan);
+      tell(backup, plan.files(), plan.knownKeys());
       new Consent(context, yes)
           .ask(List.of(), "Is the whole cluster gone, and is this to be done?");
-      for (Map.Entry<Path, byte[]> each : files.entrySet()) {
+      for (Map.Entry<Path, byte[]> each : plan.files().entrySet()) {
         PrivateFiles.replaceForGood(each.getKey(), each.getValue());
       }
-      Files.deleteIfExists(knownKeys);
+      Files.deleteIfExists(plan.knownKeys());
     } catch (IOException | IllegalArgumentException e) {
       throw new CommandFailure(Kind.INTERNAL, String.valueOf(e.getMessage()), "are you root?");
     }
-    context.print(
-        context
-            .page()
-            .add(Line.GOOD, "all is back; when every node is as far: systemctl start had"));
+    Page page = context.page().add(Line.GOOD, "the files are restored");
+    if (plan.isForTheService()) {
+      StartAtBoot.enable()
+          .ifPresentOrElse(
+              why -> page.add(Line.WARNING, "had will not start at boot yet: " + why),
+              () -> page.add(Line.GOOD, "had will start at boot"));
+    }
+    context.print(page.add("When all nodes are restored, run: systemctl enable --now had"));
     return ExitCode.OK;
+  }
+
+  private void refuseUnexpectedPaths(RestorePlan plan) {
+    List<Path> unexpected = plan.unexpected(allowed);
+    if (!unexpected.isEmpty()) {
+      throw new CommandFailure(
+          Kind.REFUSED,
+          "nothing was changed, because the backup has paths outside /etc/had: "
+              + Phrases.list(unexpected),
+          "if they belong to this node, repeat the command with --allow-path PATH for each");
+    }
   }
 
   private Backup read() {
@@ -100,20 +125,6 @@ final class RestoreCommand implements Callable<Integer> {
             "start had, which goes on with it; former definitions: hactl config rollback");
       }
     }
-  }
-
-  /** What is to stand where. */
-  private static SortedMap<Path, byte[]> files(Backup backup) {
-    SortedMap<Path, byte[]> files = new TreeMap<>();
-    for (Map.Entry<String, byte[]> each : backup.files().entrySet()) {
-      if (each.getKey().startsWith(Backup.OWN + "/")) {
-        files.put(
-            Path.of(each.getKey().substring(Backup.OWN.length())).normalize(), each.getValue());
-      }
-    }
-    byte[] definitions = backup.files().getOrDefault(Backup.DEFINITIONS, new byte[0]);
-    files.put(Path.of(backup.about().clusterFile()), definitions);
-    return files;
   }
 
   private void tell(Backup backup, SortedMap<Path, byte[]> files, Path knownKeys) {

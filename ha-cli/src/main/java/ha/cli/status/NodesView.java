@@ -120,7 +120,9 @@ record NodesView(ClusterStatus status, boolean wide) {
 
   private Line fencing(NodeStatus node) {
     if (node.fenceDevices().isEmpty()) {
-      return Line.of(Tone.WARNING, "no fence device");
+      // A new or restored cluster loads its configuration only when it has a leader.
+      boolean unknown = status.revision() == 0 && status.leader().isEmpty();
+      return unknown ? Line.of("") : Line.of(Tone.WARNING, "no fence device");
     }
     List<FenceDeviceStatus> failed =
         node.fenceDevices().stream().filter(d -> d.state() == CheckState.FAILED).toList();

@@ -40,12 +40,20 @@ final class ResourcesView {
   void onto(Page page) {
     page.heading("Resources");
     if (status.resources().isEmpty()) {
-      String none = status.revision() == 0 ? "none defined; begin with: hactl apply FILE" : "none";
-      page.add("  ", "  ", Line.of(Tone.FAINT, none));
+      page.add("  ", "  ", Line.of(Tone.FAINT, none()));
       return;
     }
     shown(status.resources()).forEach(resource -> add(resource, "", ""));
     table.onto(page, 2);
+  }
+
+  private String none() {
+    if (status.revision() > 0) {
+      return "none";
+    }
+    return status.leader().isPresent()
+        ? "none defined; begin with: hactl apply FILE"
+        : "shown when the cluster has formed and has loaded its configuration";
   }
 
   private List<ResourceStatus> shown(List<ResourceStatus> resources) {
