@@ -22,6 +22,9 @@ public interface FutureNode {
   /** Keeps a file there, for its owner only; another one in its place is kept as {@code …old}. */
   void keep(SetupFile file) throws SetupFailure;
 
+  /** Gives a file its earlier content again; without one, deletes the file. */
+  void revert(String name, Optional<String> content) throws SetupFailure;
+
   /** Makes the cluster's key unless there is one. */
   void makeKey() throws SetupFailure;
 

@@ -50,7 +50,8 @@ public final class JoiningServer {
   /** Becomes a node; its daemon runs when this returns. */
   public void join(String code) throws SetupFailure {
     JoinClient client = knock(code);
-    try (JoinConnection connection = client.connection()) {
+    try (JoinConnection connection = client.connection();
+        ReceivedFiles received = new ReceivedFiles(machine, dialogue)) {
       String host = client.host().facts().name();
       dialogue.well(host + " has made this code, for the cluster " + client.host().cluster());
       BmcQuestions bmc = BmcQuestions.of(questions, machine, here, client.host().account());
@@ -61,7 +62,7 @@ public final class JoiningServer {
         if (wanted instanceof AskBmc(String complaint) && !complaint.isEmpty()) {
           told = askAgain(bmc, complaint, host, connection);
         }
-        answer(wanted, told, connection);
+        answer(wanted, told, connection, received);
         wanted = connection.hear(PERSON);
       }
     }
@@ -87,7 +88,8 @@ public final class JoiningServer {
     return bmc.ask();
   }
 
-  private void answer(JoinMessage wanted, BmcAccess bmc, JoinConnection connection)
+  private void answer(
+      JoinMessage wanted, BmcAccess bmc, JoinConnection connection, ReceivedFiles received)
       throws SetupFailure {
     switch (wanted) {
       case AskBmc _ -> connection.say(new BmcTold(bmc));
@@ -95,7 +97,7 @@ public final class JoiningServer {
       case ListenOnLinks listen -> tryLinks(listen, connection);
       case Keep(List<SetupFile> files) -> {
         for (SetupFile file : files) {
-          machine.keep(file);
+          received.keep(file);
         }
         connection.say(new Done(List.of()));
       }
@@ -109,6 +111,7 @@ public final class JoiningServer {
       case JoinMessage.AskKey(KnownKeys known) ->
           connection.say(new JoinMessage.KeyTold(machine.introduce(known).text()));
       case StartDaemon _ -> {
+        received.commit();
         machine.startDaemon();
         connection.say(new Done(List.of()));
       }

@@ -93,6 +93,20 @@ public record ThisMachine(Path config) implements FutureNode {
   }
 
   @Override
+  public void revert(String name, Optional<String> content) throws SetupFailure {
+    try {
+      if (content.isEmpty()) {
+        PrivateFiles.deleteForGood(path(name));
+      } else if (!content.equals(read(name))) {
+        PrivateFiles.replace(path(name), content.get());
+      }
+    } catch (IOException e) {
+      throw new SetupFailure(
+          "cannot revert " + path(name) + ": " + e.getMessage(), "delete it: it may hold a secret");
+    }
+  }
+
+  @Override
   public void makeKey() throws SetupFailure {
     try {
       if (!Files.exists(path("key"))) {

@@ -38,6 +38,7 @@ class ConversationTest {
 
   private List<Concern> against = List.of();
   private boolean bobIsAway;
+  private final JoinCodeOwner codeOwner = new JoinCodeOwner();
   private final SortedMap<NodeName, String> keys = new ConcurrentSkipListMap<>();
   private final ClusterYaml text =
       new ClusterYaml() {
@@ -113,9 +114,11 @@ class ConversationTest {
     try (guest) {
       Admission admission =
           new Admission(questions(), alice, alice.facts(), text, InstantSource.system(), guest);
+      codeOwner.require(guest);
       if (!admission.welcome(guest.from())) {
         return false;
       }
+      codeOwner.bindTo(guest);
       admission.admit();
       return true;
     }
@@ -340,5 +343,41 @@ class ConversationTest {
     atAlice.answers("units", "nginx");
     prepare();
     assertThat(definitions().primitives()).hasSize(1);
+  }
+
+  /** Bob receives the BMC password of alice, and then fails to log in with it. */
+  private void bobFailsHalfway(Door door) throws Exception {
+    bob.rightPassword = "other";
+    bobIsAway = true;
+    CompletableFuture<Void> broken = comes(door.code());
+    Applicant applicant = door.next().orElseThrow();
+    assertThatThrownBy(() -> admits(applicant)).isInstanceOf(SetupFailure.class);
+    assertThatThrownBy(broken::join).hasCauseInstanceOf(SetupFailure.class);
+    assertThat(bob.tried).isNotEmpty();
+  }
+
+  @Test
+  void aFailedJoinLeavesNoSecretBehind() throws Exception {
+    prepare();
+    try (Door door = door()) {
+      bobFailsHalfway(door);
+    }
+    assertThat(bob.files).isEmpty();
+    assertThat(atBob.heard).anyMatch(line -> line.contains("passwords and keys were removed"));
+  }
+
+  @Test
+  void afterAFailedJoinTheCodeAdmitsNoOtherServer() throws Exception {
+    prepare();
+    FakeMachine carol = new FakeMachine("carol", 3);
+    try (Door door = door()) {
+      bobFailsHalfway(door);
+      CompletableFuture<Void> other = comes(door.code(), carol, new FakePerson());
+      Applicant applicant = door.next().orElseThrow();
+
+      assertThatThrownBy(() -> admits(applicant)).hasMessageContaining("reserved for bob at");
+      assertThatThrownBy(other::join).hasMessageContaining("already used this code");
+    }
+    assertThat(carol.files).isEmpty();
   }
 }

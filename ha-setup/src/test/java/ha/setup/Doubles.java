@@ -76,6 +76,11 @@ final class Doubles {
     }
 
     @Override
+    public void revert(String file, Optional<String> content) {
+      content.ifPresentOrElse(text -> files.put(file, text), () -> files.remove(file));
+    }
+
+    @Override
     public void makeKey() {
       files.putIfAbsent("key", "key of " + name);
     }

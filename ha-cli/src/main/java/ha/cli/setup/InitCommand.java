@@ -12,6 +12,7 @@ import ha.setup.ClusterYaml;
 import ha.setup.Door;
 import ha.setup.FirstServer;
 import ha.setup.FutureNode;
+import ha.setup.JoinCodeOwner;
 import ha.setup.SetupFailure;
 import ha.setup.SetupFile;
 import ha.setup.SetupQuestions;
@@ -40,6 +41,7 @@ public final class InitCommand implements Callable<Integer> {
 
   private final Context context;
   private final TerminalDialogue dialogue;
+  private final JoinCodeOwner codeOwner = new JoinCodeOwner();
 
   @Mixin private final SetupOptions options = new SetupOptions();
 
@@ -111,6 +113,7 @@ public final class InitCommand implements Callable<Integer> {
     try (Door door = open(questions, here, cluster)) {
       dialogue.say("Type this on the other server, within " + OPEN.toMinutes() + " minutes:");
       dialogue.command("hactl join " + door.code());
+      dialogue.say("If that server has other users, omit the code and paste it at the prompt.");
       Optional<Applicant> applicant = door.next();
       while (applicant.isPresent()) {
         if (letIn(questions, machine, here, cluster, applicant.get())) {
@@ -138,9 +141,11 @@ public final class InitCommand implements Callable<Integer> {
       Admission admission =
           new Admission(
               questions, machine, here, cluster, context.surroundings().clock(), applicant);
+      codeOwner.require(applicant);
       if (!admission.welcome(applicant.from())) {
         return false;
       }
+      codeOwner.bindTo(applicant);
       admission.admit();
       return true;
     } catch (SetupFailure e) {

@@ -5,8 +5,10 @@ import ha.cli.ExitCode;
 import ha.setup.FutureNode;
 import ha.setup.JoiningServer;
 import ha.setup.SetupFailure;
+import ha.setup.SetupQuestions;
 import ha.setup.survey.MachineFacts;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -19,12 +21,19 @@ import picocli.CommandLine.Parameters;
       "May be repeated after it was broken off."
     })
 public final class JoinCommand implements Callable<Integer> {
+  private static final String FROM_INPUT = "-";
+
   private final Context context;
 
   @Mixin private final SetupOptions options = new SetupOptions();
 
-  @Parameters(paramLabel = "CODE", description = "What hactl init has shown.")
-  private String code = "";
+  @Parameters(
+      paramLabel = "CODE",
+      arity = "0..1",
+      description =
+          "The code from hactl init. Omit it, or write -, to read it from standard input: other"
+              + " local users can see arguments.")
+  private String code = FROM_INPUT;
 
   /** For one run. */
   public JoinCommand(Context context) {
@@ -45,13 +54,30 @@ public final class JoinCommand implements Callable<Integer> {
           "type the line on the server that is to be added; to give this one to another cluster,"
               + " first: apt purge ha");
     }
-    new JoiningServer(
-            options.questions("hactl join", dialogue),
-            machine,
-            here,
-            context.surroundings().clock())
-        .join(code);
+    SetupQuestions questions = options.questions("hactl join", dialogue);
+    new JoiningServer(questions, machine, here, context.surroundings().clock())
+        .join(code(code, context.surroundings().inputIsTerminal(), context::ask));
     dialogue.say("The rest is done there. Look at the cluster from here with: hactl status");
     return ExitCode.OK;
+  }
+
+  /**
+   * The input may also be the whole line that {@code hactl init} prints, because users paste it.
+   */
+  static String code(String argument, boolean terminal, UnaryOperator<String> readLine)
+      throws SetupFailure {
+    if (!argument.equals(FROM_INPUT)) {
+      return argument;
+    }
+    String typed =
+        readLine
+            .apply(terminal ? "Code from hactl init: " : "")
+            .replaceFirst("^hactl join\\b", "")
+            .strip();
+    if (typed.isEmpty()) {
+      throw new SetupFailure(
+          "no code was given", "run hactl init on the other server, and enter the code it prints");
+    }
+    return typed;
   }
 }

@@ -1,0 +1,35 @@
+package ha.setup;
+
+import ha.setup.JoinMessage.Refused;
+import java.util.Optional;
+
+/**
+ * The first server that was accepted with a join code. The code stays valid after a failed attempt,
+ * but only for that server.
+ */
+public final class JoinCodeOwner {
+  private Optional<String> owner = Optional.empty();
+
+  /** Reserves the code for this applicant's name and address. */
+  public void bindTo(Applicant applicant) {
+    owner = Optional.of(identity(applicant));
+  }
+
+  /**
+   * Refuses an applicant if the code is reserved for another server.
+   *
+   * @throws SetupFailure after the applicant has been informed
+   */
+  public void require(Applicant applicant) throws SetupFailure {
+    if (owner.isPresent() && !owner.get().equals(identity(applicant))) {
+      String remedy = "to add another server, restart hactl init and use the new code";
+      applicant.connection().say(new Refused("another server has already used this code", remedy));
+      throw new SetupFailure(
+          identity(applicant) + " was refused: the code is reserved for " + owner.get(), remedy);
+    }
+  }
+
+  private static String identity(Applicant applicant) {
+    return applicant.facts().name() + " at " + applicant.from();
+  }
+}
