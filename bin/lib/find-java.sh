@@ -28,12 +28,39 @@ find_java() {
     "${HOME:-/nonexistent}"/.sdkman/candidates/java/* "${HOME:-/nonexistent}"/.jdks/* \
     "${HOME:-/nonexistent}"/.local/share/mise/installs/java/* "${HOME:-/nonexistent}"/.asdf/installs/java/* \
     /Library/Java/JavaVirtualMachines/*/Contents/Home; do
-    if fj_suits "$fj_home"; then
+    if fj_trusted "$fj_home" && fj_suits "$fj_home"; then
       return 0
     fi
   done
   fj_explain
   return 1
+}
+
+# Root runs a Java that was only found by searching if no other user can change it or a directory above it.
+fj_trusted() {
+  [ -x "$1/bin/java" ] || return 1
+  case $1 in
+    /usr/lib/jvm/*) return 0 ;; # belongs to the package manager, and the check costs several processes
+  esac
+  [ "$(id -u)" = 0 ] || return 0
+  fj_open=$(
+    fj_changeable "$1"
+    for fj_above in "$1" "$(readlink -f "$1")"; do
+      while fj_above=${fj_above%/*} && [ -n "$fj_above" ] && [ -z "${fj_above##/*}" ]; do
+        fj_changeable "$fj_above" -maxdepth 0
+      done
+    done
+  )
+  [ -n "$fj_open" ] || return 0
+  fj_seen="$fj_seen
+  $1 is not run by root, because another user can change ${fj_open%%
+*}"
+  return 1
+}
+
+# Prints the first file that another user owns or can write. In a sticky directory, nobody can replace root's files.
+fj_changeable() {
+  find -L "$@" ! -type l \( ! -user 0 -o -perm /022 ! -perm -1000 \) -print -quit 2>/dev/null || echo "$1"
 }
 
 # The java that is in PATH. Mostly it is a link to one of /usr/lib/jvm, which is seen without starting a process.
