@@ -25,6 +25,9 @@
     <dependency><groupId>ha</groupId><artifactId>ha-cli</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-demo</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-manual</artifactId><scope>provided</scope></dependency>
+    <!-- Shipped inside ha-picocli and ha-console. Listed only for the SBOM; src/assembly/unpacked.xml excludes them. -->
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version><scope>runtime</scope></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>${preact.version}</version><scope>runtime</scope></dependency>
   </dependencies>
 
   <build>
@@ -77,6 +80,25 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>sbom</id>
+            <phase>prepare-package</phase>
+            <goals><goal>makeBom</goal></goals>
+            <configuration>
+              <projectType>application</projectType>
+              <outputFormat>json</outputFormat>
+              <includeProvidedScope>false</includeProvidedScope>
+              <includeBomSerialNumber>false</includeBomSerialNumber>
+              <skipNotDeployed>false</skipNotDeployed>
+              <skipAttach>true</skipAttach>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
@@ -115,6 +137,24 @@
                   <arg value="${project.build.directory}/ha/share"/>
                   <arg value="${project.build.outputTimestamp}"/>
                 </exec>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Removes the hashes of our own jars: they are from before the stamp, and depend on the umask. -->
+            <id>sbom</id>
+            <phase>prepare-package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <copy file="${project.build.directory}/bom.json" tofile="${project.build.directory}/ha/share/doc/ha/sbom.cdx.json" encoding="UTF-8">
+                  <filterchain>
+                    <tokenfilter>
+                      <filetokenizer/>
+                      <replaceregex pattern='("group" : "ha",[^\[{]*)"hashes" : \[[^\]]*\],\s*' replace="\1" flags="g"/>
+                    </tokenfilter>
+                  </filterchain>
+                </copy>
               </target>
             </configuration>
           </execution>

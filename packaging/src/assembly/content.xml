@@ -27,6 +27,7 @@
       <includes>
         <include>LICENSE</include>
         <include>README.md</include>
+        <include>SECURITY.md</include>
         <include>docs/**</include>
         <include>config-examples/**</include>
       </includes>
