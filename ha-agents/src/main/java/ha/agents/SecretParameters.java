@@ -1,6 +1,5 @@
 package ha.agents;
 
-import ha.model.SecretNames;
 import ha.model.secret.SecretMasking;
 import java.util.Map;
 

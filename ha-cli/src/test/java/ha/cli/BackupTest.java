@@ -1,9 +1,8 @@
 package ha.cli;
 
-import ha.api.ClusterStatus;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.ClusterStatus;
 import ha.api.ConfigRevisions;
 import ha.api.ConfigRevisions.ConfigRevision;
 import ha.api.Endpoints;
@@ -19,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.zip.ZipEntry;
@@ -236,8 +236,23 @@ class BackupTest extends CommandTest {
         .on(
             Endpoints.STATUS,
             _ ->
-                new ClusterStatus(s.at(), s.cluster(), s.answeredBy(), Optional.empty(), s.term(), s.quorum(), 0,
-                    Optional.empty(), false, false, s.nodes(), List.of(), List.of(), List.of(), List.of(), Optional.empty()));
+                new ClusterStatus(
+                    s.at(),
+                    s.cluster(),
+                    s.answeredBy(),
+                    Optional.empty(),
+                    s.term(),
+                    s.quorum(),
+                    0,
+                    Optional.empty(),
+                    false,
+                    false,
+                    s.nodes(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    Optional.empty()));
 
     assertThat(run().hactl("status").out())
         .contains("shown when the cluster has formed")

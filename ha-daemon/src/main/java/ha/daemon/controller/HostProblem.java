@@ -22,7 +22,8 @@ public record HostProblem(String text, String next, String remedy) {
   /** A node has at most one problem of each kind. */
   public enum Kind {
     STATE_DISK,
-    FILE_DESCRIPTORS;
+    FILE_DESCRIPTORS,
+    START_AT_BOOT;
 
     /** The name of the attribute. */
     public String attribute() {

@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class HostWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("had");
+  private static final Duration BOOT_INTERVAL = Duration.ofSeconds(10);
   private static final Duration DISK_INTERVAL = Duration.ofSeconds(5);
 
   /** Shorter than the time for which the ledger may be unwritable, at the default settings. */
@@ -30,6 +31,7 @@ final class HostWatch implements AutoCloseable {
   private final Consumer<CoreEvent> loop;
   private List<Thread> threads = List.of();
   private volatile Optional<HostProblem> descriptors = Optional.empty();
+  private volatile Optional<HostProblem> boot = Optional.empty();
   private volatile Optional<HostProblem> ledger = Optional.empty();
 
   /** Owned by the loop's thread. */
@@ -50,11 +52,19 @@ final class HostWatch implements AutoCloseable {
     threads =
         List.of(
             Thread.ofPlatform().daemon().name("disk-check").start(this::watchDisk),
-            Thread.ofPlatform().daemon().name("fd-check").start(this::watchDescriptors));
+            Thread.ofPlatform().daemon().name("fd-check").start(this::watchDescriptors),
+            Thread.ofPlatform().daemon().name("boot-check").start(this::watchBoot));
   }
 
   private void watchDisk() {
     repeat(DISK_INTERVAL, () -> disk.run(new MonoTime(System.nanoTime())));
+  }
+
+  private void watchBoot() {
+    BootCheck check = new BootCheck(Path.of("/"));
+    if (check.runsAsService()) {
+      repeat(BOOT_INTERVAL, () -> boot = check.run());
+    }
   }
 
   private void watchDescriptors() {
@@ -82,6 +92,7 @@ final class HostWatch implements AutoCloseable {
   /** From the loop's thread. It only reads the results of the checks. */
   void tick(int format, MonoTime now) {
     update(Kind.FILE_DESCRIPTORS, descriptors, format);
+    update(Kind.START_AT_BOOT, boot, format);
     update(Kind.STATE_DISK, ledger.or(() -> disk.problem(now)), format);
   }
 

@@ -238,7 +238,8 @@ final class AgentDevice implements FenceDevice {
         input = append(input, entry.getKey(), secret);
       }
       AgentRun run = AgentProcess.run(settings.program(), input, deadline);
-      return new AgentRun(run.exitCode(), run.output(), run.lastWords(secrets, settings.parameters()));
+      return new AgentRun(
+          run.exitCode(), run.output(), run.lastWords(secrets, settings.parameters()));
     } finally {
       Arrays.fill(input, (byte) 0);
       secrets.forEach(Secret::close);

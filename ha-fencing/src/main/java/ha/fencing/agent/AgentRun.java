@@ -1,11 +1,11 @@
 package ha.fencing.agent;
 
-import java.util.Map;
-import ha.model.secret.SecretMasking;
 import ha.fencing.device.Secret;
+import ha.model.secret.SecretMasking;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 
 /**
@@ -24,12 +24,13 @@ record AgentRun(OptionalInt exitCode, String output, String errors) {
 
   /** The last lines that it said, for people, without the secrets. */
   String lastWords(List<Secret> secrets, Map<String, String> parameters) {
- SecretMasking masking = new SecretMasking();
- parameters.forEach(masking::learn);
+    SecretMasking masking = new SecretMasking();
+    parameters.forEach(masking::learn);
     byte[] words = (errors.isBlank() ? output : errors).getBytes(StandardCharsets.UTF_8);
     secrets.forEach(secret -> blot(words, secret.bytes()));
     List<String> lines =
-        masking.maskedMessage(new String(words, StandardCharsets.UTF_8))
+        masking
+            .maskedMessage(new String(words, StandardCharsets.UTF_8))
             .lines()
             .map(String::strip)
             .filter(line -> !line.isEmpty())
