@@ -11,6 +11,7 @@ import ha.model.ResourceId;
 import ha.model.definition.SourcePosition;
 import ha.model.yaml.Finding;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,8 +38,8 @@ final class OperatorDryRun {
     dryRun
         .needs()
         .forEach((node, wanted) -> {
-          Set<Need> approved =
-              Set.copyOf(active.getOrDefault(node, new NodeNeeds(List.of())).needs());
+          NodeNeeds current = active.getOrDefault(node, new NodeNeeds(List.of()));
+          Set<Need> approved = new HashSet<>(current.needs());
           List<Need> kept = new ArrayList<>();
           for (Need need : wanted.needs()) {
             if (approved.contains(need)) {
