@@ -44,7 +44,7 @@ public final class Admission {
 
   private final SetupQuestions questions;
   private final FutureNode machine;
-  private final MachineFacts here;
+  private MachineFacts here;
   private final ClusterYaml cluster;
   private final InstantSource clock;
   private final MachineFacts there;
@@ -113,10 +113,14 @@ public final class Admission {
 
   /** Makes a node of it; the daemons run on both when this returns. */
   public void admit() throws SetupFailure {
+    // This server may have been corrected since the previous attempt.
+    here = machine.survey().facts();
+    List<Concern> compared = MachinePair.compare(here, there);
+    terminals.requireNoRefusal(compared);
     terminals.check(
         "Names, versions and networks fit",
         () -> {
-          List<Concern> all = new ArrayList<>(MachinePair.compare(here, there));
+          List<Concern> all = new ArrayList<>(compared);
           all.addAll(cluster.against(there.name()));
           return all;
         });
@@ -174,8 +178,12 @@ public final class Admission {
               .findFirst()
               .orElseThrow(() ->
                   new SetupFailure(
-                      there.name() + " has no address in the network of " + own,
-                      "give it one, or take "
+                      there.addresses().stream().anyMatch(other -> other.address().equals(own))
+                          ? "both servers have the address " + own + ", so it cannot be a link"
+                          : there.name() + " has no address in the network of " + own,
+                      "give "
+                          + there.name()
+                          + " its own address in that network, or take "
                           + own
                           + " out of the links in /etc/had/"
                           + FirstServer.DEFINITIONS

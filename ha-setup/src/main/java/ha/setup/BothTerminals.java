@@ -23,6 +23,19 @@ record BothTerminals(SetupQuestions questions, JoinConnection connection) {
   }
 
   /**
+   * Ends the attempt if a concern refuses it. For facts that the joining server sends only once:
+   * checking them again would repeat the same result.
+   */
+  void requireNoRefusal(List<Concern> concerns) throws SetupFailure {
+    Optional<Concern> refusal = Concern.refusal(concerns);
+    if (refusal.isPresent()) {
+      String remedy = refusal.get().remedy() + "; then run hactl join again";
+      connection.say(new JoinMessage.Refused(refusal.get().cause(), remedy));
+      throw new SetupFailure(refusal.get().cause(), remedy);
+    }
+  }
+
+  /**
    * Looks, and says what came of it.
    *
    * @param well what to say if there is nothing to say

@@ -2,6 +2,7 @@ package ha.setup;
 
 import static java.util.stream.Collectors.joining;
 
+import ha.membership.links.LinksConfig;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.yaml.ReadResult;
@@ -35,6 +36,7 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, MachineF
       machine.keep(nodeFile(here.name()));
     }
     machine.keep(new SetupFile(DEFINITIONS, text));
+    questions.discardDraft();
   }
 
   private String first() throws SetupFailure {
@@ -179,6 +181,7 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, MachineF
     return here.addresses().stream()
         .filter(address -> address.unfit().isEmpty())
         .map(OwnAddress::address)
+        .limit(LinksConfig.MOST_LINKS)
         .collect(joining(", "));
   }
 
@@ -193,6 +196,9 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, MachineF
   }
 
   private String linksObjection(String answer) {
+    if (words(answer).size() > LinksConfig.MOST_LINKS) {
+      return "a node can have at most " + LinksConfig.MOST_LINKS + " links";
+    }
     List<String> own = here.addresses().stream().map(OwnAddress::address).toList();
     Optional<String> foreign = words(answer).stream().filter(a -> !own.contains(a)).findFirst();
     return words(answer).isEmpty()

@@ -6,11 +6,13 @@ import ha.model.yaml.DuplicateKeys;
 import ha.model.yaml.Finding;
 import ha.model.yaml.PlainFile;
 import ha.setup.survey.Concern;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gets the answers that {@code answers.keys} declares: from a file, or from whoever sits there. A
@@ -26,6 +28,7 @@ public final class SetupQuestions {
   private final Dialogue dialogue;
   private final String file;
   private final Optional<PlainFile> answers;
+  private @Nullable SavedAnswers saved;
 
   private SetupQuestions(Keys keys, Dialogue dialogue, String file, Optional<PlainFile> answers) {
     this.keys = keys;
@@ -58,6 +61,24 @@ public final class SetupQuestions {
     return Objects.requireNonNull(TABLES.get(name), name);
   }
 
+  /** Saves each typed answer in {@code draft}, and proposes the answers that are already there. */
+  public SetupQuestions savingTo(Path draft) {
+    saved = new SavedAnswers(draft);
+    return this;
+  }
+
+  /** Deletes the draft and stops saving, once the answers are in the configuration. */
+  void discardDraft() throws SetupFailure {
+    if (saved != null) {
+      saved.delete();
+      saved = null;
+    }
+  }
+
+  private String savedOr(String name, String proposal) {
+    return saved == null ? proposal : saved.of(name).orElse(proposal);
+  }
+
   public Dialogue dialogue() {
     return dialogue;
   }
@@ -75,13 +96,14 @@ public final class SetupQuestions {
    */
   public String ask(String name, String proposal, UnaryOperator<String> objection)
       throws SetupFailure {
-    String usual = proposal.isEmpty() ? keys.get(name).usual().orElse("") : proposal;
+    String usual = savedOr(name, proposal.isEmpty() ? keys.get(name).usual().orElse("") : proposal);
     return ask(name, usual, usual.isEmpty() ? "" : " [" + usual + "]", objection);
   }
 
   /** An answer that may be nothing. */
-  String askOptional(String name, String former, UnaryOperator<String> objection)
+  String askOptional(String name, String proposal, UnaryOperator<String> objection)
       throws SetupFailure {
+    String former = savedOr(name, proposal);
     String hint = former.isEmpty() ? " (Enter: none)" : " (-: none) [" + former + "]";
     String answer = ask(name, former, hint, a -> a.equals(NONE) ? "" : objection.apply(a));
     return answer.equals(NONE) ? "" : answer;
@@ -106,6 +128,9 @@ public final class SetupQuestions {
       String answer = typed.isEmpty() ? usual : typed;
       String wrong = wrong(key, answer, objection);
       if (wrong.isEmpty()) {
+        if (saved != null) {
+          saved.save(name, answer.equals(NONE) ? "" : answer);
+        }
         return answer;
       }
       dialogue.concern(Concern.refuses(wrong, ""));

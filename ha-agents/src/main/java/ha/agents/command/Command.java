@@ -13,7 +13,7 @@ import java.util.SortedMap;
  * @param arguments the program's path and its arguments, passed as they are
  * @param environment all of it; nothing is inherited
  * @param errorsToo whether what it writes to its error output is captured along with the rest, else
- *     it is dropped
+ *     it is dropped and the normal output is {@linkplain #forParsing never shortened}
  */
 public record Command(
     List<String> arguments,
@@ -31,6 +31,14 @@ public record Command(
   /** One whose normal and error output are captured together. */
   public static Command of(List<String> arguments, SortedMap<String, String> environment) {
     return new Command(arguments, environment, Optional.empty(), true);
+  }
+
+  /**
+   * The same command for a caller that parses the output. Error output is dropped. With exit code 0
+   * the output is complete; a program that writes more than 4 MiB counts as failed.
+   */
+  public Command forParsing() {
+    return new Command(arguments, environment, directory, false);
   }
 
   /** The program alone: arguments and environment are not for logs. */

@@ -11,7 +11,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs programs on this machine and captures at most 64 KiB of what they write. Thread-safe. */
+/**
+ * Runs programs on this machine. Output for people is shortened to 64 KiB; output {@linkplain
+ * Command#forParsing for parsing} is complete. Thread-safe.
+ */
 public final class CommandRunner implements Commands {
   private static final Logger LOG = LoggerFactory.getLogger(CommandRunner.class);
   private static final Duration KILL_PATIENCE = Duration.ofSeconds(2);
@@ -73,7 +76,8 @@ public final class CommandRunner implements Commands {
 
   private CommandOutcome await(Command command, Process process, MonoTime began, MonoTime deadline)
       throws InterruptedException {
-    try (OutputTap output = new OutputTap(process.getInputStream())) {
+    WholeOutput whole = new WholeOutput(process.getInputStream());
+    try (OutputTap output = new OutputTap(command.errorsToo() ? process.getInputStream() : whole)) {
       try {
         if (!endsBy(deadline, process, output)) {
           return expire(process, output);
@@ -82,7 +86,9 @@ public final class CommandRunner implements Commands {
         expire(process, output);
         throw e;
       }
-      return ended(command, process.exitValue(), output.text(), clock.now().since(began));
+      CommandOutcome outcome =
+          ended(command, process.exitValue(), output.text(), clock.now().since(began));
+      return command.errorsToo() ? outcome : whole.completed(outcome);
     }
   }
 

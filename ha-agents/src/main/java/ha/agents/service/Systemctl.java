@@ -73,7 +73,8 @@ record Systemctl(List<String> program, Map<String, String> environment, Path dro
   }
 
   Command list() {
-    return command("list-unit-files", "--type=service", "--no-legend", "--no-pager", "--full");
+    return command("list-unit-files", "--type=service", "--no-legend", "--no-pager", "--full")
+        .forParsing();
   }
 
   private Command command(String... words) {

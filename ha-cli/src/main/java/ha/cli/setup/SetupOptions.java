@@ -36,7 +36,10 @@ final class SetupOptions {
 
   SetupQuestions questions(String table, Dialogue dialogue) throws SetupFailure {
     if (answers == null) {
-      return SetupQuestions.of(table, dialogue);
+      SetupQuestions typed = SetupQuestions.of(table, dialogue);
+      return table.equals("hactl init")
+          ? typed.savingTo(config.toAbsolutePath().resolveSibling("init-answers"))
+          : typed;
     }
     try {
       return SetupQuestions.answered(table, dialogue, answers.toString(), TextFile.read(answers));

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
  */
 final class DrbdPromotion {
   private static final Pattern AT_BOOT = Pattern.compile("(?m)^\\s*become-primary-on\\s+[^;]+;");
-  private static final Pattern NOT_BY_ITSELF =
-      Pattern.compile("(?m)^\\s*auto-promote\\s+(no|false|off)\\s*;");
+  private static final Pattern AUTO_PROMOTE =
+      Pattern.compile("(?m)^\\s*auto-promote\\s*(\\w*)\\s*;");
 
   private DrbdPromotion() {}
 
@@ -28,27 +28,37 @@ final class DrbdPromotion {
     resources.stream()
         .flatMap(r -> DrbdVolumes.name(r).stream())
         .distinct()
-        .forEach(volume -> {
-          Optional<String> dump = source.says("drbdadm", "dump", volume);
-          if (dump.isEmpty()) {
-            found.add(
-                Concern.unseen(
-                    "DRBD knows nothing of the volume " + volume + " here",
-                    "drbdadm dump " + volume + " says why"));
-          } else if (AT_BOOT.matcher(dump.get()).find()) {
-            found.add(
-                Concern.refuses(
-                    "DRBD promotes " + volume + " at boot, which is for the cluster to do",
-                    "take become-primary-on out of its configuration in /etc/drbd.d"));
-          } else if (nine && !NOT_BY_ITSELF.matcher(dump.get()).find()) {
-            found.add(
-                Concern.warns(
-                    "DRBD promotes " + volume + " for whoever opens it, not for the cluster alone",
-                    "write options { auto-promote no; } into its resource in /etc/drbd.d, then"
-                        + " drbdadm adjust "
-                        + volume));
-          }
-        });
+        .forEach(volume -> check(source, volume, nine).ifPresent(found::add));
     return found;
+  }
+
+  private static Optional<Concern> check(FactSource source, String volume, boolean nine) {
+    String dump;
+    try {
+      // Without --verbose, drbdadm leaves out the section "common".
+      dump = source.output("drbdadm", "dump", volume, "--verbose");
+    } catch (FactSource.ToolFailure e) {
+      return Optional.of(
+          Concern.unseen(
+              "the DRBD configuration of " + volume + " cannot be read: " + e.getMessage(),
+              e.remedy()));
+    }
+    if (AT_BOOT.matcher(dump).find()) {
+      return Optional.of(
+          Concern.refuses(
+              "DRBD promotes " + volume + " at boot, which is for the cluster to do",
+              "take become-primary-on out of its configuration in /etc/drbd.d"));
+    }
+    // The resource is printed after "common" and overrides it, so the last setting counts.
+    String autoPromote =
+        AUTO_PROMOTE.matcher(dump).results().map(m -> m.group(1)).reduce("yes", (_, last) -> last);
+    return nine && !autoPromote.matches("no|false|off")
+        ? Optional.of(
+            Concern.warns(
+                "DRBD promotes " + volume + " for whoever opens it, not for the cluster alone",
+                "write options { auto-promote no; } into its resource in /etc/drbd.d, then"
+                    + " drbdadm adjust "
+                    + volume))
+        : Optional.empty();
   }
 }

@@ -20,8 +20,25 @@ import java.util.Optional;
  * @param commands runs its programs
  */
 record FactSource(Path root, Commands commands) {
-  /** Of every program that is asked. */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  /** For each program. A loaded host can take many seconds to start one. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  /** The exit code of {@code setsid} for a missing program. */
+  private static final int NOT_FOUND = 127;
+
+  /** A program gave no usable output. */
+  static final class ToolFailure extends Exception {
+    private final String remedy;
+
+    ToolFailure(String cause, String remedy) {
+      super(cause);
+      this.remedy = remedy;
+    }
+
+    String remedy() {
+      return remedy;
+    }
+  }
 
   /** This machine. */
   static FactSource here() {
@@ -58,17 +75,49 @@ record FactSource(Path root, Commands commands) {
     return in(at(directory));
   }
 
-  /** What a program says; empty if it is not there, fails or takes too long. */
+  /** A program's complete output; empty if it is not there, fails or takes too long. */
   Optional<String> says(String program, String... words) {
     try {
-      return commands.run(Tools.command(program, words), MonoClock.SYSTEM.now().plus(PATIENCE))
-                  instanceof CommandOutcome.Exited exited
-              && exited.code() == 0
-          ? Optional.of(exited.output())
-          : Optional.empty();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      return Optional.of(output(program, words));
+    } catch (ToolFailure e) {
       return Optional.empty();
     }
+  }
+
+  /** A program's complete output, for callers that report why there is none. */
+  String output(String program, String... words) throws ToolFailure {
+    String line = program + " " + String.join(" ", words);
+    String retry = "repeat the command when the host is less busy";
+    String byHand = "run it to see the error: " + line;
+    CommandOutcome outcome;
+    try {
+      outcome =
+          commands.run(
+              Tools.command(program, words).forParsing(), MonoClock.SYSTEM.now().plus(TIMEOUT));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ToolFailure(program + " was interrupted", "repeat the command");
+    }
+    return switch (outcome) {
+      case CommandOutcome.Exited e when e.code() == 0 -> e.output();
+      case CommandOutcome.Exited e when e.code() == NOT_FOUND -> throw notInstalled(program);
+      case CommandOutcome.Exited e ->
+          throw new ToolFailure(
+              program + " exited with code " + e.code() + Tools.said(e.output()), byHand);
+      case CommandOutcome.Signalled e ->
+          throw new ToolFailure(program + " was killed by signal " + e.signal(), byHand);
+      case CommandOutcome.Expired _ ->
+          throw new ToolFailure(program + " timed out after " + TIMEOUT.toSeconds() + " s", retry);
+      case CommandOutcome.NotStarted e when e.passes() -> throw new ToolFailure(e.reason(), retry);
+      case CommandOutcome.NotStarted _ -> throw notInstalled(program);
+    };
+  }
+
+  private static ToolFailure notInstalled(String program) {
+    return new ToolFailure(
+        program + " is not installed",
+        program.equals("ip")
+            ? "apt install iproute2, or dnf install iproute"
+            : "install the package that contains " + program);
   }
 }

@@ -31,7 +31,7 @@ public final class MachinePair {
     List<Pair> pairs = new ArrayList<>(pairs(here, there));
     here.addresses().stream()
         .filter(own -> pairs.stream().noneMatch(pair -> pair.here.equals(own)))
-        .filter(own -> !InetAddress.ofLiteral(own.address()).isLinkLocalAddress())
+        .filter(own -> !own.address().startsWith("fe80:"))
         .flatMap(own ->
             there.addresses().stream()
                 .filter(other -> sameNetwork(own, other))
@@ -63,15 +63,18 @@ public final class MachinePair {
     return machine.addresses().stream().filter(a -> a.unfit().isEmpty()).count();
   }
 
+  /** The same address on both servers means two separate networks, such as those of their BMCs. */
   private static boolean sameNetwork(OwnAddress one, OwnAddress other) {
-    return one.prefix() == other.prefix() && one.neighbours(InetAddress.ofLiteral(other.address()));
+    return !one.address().equals(other.address())
+        && one.prefix() == other.prefix()
+        && one.neighbours(InetAddress.ofLiteral(other.address()));
   }
 
   /** What keeps them from being nodes of one cluster: names, versions, networks. */
   public static List<Concern> compare(MachineFacts here, MachineFacts there) {
     List<Concern> concerns = new ArrayList<>();
     if (here.name().equalsIgnoreCase(there.name())) {
-      concerns.add(
+      return List.of(
           Concern.refuses(
               "both machines are called " + here.name(), "hostnamectl set-hostname NAME on one"));
     }

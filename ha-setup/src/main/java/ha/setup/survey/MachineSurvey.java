@@ -47,8 +47,15 @@ public record MachineSurvey(MachineFacts facts, List<Concern> concerns) {
     name(name).ifPresent(concerns::add);
     FormerSetupSurvey former = FormerSetupSurvey.of(source, config, name);
     concerns.addAll(former.concerns());
-    Optional<List<OwnAddress>> addresses = OwnNetworks.of(source, moved(former.definitions()));
-    concerns.addAll(networks(source, addresses));
+    List<OwnAddress> addresses = List.of();
+    try {
+      addresses = OwnNetworks.of(source, moved(former.definitions()));
+      concerns.addAll(networks(source, addresses));
+    } catch (FactSource.ToolFailure e) {
+      concerns.add(
+          Concern.refuses(
+              "the addresses of this server cannot be read: " + e.getMessage(), e.remedy()));
+    }
     List<WatchdogFound> watchdogs = Watchdogs.of(source);
     concerns.addAll(Watchdogs.concerns(source, watchdogs));
     Optional<OwnBmc> bmc = bmc();
@@ -65,7 +72,7 @@ public record MachineSurvey(MachineFacts facts, List<Concern> concerns) {
             build.needs(),
             build.knows(),
             source.text("/sys/class/dmi/id/product_uuid"),
-            addresses.orElse(List.of()),
+            addresses,
             watchdogs,
             bmc,
             free,
@@ -103,12 +110,8 @@ public record MachineSurvey(MachineFacts facts, List<Concern> concerns) {
     }
   }
 
-  private static List<Concern> networks(FactSource source, Optional<List<OwnAddress>> addresses) {
-    if (addresses.isEmpty()) {
-      return List.of(
-          Concern.unseen("the addresses of this machine cannot be read", "apt install iproute2"));
-    }
-    List<OwnAddress> links = addresses.get().stream().filter(a -> a.unfit().isEmpty()).toList();
+  private static List<Concern> networks(FactSource source, List<OwnAddress> addresses) {
+    List<OwnAddress> links = addresses.stream().filter(a -> a.unfit().isEmpty()).toList();
     List<Concern> concerns = new ArrayList<>();
     if (links.isEmpty()) {
       concerns.add(

@@ -119,16 +119,18 @@ public final class OtherManagers {
             .toList();
     List<String> words = new ArrayList<>(List.of("show", PROPERTIES, "--"));
     words.addAll(names);
-    Optional<String> shown = source.says("systemctl", words.toArray(String[]::new));
+    String unknown = "systemd does not say what it starts here";
+    String remedy = "systemctl list-unit-files, as root";
+    String shown;
+    try {
+      shown = source.output("systemctl", words.toArray(String[]::new));
+    } catch (FactSource.ToolFailure e) {
+      return List.of(Concern.unseen(unknown + ": " + e.getMessage(), remedy));
+    }
     List<Optional<UnitState>> states =
-        shown.stream()
-            .flatMap(text -> Stream.of(text.strip().split("\n\\s*\n")))
-            .map(UnitState::parse)
-            .toList();
+        Stream.of(shown.strip().split("\n\\s*\n")).map(UnitState::parse).toList();
     if (states.size() != names.size()) {
-      return List.of(
-          Concern.unseen(
-              "systemd does not say what it starts here", "systemctl list-unit-files, as root"));
+      return List.of(Concern.unseen(unknown, remedy));
     }
     List<Concern> found = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
@@ -143,9 +145,24 @@ public final class OtherManagers {
       } else if (boots) {
         List<String> of = managed.getOrDefault(names.get(i), List.of());
         found.add(startedTwice(names.get(i), of, state.orElseThrow()));
+      } else if (state.filter(s -> s.load().equals("not-found")).isPresent()) {
+        found.addAll(missingUnit(source, names.get(i), resources));
       }
     }
     return found;
+  }
+
+  /** The units of OCF agents are only guessed, so those may be missing. */
+  private static List<Concern> missingUnit(
+      FactSource source, String unit, List<Primitive> resources) {
+    String host = source.text("/proc/sys/kernel/hostname").orElse("this server");
+    return resources.stream()
+        .filter(r -> r.agent().standard().equals("systemd") && units(r).anyMatch(unit::equals))
+        .map(r ->
+            Concern.warns(
+                "'" + r.id() + "' cannot run on " + host + ": there is no unit " + unit,
+                "install the unit on " + host + " if the resource should be able to run there"))
+        .toList();
   }
 
   /** Scripts of init.d have no links of their own, but are wanted where runlevels name them. */

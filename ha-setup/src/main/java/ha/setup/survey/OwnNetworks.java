@@ -1,5 +1,6 @@
 package ha.setup.survey;
 
+import ha.setup.survey.FactSource.ToolFailure;
 import ha.setup.survey.IpInterface.Address;
 import ha.setup.survey.MachineFacts.OwnAddress;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** The addresses of a machine, and which of them may be links. */
 final class OwnNetworks {
@@ -20,6 +22,10 @@ final class OwnNetworks {
 
   /** Of the links by which the kernel shows what a port stands on. */
   private static final String BELOW = "lower_";
+
+  /** The drivers of network devices that another computer emulates over USB. */
+  private static final Pattern USB_DRIVER =
+      Pattern.compile("DRIVER=(cdc_ether|cdc_eem|cdc_ncm|cdc_subset|rndis_host)");
 
   private final FactSource source;
   private final Set<String> moved;
@@ -36,20 +42,42 @@ final class OwnNetworks {
    * Those that may be links come first.
    *
    * @param moved addresses that the cluster moves
-   * @return empty if they cannot be read
    */
-  static Optional<List<OwnAddress>> of(FactSource source, Set<String> moved) {
+  static List<OwnAddress> of(FactSource source, Set<String> moved) throws ToolFailure {
     OwnNetworks networks = new OwnNetworks(source, moved);
-    return source
-        .says("ip", "-json", "address", "show")
-        .map(json -> {
-          List<OwnAddress> all = new ArrayList<>();
-          IpInterface.read(json).stream()
-              .filter(port -> !port.is("LOOPBACK"))
-              .forEach(port -> all.addAll(networks.on(port)));
-          all.sort(Comparator.comparing(a -> a.unfit().isPresent()));
-          return all;
-        });
+    List<OwnAddress> all = new ArrayList<>();
+    interfaces(source).stream()
+        .filter(port -> !port.is("LOOPBACK"))
+        .forEach(port -> all.addAll(networks.on(port)));
+    // USB adapters and direct cables can look like a BMC port. Keep them if nothing else is there.
+    if (all.stream().anyMatch(a -> a.unfit().isEmpty() && !networks.looksLikeBmcPort(a))) {
+      all.replaceAll(a -> a.unfit().isEmpty() && networks.looksLikeBmcPort(a) ? ofBmcPort(a) : a);
+    }
+    all.sort(Comparator.comparing(a -> a.unfit().isPresent()));
+    return all;
+  }
+
+  private static List<IpInterface> interfaces(FactSource source) throws ToolFailure {
+    try {
+      return IpInterface.read(source.output("ip", "-json", "address", "show"));
+    } catch (IllegalArgumentException e) {
+      throw new ToolFailure(
+          "the output of ip is not the expected JSON", "check it: ip -json address show");
+    }
+  }
+
+  /** Many servers reach their own BMC through USB, with the same address on every server. */
+  private boolean looksLikeBmcPort(OwnAddress own) {
+    return own.address().startsWith("169.254.")
+        || source.text("/sys/class/net/" + own.port() + "/device/uevent").stream()
+            .flatMap(String::lines)
+            .anyMatch(USB_DRIVER.asMatchPredicate());
+  }
+
+  private static OwnAddress ofBmcPort(OwnAddress own) {
+    String why = "is on " + own.port() + ", which looks like the USB port to this server's BMC";
+    return new OwnAddress(
+        own.port(), own.address(), own.prefix(), own.mtu(), own.lent(), Optional.of(why));
   }
 
   private List<OwnAddress> on(IpInterface port) {
@@ -57,7 +85,8 @@ final class OwnNetworks {
     String name = String.valueOf(port.name());
     for (Address held : port.addresses() == null ? List.<Address>of() : port.addresses()) {
       String address = held.local();
-      if (address != null) {
+      // Every interface has an fe80:: address, and none of them can be a link.
+      if (address != null && !address.startsWith("fe80:")) {
         int prefix = held.prefix() == null ? 0 : held.prefix();
         Optional<String> unfit = unfit(port, name, held, address, prefix);
         if (unfit.isEmpty()) {

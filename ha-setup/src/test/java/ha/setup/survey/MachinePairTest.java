@@ -98,4 +98,11 @@ class MachinePairTest {
         .singleElement()
         .satisfies(c -> assertThat(c.cause()).startsWith("the clock of bob is 60 s behind"));
   }
+
+  @Test
+  void theSameAddressOnBothIsNoCommonNetwork() {
+    OwnAddress usb = Machines.at("usb0", "169.254.95.120", 24, 1500);
+
+    assertThat(MachinePair.links(Machines.of("alice", usb), Machines.of("bob", usb))).isEmpty();
+  }
 }

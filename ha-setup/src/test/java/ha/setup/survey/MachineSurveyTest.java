@@ -2,6 +2,7 @@ package ha.setup.survey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.agents.command.CommandOutcome;
 import ha.membership.ledger.DirectoryDisk;
 import ha.membership.ledger.DiskWrite;
 import ha.membership.ledger.LedgerStore;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -250,5 +252,65 @@ class MachineSurveyTest {
             };
 
     assertThat(driver.look().address()).hasValue("10.0.9.201");
+  }
+
+  private void addInterfaces(String json) throws IOException {
+    machine.says("ip -json address show", "[" + json + "," + resource("addresses.json").strip().substring(1));
+  }
+
+  private static String port(String name, String address, int prefix, String scope) {
+    return """
+    {"ifname":"%s","flags":["UP","LOWER_UP"],"mtu":1500,
+     "addr_info":[{"local":"%s","prefixlen":%d,"scope":"%s","dynamic":true}]}
+    """
+        .formatted(name, address, prefix, scope);
+  }
+
+  @Test
+  void usbPortsToTheBmcAreNotProposed() throws IOException {
+    addInterfaces(
+        port("usb0", "169.254.95.120", 24, "global") + "," + port("usb1", "16.1.15.2", 30, "global"));
+    machine.file("/sys/class/net/usb1/device/uevent", "DEVTYPE=usb_interface\nDRIVER=cdc_ncm\n");
+
+    assertThat(links()).containsExactly("10.0.0.1", "192.168.9.1", "172.16.0.1");
+    assertThat(look().concerns()).isEmpty();
+  }
+
+  @Test
+  void linkLocalAddressIsProposedIfThereIsNoOther() {
+    machine.says("ip -json address show", "[" + port("eth0", "169.254.0.1", 24, "global") + "]");
+
+    assertThat(links()).containsExactly("169.254.0.1");
+  }
+
+  @Test
+  void portsOfGuestsAreNotAmongTheFacts() throws IOException {
+    List<OwnAddress> before = look().facts().addresses();
+    addInterfaces(port("vif1.0", "fe80::fcff:ffff:feff:ffff", 64, "link"));
+
+    assertThat(look().facts().addresses()).isEqualTo(before);
+  }
+
+  @Test
+  void failureOfIpIsReportedWithItsCause() {
+    assertThat(refusal(new CommandOutcome.Expired("", List.of(), List.of())))
+        .contains("ip timed out after 30 s")
+        .doesNotContain("install");
+    assertThat(refusal(new CommandOutcome.Exited(0, "[{\"ifname\":", Duration.ZERO)))
+        .contains("not the expected JSON");
+    assertThat(refusal(new CommandOutcome.Exited(127, "", Duration.ZERO)))
+        .contains("apt install iproute2");
+  }
+
+  private String refusal(CommandOutcome ofIp) {
+    FactSource source =
+        new FactSource(
+            machine.root(),
+            (command, _) -> {
+              assertThat(command.errorsToo()).as("output is for parsing").isFalse();
+              return ofIp;
+            });
+    Concern refusal = Concern.refusal(MachineSurvey.of(source, CONFIG).concerns()).orElseThrow();
+    return refusal.cause() + "; " + refusal.remedy();
   }
 }

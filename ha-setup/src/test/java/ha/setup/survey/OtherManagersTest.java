@@ -179,4 +179,28 @@ class OtherManagersTest {
             "sed -i '3s/^/#/' /etc/fstab && systemctl daemon-reload",
             "take become-primary-on out of its configuration in /etc/drbd.d");
   }
+
+  @Test
+  void drbdSettingsInTheCommonSectionCount() throws IOException {
+    String common = "common {\n options {\n auto-promote no;\n }\n}\n";
+    machine.file("/sys/module/drbd/version", "9.2.4\n");
+
+    machine.says("drbdadm dump r0 --verbose", common + "resource r0 {\n}");
+    assertThat(found(RESOURCES)).isEmpty();
+
+    machine.says("drbdadm dump r0 --verbose", common + "resource r0 {\n auto-promote yes;\n}");
+    assertThat(found(RESOURCES))
+        .singleElement()
+        .satisfies(c -> assertThat(c.cause()).contains("for whoever opens it"));
+  }
+
+  @Test
+  void missingUnitIsReported() throws IOException {
+    machine.file("/proc/sys/kernel/hostname", "carol\n");
+    units(ABSENT, "\n" + ABSENT);
+
+    assertThat(found(NO_RESOURCES + "resources: {app: {agent: \"systemd:app\"}}\n"))
+        .extracting(Concern::cause)
+        .containsExactly("'app' cannot run on carol: there is no unit app.service");
+  }
 }

@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="utf-8"?>
 <service>
   <short>had</short>
-  <description>Beats and messages between the nodes of a cluster of had. Another port of the definitions needs a rule of its own.</description>
+  <description>Heartbeats and messages between cluster nodes (UDP), and hactl join (TCP). If the configuration sets another port, that port needs its own rule.</description>
   <port protocol="udp" port="7805"/>
+  <port protocol="tcp" port="7805"/>
 </service>
