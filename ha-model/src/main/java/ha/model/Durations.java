@@ -74,6 +74,9 @@ public final class Durations {
    * {@code 2m}, {@code 5 sec}, {@code 1m30s}, {@code PT5M}; empty if it is no length of time.
    */
   public static Optional<Duration> readAny(String text) {
+    if (text.equals("0")) {
+      return Optional.of(Duration.ZERO); // The default of several options of every resource.
+    }
     String stripped = text.strip();
     try {
       if (stripped.startsWith("P")) {

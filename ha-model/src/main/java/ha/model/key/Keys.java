@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -40,8 +41,8 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
    */
   public static Map<String, Keys> read(Class<?> beside, String file) {
     Map<String, Keys> tables = new LinkedHashMap<>();
-    for (String table : text(beside, file).split("(?m)^== ")) {
-      List<List<String>> rows = table.lines().map(row -> List.of(row.split(" \\| "))).toList();
+    for (String table : split("\n" + text(beside, file), "\n== ")) {
+      List<List<String>> rows = table.lines().map(row -> split(row, " | ")).toList();
       SequencedMap<String, Key> keys = new LinkedHashMap<>();
       for (List<String> row : rows) {
         if (row.size() >= 4) {
@@ -58,6 +59,18 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
       }
     }
     return tables;
+  }
+
+  /** Without regular expressions, which would delay the start of every command. */
+  private static List<String> split(String text, String separator) {
+    List<String> parts = new ArrayList<>();
+    int from = 0;
+    for (int at = text.indexOf(separator); at >= 0; at = text.indexOf(separator, from)) {
+      parts.add(text.substring(from, at));
+      from = at + separator.length();
+    }
+    parts.add(text.substring(from));
+    return parts;
   }
 
   private static String text(Class<?> beside, String file) {

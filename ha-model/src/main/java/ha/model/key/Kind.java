@@ -267,11 +267,13 @@ public sealed interface Kind {
 
   /** Reads what a table says; whatever is no kind of single value is a structure. */
   static Kind parse(String written) {
-    String[] range = written.split("[ .]+", -1);
-    if (written.matches("(number|duration) .*\\.\\..*")) {
-      return range[0].equals("number")
-          ? new Whole(Integer.parseInt(range[1]), Integer.parseInt(range[2]))
-          : new Span(Durations.read(range[1]), Durations.read(range[2]));
+    int dots = written.indexOf("..");
+    if (dots > 0 && (written.startsWith("number ") || written.startsWith("duration "))) {
+      String min = written.substring(written.indexOf(' '), dots).strip();
+      String max = written.substring(dots + 2).strip();
+      return written.startsWith("number")
+          ? new Whole(Integer.parseInt(min), Integer.parseInt(max))
+          : new Span(Durations.read(min), Durations.read(max));
     }
     if (written.startsWith("one of ")) {
       return new Word(List.of(written.substring("one of ".length()).split(", ")));

@@ -29,8 +29,15 @@ final class CibDuplicates {
   }
 
   private void walk(XmlElement element) {
-    element.attribute("id").ifPresent(id -> once(id, element));
-    element.children().stream().filter(child -> PARTS.contains(child.name())).forEach(this::walk);
+    String id = element.value("id");
+    if (id != null) {
+      once(id, element);
+    }
+    for (XmlElement child : element.children()) {
+      if (PARTS.contains(child.name())) {
+        walk(child);
+      }
+    }
   }
 
   /** Notes that this has the name, which nothing else may have. */
