@@ -101,8 +101,15 @@ public record Context(
 
   /** Prints a page. */
   public void print(Page page) {
-    out.print(page.text());
+    String text = page.text();
+    out.print(text);
     out.flush();
+    mentionManual(text);
+  }
+
+  /** Says on the error output where the manual is, if {@code text} refers to it. */
+  public void mentionManual(String text) {
+    ManualLocation.note(text).ifPresent(err::println);
   }
 
   /** Prints a record as JSON over several lines. */

@@ -127,6 +127,7 @@ record Failures(Context context) {
     page.detail("expected:", Line.of(error.expected()));
     page.detail("do:", Line.of(Tone.COMMAND, error.remedy()));
     context.err().print(page.text());
+    context.mentionManual(page.text());
     context.err().flush();
   }
 }

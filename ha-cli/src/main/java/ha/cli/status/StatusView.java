@@ -113,8 +113,9 @@ public final class StatusView {
 
   private static Line quorum(QuorumStatus quorum) {
     String votes = quorum.votes() + " of " + quorum.total() + " votes";
+    boolean majority = 2 * quorum.votes() > quorum.total();
     return quorum.held()
-        ? Line.of("quorum with " + votes)
+        ? Line.of("quorum with " + votes + (majority ? "" : " (" + quorum.reason() + ")"))
         : Line.of(Tone.BAD, votes + ", " + quorum.needed() + " needed");
   }
 }

@@ -115,7 +115,7 @@ final class EventAlerts {
       add(
           AlertKind.NODE,
           node,
-          history(),
+          history() + " (planned: its daemon was stopped, for example for an upgrade)",
           "it takes part again once its daemon runs",
           "",
           state(node, "lost"));

@@ -74,9 +74,26 @@ final class FenceCheckRounds implements DeviceIdentities.Checks {
       Consumer<CoreEvent> loop) {
     this.self = self;
     this.alarm = alarm;
-    this.check = check;
+    this.check = node -> confirmed(check, node);
     this.wall = wall;
     this.loop = loop;
+  }
+
+  /**
+   * Repeats a check once before a wrong password is first reported, because one damaged reply looks
+   * the same. A known wrong password is not retried: failed logins can lock the account.
+   */
+  private Optional<NodeCheck> confirmed(
+      Function<NodeName, Optional<NodeCheck>> once, NodeName node) {
+    Optional<NodeCheck> first = once.apply(node);
+    return first.filter(this::hasNewBadPassword).isPresent() ? once.apply(node) : first;
+  }
+
+  private synchronized boolean hasNewBadPassword(NodeCheck checked) {
+    return checked.devices().stream()
+        .filter(device -> device.result().cause() == Cause.BAD_PASSWORD)
+        .anyMatch(
+            device -> failing.get(device.device() + "/" + checked.node()) != Cause.BAD_PASSWORD);
   }
 
   /** Devices or nodes may have changed: begins a round soon. */

@@ -10,6 +10,7 @@ import ha.fencing.device.FenceResult;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.yaml.YamlReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -208,5 +209,31 @@ class FenceCheckRoundsTest {
     clock.wakeFirst();
     assertThat(asked).containsExactly(new NodeName("bob"), new NodeName("bob"));
     assertThat(clock.delays()).containsExactly(Duration.ofHours(1));
+  }
+
+  @Test
+  void wrongPasswordIsCheckedTwiceBeforeItIsFirstReported() {
+    FenceAttempt refused = attempt(Cause.BAD_PASSWORD);
+    NodeCheck.DeviceCheck device =
+        new NodeCheck.DeviceCheck(
+            refused.level(), refused.device(), refused.result(), refused.took());
+    FenceCheckRounds refusing =
+        new FenceCheckRounds(
+            new NodeName("alice"),
+            clock,
+            node -> {
+              asked.add(node);
+              return Optional.of(new NodeCheck(node, List.of(device)));
+            },
+            () -> Instant.EPOCH,
+            told::add);
+    refusing.use(YamlReader.definitionsIn("test", YAML).orElseThrow());
+
+    clock.wakeFirst();
+    assertThat(asked).hasSize(2);
+    assertThat(told).hasSize(1);
+
+    clock.wakeFirst();
+    assertThat(asked).hasSize(3);
   }
 }
