@@ -14,26 +14,38 @@ import java.util.stream.Stream;
  * @param steps in an order in which they may happen; empty: nothing changes
  * @param downtime estimate for each resource that will not answer for a while, longest first
  * @param risks what may go wrong or be lost, most serious first; empty: none known
+ * @param failures resources that are predicted not to run, each with the reason; empty: none
  */
-public record PlanSummary(List<Step> steps, List<Downtime> downtime, List<String> risks) {
+public record PlanSummary(
+    List<Step> steps, List<Downtime> downtime, List<String> risks, List<String> failures) {
   public static final PlanSummary EMPTY = new PlanSummary(List.of(), List.of(), List.of());
 
   public PlanSummary {
     steps = List.copyOf(steps);
     downtime = List.copyOf(downtime);
     risks = List.copyOf(risks);
+    failures = List.copyOf(failures);
+  }
+
+  /** A summary that predicts no failure. */
+  public PlanSummary(List<Step> steps, List<Downtime> downtime, List<String> risks) {
+    this(steps, downtime, risks, List.of());
   }
 
   /** The same with further risks, before the others. */
   public PlanSummary with(List<String> more) {
-    return new PlanSummary(steps, downtime, Stream.concat(more.stream(), risks.stream()).toList());
+    return new PlanSummary(
+        steps, downtime, Stream.concat(more.stream(), risks.stream()).toList(), failures);
   }
 
   /** The same without risks that are told as findings already. */
   public PlanSummary without(List<Finding> told) {
     List<String> messages = told.stream().map(Finding::message).toList();
     return new PlanSummary(
-        steps, downtime, risks.stream().filter(risk -> !messages.contains(risk)).toList());
+        steps,
+        downtime,
+        risks.stream().filter(risk -> !messages.contains(risk)).toList(),
+        failures);
   }
 
   /**

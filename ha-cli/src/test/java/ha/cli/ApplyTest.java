@@ -245,6 +245,76 @@ class ApplyTest extends CommandTest {
     itsOwnDefinitionIsNotExcused();
   }
 
+  @Test
+  void errorOfAnUnrelatedResourceIsNoFailure() {
+    ClusterStatus healthy = Samples.healthy();
+    ResourceStatus mail = mailThatRunsNowhere();
+    StatusProblem error =
+        new StatusProblem(
+            Problem.Severity.ERROR,
+            Optional.of(mail.id()),
+            Optional.empty(),
+            "mail does not run: it failed on alice, bob",
+            Optional.empty(),
+            "",
+            Optional.empty(),
+            "");
+    clusterIs(
+        Samples.cluster(
+            healthy.quorum(),
+            healthy.leader(),
+            healthy.nodes(),
+            List.of(mail),
+            List.of(),
+            List.of(error)));
+    String yaml =
+        "cluster: {name: one, fencing: false}\n"
+            + "nodes: {alice: {links: [10.0.0.1]}}\n"
+            + "resources: {mail: {agent: dummy}}\n";
+    daemon().on(Endpoints.CONFIG, _ -> new Revision(12, Samples.NOW, yaml, "root@alice", ""));
+    PlanSummary.Step retry =
+        new PlanSummary.Step("start", "mail", Optional.empty(), Optional.of(Samples.ALICE), "");
+    answer(DIFF, new PlanSummary(List.of(retry), List.of(), List.of()));
+
+    Run run = run().typing(yaml + "# a comment\n").hactl("apply", "-");
+
+    assertThat(run.out()).contains("✔ revision 13", "mail does not run");
+    assertThat(run.code()).isEqualTo(ExitCode.OK);
+  }
+
+  @Test
+  void predictedFailureIsInTheLastLineAndTheJson() throws IOException {
+    answer(
+        DIFF, new PlanSummary(List.of(), List.of(), List.of(), List.of("web cannot run on bob")));
+
+    Run text = run().hactl("apply", "--dry-run", file());
+    Run json = run().hactl("apply", "--dry-run", "--strict", "-o", "json", file());
+
+    assertThat(text.out())
+        .endsWith("✖ failure predicted, nothing was changed: web cannot run on bob\n");
+    assertThat(text.code()).isEqualTo(ExitCode.OK);
+    assertThat(json.out()).containsPattern("\"failures\" ?: \\[\\s*\"web cannot run on bob\"");
+    assertThat(json.code()).isEqualTo(ExitCode.FAILED);
+    assertThat(run().hactl("apply", "--strict", file()).code()).isEqualTo(ExitCode.FAILED);
+    assertThat(daemon().received(ApplyRequest.class)).allMatch(ApplyRequest::dryRun);
+  }
+
+  @Test
+  void unusedPasswordFileIsNamed() {
+    String yaml =
+        """
+        cluster: {name: one}
+        nodes: {alice: {links: [10.0.0.1], fence: [bmc]}}
+        fence-devices:
+          bmc: {agent: ipmi, address: 10.0.9.1, user: ha, password-file: secrets/old}
+        """;
+    daemon().on(Endpoints.CONFIG, _ -> new Revision(12, Samples.NOW, yaml, "root@alice", ""));
+    answer("-  password-file: secrets/old\n", PlanSummary.EMPTY);
+
+    assertThat(run().typing(yaml.replace("old", "new")).hactl("apply", "-").out())
+        .containsPattern("No longer used; delete on every node[^/]*secrets/old");
+  }
+
   private static ResourceStatus mailThatRunsNowhere() {
     return new ResourceStatus(
         new ResourceId("mail"),

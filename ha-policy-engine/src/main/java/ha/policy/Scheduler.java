@@ -2,6 +2,7 @@ package ha.policy;
 
 import ha.model.definition.Definitions;
 import ha.model.plan.Plan;
+import ha.model.snapshot.CannotRun;
 import ha.model.snapshot.Snapshot;
 import ha.policy.actions.ActionGraph;
 import ha.policy.actions.BundleActions;
@@ -40,6 +41,7 @@ import ha.policy.placement.ShutdownLocks;
 import ha.policy.placement.Tickets;
 import ha.policy.plan.PlanWriter;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * Decides what runs where and what has to be done for it, in stages. Each gives a value, and sees
@@ -67,8 +69,9 @@ public final class Scheduler {
 
   /** The plan for this cluster at this moment. */
   public static Plan decide(Definitions definitions, Snapshot snapshot, Instant now) {
-    DecisionFacts facts = understand(definitions, snapshot, now);
-    return PlanWriter.write(act(place(facts)));
+    return UnsuitableNodes.avoid(
+        snapshot,
+        bans -> PlanWriter.write(act(place(understand(definitions, snapshot, now), bans))));
   }
 
   /** What is there: nodes, resources, what runs where, what failed. */
@@ -83,10 +86,11 @@ public final class Scheduler {
   }
 
   /** Where everything shall be: wishes first, then the places, most important resources first. */
-  private static Placements place(DecisionFacts facts) {
+  private static Placements place(DecisionFacts facts, List<CannotRun> bans) {
     Placements places = new Placements(facts);
     Locations.apply(places);
     NodeCriteria.apply(places);
+    NodeCriteria.ban(places, bans);
     ShutdownLocks.apply(places);
     Tickets.apply(places);
     RemotePlacement.apply(places);

@@ -23,7 +23,9 @@ class RepeatedSetupTest {
   void earlierAnswersAreProposedAgain(@TempDir Path directory) throws Exception {
     Path draft = directory.resolve("had/init-answers");
     FakePerson first =
-        new FakePerson().answers("Name of the cluster", "web").answers("this server's BMC", "10.0.9.1");
+        new FakePerson()
+            .answers("Name of the cluster", "web")
+            .answers("this server's BMC", "10.0.9.1");
     alice.loses = true;
     assertThatThrownBy(() -> prepare(first, draft)).hasMessage("the power went");
     assertThat(draft).content().contains("10.0.9.1").doesNotContain("right");

@@ -5,7 +5,6 @@ import ha.cli.input.DefinitionsFile;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code hactl apply}. */
@@ -20,10 +19,7 @@ final class ApplyCommand implements Callable<Integer> {
   @Parameters(paramLabel = "FILE", description = "The file, or - for the input.")
   private String name = "-";
 
-  @Option(
-      names = {"-n", "--dry-run"},
-      description = "Only show what it would change and cause.")
-  private boolean dryRun;
+  @Mixin private final PreviewOptions preview = new PreviewOptions();
 
   ApplyCommand(Context context) {
     this.context = context;
@@ -33,6 +29,6 @@ final class ApplyCommand implements Callable<Integer> {
   public Integer call() {
     DefinitionsFile file = DefinitionsFile.read(name, context);
     ApplyRunner runner = new ApplyRunner(context, options);
-    return dryRun ? runner.showOnly(file) : runner.apply(file, options.reason());
+    return runner.run(file, options.reason(), preview);
   }
 }

@@ -6,6 +6,7 @@ import ha.api.ApplyRequest;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.PlanSummary;
+import ha.api.PlanSummary.Step;
 import ha.api.ResourceStatus;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -18,17 +19,20 @@ import ha.cli.text.Page;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.Revision;
 import ha.model.yaml.Finding;
 import ha.model.yaml.YamlReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** New definitions: checked and planned first, then confirmed, committed and followed. */
 final class ApplyRunner {
+  private static final String PASSWORD_FILE = "password-file";
+
   private final Context context;
   private final OrderOptions options;
   private final OrderRunner runner;
@@ -49,14 +53,19 @@ final class ApplyRunner {
     return runner.session().ask(Endpoints.APPLY, request);
   }
 
-  /** Shows what they would cause and does nothing. */
-  int showOnly(DefinitionsFile file) {
-    return endHere(file, dryRun(file));
+  /** Applies the file, or only previews it. */
+  int run(DefinitionsFile file, String reason, PreviewOptions preview) {
+    ApplyAnswer dry = dryRun(file);
+    List<String> failures = dry.plan().failures();
+    if (!failures.isEmpty() && (preview.dryRun() || preview.strict())) {
+      String last = "failure predicted, nothing was changed: " + String.join("; ", failures);
+      context.show(dry, page -> show(page, file, dry).add(Line.BAD.plus(last)));
+      return preview.strict() ? ExitCode.FAILED : ExitCode.OK;
+    }
+    return preview.dryRun() ? endHere(file, dry) : apply(file, reason, dry);
   }
 
-  /** Puts them in force. */
-  int apply(DefinitionsFile file, String reason) {
-    ApplyAnswer dry = dryRun(file);
+  private int apply(DefinitionsFile file, String reason, ApplyAnswer dry) {
     if (!dry.valid() || dry.diff().isEmpty()) {
       return endHere(file, dry);
     }
@@ -67,23 +76,75 @@ final class ApplyRunner {
       boolean interrupts = !dry.plan().downtime().isEmpty();
       runner.confirm(interrupts ? List.of("This interrupts services.") : List.of(), "Apply?");
     }
-    SortedSet<ResourceId> excused = StatusLookup.down(runner.session().status());
-    if (!excused.isEmpty()) {
-      excused.removeAll(redefinedBy(file));
-    }
+    SortedSet<ResourceId> excused = unrelatedFailures(file, dry.plan());
+    List<String> unused = unusedPasswordFiles(file, dry);
     ApplyAnswer done = send(file, false, Optional.of(dry.base()), reason);
     if (done.revision().isEmpty()) {
       return endHere(file, done);
+    }
+    if (!unused.isEmpty() && !context.json()) {
+      String hint = "No longer used; delete on every node unless you may roll back: ";
+      context.print(context.page().remark(hint + String.join(", ", unused)));
     }
     String text = "revision " + done.revision().orElseThrow() + " is in force";
     String accepted =
         options.waits() ? "revision " + done.revision().orElseThrow() + " is accepted" : text;
     return done.cursor()
-        .map(cursor ->
-            runner.follow(cursor, accepted, status -> verdict(excused, dry.plan(), status, text)))
+        .map(cursor -> runner.follow(cursor, accepted, status -> verdict(excused, status, text)))
         .orElseThrow(() ->
             new CommandFailure(
                 Kind.INTERNAL, "the daemon gave no cursor with " + text, "hactl status"));
+  }
+
+  /** Resources that are already down or failing, and that the file does not affect. */
+  private SortedSet<ResourceId> unrelatedFailures(DefinitionsFile file, PlanSummary plan) {
+    ClusterStatus status = runner.session().status();
+    SortedSet<ResourceId> failing = StatusLookup.down(status);
+    status.allResources().stream()
+        .filter(r -> !r.failures().isEmpty())
+        .forEach(r -> failing.add(r.id()));
+    if (!failing.isEmpty()) {
+      failing.removeAll(redefinedBy(file));
+    }
+    List<Step> steps =
+        plan.steps().stream()
+            .filter(step -> subject(step, status).filter(failing::contains).isPresent())
+            .toList();
+    if (!steps.isEmpty()) {
+      // A retry, or a start that waits for a failed resource, is also planned without the change.
+      Revision active = runner.session().revision(Optional.empty());
+      Set<List<Object>> anyway =
+          dryRun(new DefinitionsFile(Revision.label(active.number()), active.yaml()))
+              .plan()
+              .steps()
+              .stream()
+              .map(ApplyRunner::withoutReason)
+              .collect(Collectors.toSet());
+      steps.stream()
+          .filter(step -> !anyway.contains(withoutReason(step)))
+          .forEach(step -> subject(step, status).ifPresent(failing::remove));
+    }
+    return failing;
+  }
+
+  private static Optional<ResourceId> subject(Step step, ClusterStatus status) {
+    return shown(new ResourceId(step.subject()), status);
+  }
+
+  private static List<Object> withoutReason(Step step) {
+    return List.of(step.action(), step.subject(), step.from(), step.to());
+  }
+
+  /** The cluster does not delete them, because a rollback needs them again. */
+  private List<String> unusedPasswordFiles(DefinitionsFile file, ApplyAnswer dry) {
+    if (dry.base() == 0 || !dry.diff().contains(PASSWORD_FILE)) {
+      return List.of();
+    }
+    return runner.session().definitions().fenceDevices().values().stream()
+        .flatMap(device -> Stream.ofNullable(device.parameters().get(PASSWORD_FILE)))
+        .filter(name -> !file.text().contains(name))
+        .distinct()
+        .toList();
   }
 
   /** Those that get another agent, other parameters or options; no plan tells if they stay down. */
@@ -115,17 +176,11 @@ final class ApplyRunner {
   /**
    * What these definitions changed has to run.
    *
-   * @param excused was down before and is defined as before; unless something was to be done to it,
-   *     that is none of their doing
+   * @param excused resources whose failure is not caused by the change
    */
-  private static Verdict verdict(
-      SortedSet<ResourceId> excused, PlanSummary plan, ClusterStatus status, String text) {
+  private static Verdict verdict(SortedSet<ResourceId> excused, ClusterStatus status, String text) {
     SortedSet<ResourceId> down = StatusLookup.down(status);
-    SortedSet<ResourceId> touched =
-        plan.steps().stream()
-            .flatMap(step -> shown(new ResourceId(step.subject()), status).stream())
-            .collect(Collectors.toCollection(TreeSet::new));
-    down.removeIf(resource -> excused.contains(resource) && !touched.contains(resource));
+    down.removeAll(excused);
     if (!down.isEmpty()) {
       String names = Phrases.list(down);
       return new Verdict(
@@ -139,7 +194,14 @@ final class ApplyRunner {
                       .isPresent())
               .toList());
     }
-    boolean well = status.errors().isEmpty();
+    boolean well =
+        status.errors().stream()
+            .allMatch(error ->
+                error
+                    .resource()
+                    .flatMap(id -> StatusLookup.resource(status, id))
+                    .filter(r -> excused.contains(r.id()) && StatusLookup.activeOn(r).isEmpty())
+                    .isPresent());
     return new Verdict(well, well ? text : text + ", but there are problems");
   }
 

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code hactl config}. */
@@ -122,10 +121,7 @@ record ConfigCommands(Context context) {
     @Parameters(paramLabel = "REVISION", description = "Which one.")
     private long revision;
 
-    @Option(
-        names = {"-n", "--dry-run"},
-        description = "Only show what it would change and cause.")
-    private boolean dryRun;
+    @Mixin private final PreviewOptions preview = new PreviewOptions();
 
     @Override
     public Integer call() {
@@ -134,7 +130,7 @@ record ConfigCommands(Context context) {
       ApplyRunner runner = new ApplyRunner(context, options);
       String back = "back to revision " + revision;
       String reason = options.reason().isEmpty() ? back : back + ": " + options.reason();
-      return dryRun ? runner.showOnly(file) : runner.apply(file, reason);
+      return runner.run(file, reason, preview);
     }
   }
 }

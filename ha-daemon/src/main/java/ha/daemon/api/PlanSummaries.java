@@ -7,6 +7,7 @@ import ha.daemon.controller.Controller.LeaderView;
 import ha.daemon.controller.Decider;
 import ha.daemon.controller.PlanInputs;
 import ha.model.Durations;
+import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.key.Spelling;
 import ha.model.ledger.ClusterRecord;
@@ -23,10 +24,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A plan in the words of the API. */
 final class PlanSummaries {
   private static final Set<String> INTERRUPTING = Set.of("stop", "start");
+  private static final Set<String> DEPENDENCIES = Set.of("colocation", "group", "order");
 
   private PlanSummaries() {}
 
@@ -65,7 +69,33 @@ final class PlanSummaries {
     downtime.sort(Comparator.comparing(Downtime::estimate).reversed());
     List<String> risks = risks(plan);
     risks.removeAll(risks(situation.plan())); // What is so anyway does not come of this.
-    return new PlanSummary(steps, downtime, risks);
+    List<String> failures = failures(plan);
+    failures.removeAll(Set.copyOf(failures(situation.plan())));
+    return new PlanSummary(steps, downtime, risks, failures);
+  }
+
+  /** Problems that keep a resource from running. Waiting for another resource is not one. */
+  private static List<String> failures(Plan plan) {
+    Set<ResourceId> homeless =
+        plan.decisions().stream()
+            .filter(d -> d.kind() == Decision.Kind.STOP || d.kind() == Decision.Kind.REMAIN_STOPPED)
+            .filter(d -> !dependsOnOthers(d))
+            .map(Decision::resource)
+            .collect(Collectors.toSet());
+    return plan.problems().stream()
+        .filter(p -> p.resource().isPresent())
+        .filter(p ->
+            p.severity() == Problem.Severity.ERROR
+                || (p.node().isEmpty() && homeless.contains(p.resource().orElseThrow())))
+        .map(Problem::text)
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private static boolean dependsOnOthers(Decision decision) {
+    return Stream.concat(
+            decision.reasons().stream(),
+            decision.nodes().stream().flatMap(node -> node.contributions().stream()))
+        .anyMatch(reason -> DEPENDENCIES.contains(reason.rule()));
   }
 
   private static List<String> risks(Plan plan) {

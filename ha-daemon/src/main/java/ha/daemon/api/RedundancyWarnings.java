@@ -13,15 +13,20 @@ import ha.model.definition.ResourceDefinition;
 import ha.model.history.OperationOutcome;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.OwedPower;
+import ha.model.plan.Decision;
 import ha.model.plan.Problem.Severity;
+import ha.model.snapshot.CannotRun;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * What still works and would not survive the next blow: a resource whose agent finds it degraded,
@@ -44,8 +49,56 @@ record RedundancyWarnings(ApiView situation, Definitions definitions) {
       definitions.resources().values().stream()
           .flatMap(r -> unpromoted(r).stream())
           .forEach(found::add);
+      found.addAll(unsuitableNodes());
     }
     return found;
+  }
+
+  /** Running resources that could not fail over to a node where they are allowed to run. */
+  private List<StatusProblem> unsuitableNodes() {
+    List<CannotRun> reports = new ArrayList<>();
+    situation
+        .record()
+        .attributes()
+        .forEach((node, attributes) -> {
+          if (situation.reports().containsKey(node)) {
+            reports.addAll(CannotRun.in(node, attributes));
+          }
+        });
+    if (reports.isEmpty()) {
+      return List.of();
+    }
+    Map<String, Set<NodeName>> active = new TreeMap<>();
+    for (Decision decision : situation.plan().decisions()) {
+      decision
+          .activeOn()
+          .forEach(node ->
+              active.computeIfAbsent(decision.base().value(), _ -> new TreeSet<>()).add(node));
+    }
+    ForbiddenNodes forbidden = new ForbiddenNodes(definitions, situation.plan());
+    return reports.stream()
+        .filter(r -> active.containsKey(r.resource()))
+        .filter(r -> !active.getOrDefault(r.resource(), Set.of()).contains(r.node()))
+        .filter(r -> !forbidden.contain(new ResourceId(r.resource()), r.node()) && !hasFailed(r))
+        .map(r ->
+            new StatusProblem(
+                Severity.WARNING,
+                Optional.of(new ResourceId(r.resource())),
+                Optional.of(r.node()),
+                r.text(),
+                Optional.empty(),
+                "other nodes are preferred; " + r.node() + " checks again every 30 s",
+                Optional.empty(),
+                "fix this on %s, or add avoids: {%s: never} to the resource"
+                    .formatted(r.node(), r.node())))
+        .toList();
+  }
+
+  /** A failed start is reported as a problem of its own. */
+  private boolean hasFailed(CannotRun report) {
+    return situation.record().failures().stream()
+        .anyMatch(
+            f -> f.node().equals(report.node()) && f.resource().base().equals(report.resource()));
   }
 
   /** Of each instance the newest answer to whether it runs; what was stopped since says nothing. */

@@ -7,18 +7,22 @@ import ha.api.NodeNeeds.Need;
 import ha.api.PlanSummary;
 import ha.api.PlanSummary.Downtime;
 import ha.api.PlanSummary.Step;
+import ha.daemon.controller.Decider;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
-import ha.model.definition.MountedFileSystem;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
+import ha.model.snapshot.CannotRun;
+import ha.model.snapshot.NodeState;
+import ha.model.snapshot.Snapshot;
 import ha.model.yaml.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +30,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -34,38 +38,23 @@ import java.util.stream.Collectors;
  */
 final class UnmetNeeds {
   private final Definitions definitions;
-  private final List<MountedFileSystem> mounts;
+  private final Set<NodeName> answered = new TreeSet<>();
   private final SortedMap<NodeName, NodeNeeds> needs;
   private final Map<Lack, TreeSet<NodeName>> found = new LinkedHashMap<>();
 
   UnmetNeeds(
       Definitions definitions, SortedMap<NodeName, NodeNeeds> needs, List<NodeLacks> answers) {
     this.definitions = definitions;
-    this.mounts =
-        definitions.primitives().stream().flatMap(p -> MountedFileSystem.of(p).stream()).toList();
+    ClusterMounts mounts = ClusterMounts.of(definitions);
     this.needs = needs;
     for (NodeLacks answer : answers) {
+      answered.add(answer.node());
       for (Lack lack : answer.lacks()) {
-        if (!comesWithOthers(lack)) {
+        if (!mounts.provide(lack)) {
           found.computeIfAbsent(lack, l -> new TreeSet<>()).add(answer.node());
         }
       }
     }
-  }
-
-  /** What lies on a file system or device that the cluster itself brings there is not missed. */
-  private boolean comesWithOthers(Lack lack) {
-    return mounts.stream()
-        .map(mounted ->
-            mounted.resource().id().equals(lack.resource())
-                ? mounted.device()
-                : mounted.directory())
-        .anyMatch(path -> !path.isEmpty() && names(lack.text(), path));
-  }
-
-  private static boolean names(String text, String path) {
-    return text.contains(path)
-        && Pattern.compile(Pattern.quote(path) + "(?![\\w.-])").matcher(text).find();
   }
 
   /** Warnings, each at its resource. */
@@ -85,6 +74,57 @@ final class UnmetNeeds {
   }
 
   /**
+   * The plan that the cluster will make once it knows these answers. It keeps the risks of {@code
+   * first}.
+   *
+   * @param planner makes {@code first} again with another decider
+   */
+  PlanSummary replanned(
+      PlanSummary first, ApiView s, Decider decider, Function<Decider, PlanSummary> planner) {
+    if (answered.stream().allMatch(node -> isRecorded(node, s))) {
+      return first;
+    }
+    PlanSummary second =
+        planner.apply((defined, snapshot, at) -> decider.decide(defined, informed(snapshot), at));
+    return new PlanSummary(second.steps(), second.downtime(), first.risks(), second.failures());
+  }
+
+  private boolean isRecorded(NodeName node, ApiView s) {
+    SortedMap<String, String> known = s.record().attributes().getOrDefault(node, new TreeMap<>());
+    return informed(node, known).keySet().equals(known.keySet());
+  }
+
+  private Snapshot informed(Snapshot snapshot) {
+    SortedMap<NodeName, NodeState> nodes = new TreeMap<>(snapshot.nodes());
+    nodes.replaceAll((name, n) ->
+        new NodeState(
+            name,
+            n.standing(),
+            informed(name, n.attributes()),
+            n.history(),
+            n.failures(),
+            n.fenceWanted()));
+    return new Snapshot(snapshot.quorate(), nodes, snapshot.tickets());
+  }
+
+  /** A node's attributes, with its answer in place of its earlier reports. */
+  private SortedMap<String, String> informed(NodeName node, SortedMap<String, String> known) {
+    SortedMap<String, String> attributes = new TreeMap<>(known);
+    if (answered.contains(node)) {
+      needs
+          .getOrDefault(node, new NodeNeeds(List.of()))
+          .needs()
+          .forEach(need -> attributes.remove(CannotRun.attribute(need.resource())));
+    }
+    found.forEach((lack, nodes) -> {
+      if (lack.prevents() && nodes.contains(node)) {
+        attributes.put(CannotRun.attribute(lack.resource()), lack.text());
+      }
+    });
+    return attributes;
+  }
+
+  /**
    * The plan, which promises nothing of what cannot run.
    *
    * @param already what was to run somewhere as it is, and so is no new risk
@@ -98,10 +138,14 @@ final class UnmetNeeds {
     });
     List<Step> steps = new ArrayList<>();
     Set<ResourceId> failing = new TreeSet<>();
+    Set<String> failures = new LinkedHashSet<>(plan.failures());
     for (Step step : plan.steps()) {
       Optional<NodeName> vain =
           step.to().filter(prevented.getOrDefault(resource(step).base(), Set.of())::contains);
-      vain.ifPresent(node -> failing.add(resource(step)));
+      vain.ifPresent(node -> {
+        failing.add(resource(step));
+        failures.add(resource(step).base() + " cannot run on " + node);
+      });
       String reason = vain.map(node -> "will fail: it cannot run on " + node).orElse(step.reason());
       steps.add(new Step(step.action(), step.subject(), step.from(), step.to(), reason));
     }
@@ -111,7 +155,8 @@ final class UnmetNeeds {
                 d -> failing.contains(d.resource()) ? new Downtime(d.resource(), Duration.ZERO) : d)
             .sorted(Comparator.comparing(Downtime::estimate).reversed())
             .toList();
-    return new PlanSummary(steps, downtime, plan.risks()).with(risks(already));
+    return new PlanSummary(steps, downtime, plan.risks(), List.copyOf(failures))
+        .with(risks(already));
   }
 
   private static ResourceId resource(Step step) {

@@ -32,6 +32,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +56,17 @@ final class AgentEdge implements AutoCloseable {
   private final StartParameters startParameters;
   private final OperationJournal journal;
   private final Consumer<CoreEvent> loop;
+
+  /** Platform threads: a validation reads files, and that can hang. */
+  private final ScheduledThreadPoolExecutor validating =
+      new ScheduledThreadPoolExecutor(
+          4,
+          Thread.ofPlatform().daemon().name("prerequisites-", 0).factory(),
+          new ThreadPoolExecutor.DiscardPolicy());
+
+  private final Prerequisites prerequisites;
+  private final AtomicReference<Optional<Definitions>> newest =
+      new AtomicReference<>(Optional.empty());
 
   /**
    * Ends what operations an earlier daemon left running, then waits for requests.
@@ -83,6 +98,7 @@ final class AgentEdge implements AutoCloseable {
         new StartParameters(config.runDirectory().resolve("agents").resolve("started-with"));
     journal = new OperationJournal(config.runDirectory().resolve("agents").resolve("unfinished"));
     loop.accept(new CoreEvent.Inherited(journal.interrupted(), startParameters.leftovers()));
+    prerequisites = new Prerequisites(need -> validations().validate(need), validating, loop);
     executor =
         new Executor(
             new ExecutorSettings(
@@ -95,6 +111,24 @@ final class AgentEdge implements AutoCloseable {
                 startParameters::parametersOf,
                 this::told),
             request -> journal.beginning(request.action()));
+    long seconds = Prerequisites.RECHECK.toSeconds();
+    var _ =
+        validating.scheduleWithFixedDelay(
+            prerequisites::recheck, seconds, seconds, TimeUnit.SECONDS);
+  }
+
+  /** Follows a new configuration. Returns immediately. */
+  void use(Definitions definitions) {
+    newest.set(Optional.of(definitions));
+    validating.execute(() -> {
+      synchronized (newest) {
+        newest.get().ifPresent(prerequisites::use);
+      }
+    });
+  }
+
+  private Validations validations() {
+    return new Validations(executor, node);
   }
 
   /** What the agents of this node take; runs nothing. */
@@ -109,7 +143,9 @@ final class AgentEdge implements AutoCloseable {
 
   /** What this node lacks of what resources need, as its agents find out in a short time. */
   List<Lack> lacks(NodeNeeds needs) {
-    return new Validations(executor, node).lacks(needs);
+    List<Lack> lacks = validations().lacks(needs);
+    prerequisites.previewed(needs, lacks);
+    return lacks;
   }
 
   /** Has the executor told something, after all that it was told before. */
@@ -127,7 +163,7 @@ final class AgentEdge implements AutoCloseable {
   }
 
   private void told(OperationResult result) {
-    loop.accept(
+    CoreEvent event =
         switch (result) {
           case OperationResult.Forcing f ->
               new CoreEvent.StopForced(f.request().action().resource(), f.why());
@@ -141,7 +177,12 @@ final class AgentEdge implements AutoCloseable {
               new CoreEvent.OperationEnded(Optional.of(r.request().operationId()), r.record());
           case OperationResult.Unsolicited u ->
               new CoreEvent.OperationEnded(Optional.empty(), u.record());
-        });
+        };
+    if (result instanceof OperationResult.Finished f) {
+      prerequisites.ended(f.request().action(), f.result(), () -> loop.accept(event));
+    } else {
+      loop.accept(event);
+    }
   }
 
   /** What history keeps of it; what was unusual is told first. */
@@ -165,6 +206,7 @@ final class AgentEdge implements AutoCloseable {
   @Override
   public void close() {
     requests.finish(Duration.ZERO);
+    validating.shutdownNow();
     executor.close();
   }
 

@@ -48,26 +48,32 @@ record Validations(Executor executor, NodeName node) {
   }
 
   private Optional<Lack> lack(Need need) throws InterruptedException {
-    AgentResult result =
-        executor.validate(
-            new PlannedAction.Operation(
-                need.resource(),
-                need.resource(),
-                need.agent(),
-                Operation.VALIDATE.wireName(),
-                node,
-                Duration.ZERO,
-                PATIENCE,
-                false,
-                OcfExitCode.OK,
-                need.parameters(),
-                new TreeMap<>(),
-                need.environment(),
-                Optional.empty(),
-                Optional.empty(),
-                0,
-                false,
-                Reason.of("validation", "somebody asks what this node lacks")));
+    return lack(need, validate(need));
+  }
+
+  AgentResult validate(Need need) throws InterruptedException {
+    return executor.validate(
+        new PlannedAction.Operation(
+            need.resource(),
+            need.resource(),
+            need.agent(),
+            Operation.VALIDATE.wireName(),
+            node,
+            Duration.ZERO,
+            PATIENCE,
+            false,
+            OcfExitCode.OK,
+            need.parameters(),
+            new TreeMap<>(),
+            need.environment(),
+            Optional.empty(),
+            Optional.empty(),
+            0,
+            false,
+            Reason.of("validation", "somebody asks what this node lacks")));
+  }
+
+  static Optional<Lack> lack(Need need, AgentResult result) {
     boolean prevents = result instanceof AgentResult.Failed failed && prevents(failed.kind());
     boolean doubtful = result instanceof AgentResult.Ok ok && ok.degraded();
     return prevents || doubtful

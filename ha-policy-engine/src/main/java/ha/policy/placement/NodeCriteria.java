@@ -6,6 +6,7 @@ import ha.model.definition.Constraint.Discovery;
 import ha.model.definition.OptionNames;
 import ha.model.plan.Problem;
 import ha.model.plan.Reason;
+import ha.model.snapshot.CannotRun;
 import ha.model.snapshot.NodeState.FailureCount;
 import ha.policy.facts.FailCounts;
 import ha.policy.facts.Node;
@@ -13,7 +14,10 @@ import ha.policy.facts.Resource;
 import ha.policy.facts.Retries;
 import ha.policy.facts.Scores;
 import ha.policy.options.OptionValues;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Phase: what follows for each node from where resources are, how often they failed, its health.
@@ -31,6 +35,23 @@ public final class NodeCriteria {
     for (Node node : places.facts.nodes) {
       if (node.health != 0) {
         health(places, node);
+      }
+    }
+  }
+
+  /** Bans resources from the nodes that cannot run them, unless they already run there. */
+  public static void ban(Placements places, List<CannotRun> bans) {
+    if (bans.isEmpty()) {
+      return;
+    }
+    Map<String, List<Resource>> instances =
+        places.facts.primitives.stream().collect(Collectors.groupingBy(r -> r.base().value()));
+    for (CannotRun ban : bans) {
+      List<Resource> all = instances.getOrDefault(ban.resource(), List.of());
+      for (Node node : places.facts.nodes) {
+        if (node.name.equals(ban.node()) && all.stream().noneMatch(r -> r.active.contains(node))) {
+          all.forEach(r -> places.ban(r, node, Reason.of("cannot-run", ban.text())));
+        }
       }
     }
   }

@@ -255,7 +255,9 @@ class MachineSurveyTest {
   }
 
   private void addInterfaces(String json) throws IOException {
-    machine.says("ip -json address show", "[" + json + "," + resource("addresses.json").strip().substring(1));
+    machine.says(
+        "ip -json address show",
+        "[" + json + "," + resource("addresses.json").strip().substring(1));
   }
 
   private static String port(String name, String address, int prefix, String scope) {
@@ -269,7 +271,9 @@ class MachineSurveyTest {
   @Test
   void usbPortsToTheBmcAreNotProposed() throws IOException {
     addInterfaces(
-        port("usb0", "169.254.95.120", 24, "global") + "," + port("usb1", "16.1.15.2", 30, "global"));
+        port("usb0", "169.254.95.120", 24, "global")
+            + ","
+            + port("usb1", "16.1.15.2", 30, "global"));
     machine.file("/sys/class/net/usb1/device/uevent", "DEVTYPE=usb_interface\nDRIVER=cdc_ncm\n");
 
     assertThat(links()).containsExactly("10.0.0.1", "192.168.9.1", "172.16.0.1");

@@ -1,0 +1,35 @@
+package ha.model.snapshot;
+
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * A node's report that it lacks a prerequisite of a resource, such as a unit or a program. The
+ * report is a node attribute.
+ *
+ * @param resource its name without an instance number
+ * @param why the agent's explanation
+ */
+public record CannotRun(String resource, NodeName node, String why) {
+  private static final String PREFIX = "#cannot-run/";
+
+  /** The name of the attribute for a resource. Its value is the explanation. */
+  public static String attribute(ResourceId resource) {
+    return PREFIX + resource.base();
+  }
+
+  /** The reports among a node's attributes. */
+  public static List<CannotRun> in(NodeName node, SortedMap<String, String> attributes) {
+    return attributes.entrySet().stream()
+        .filter(e -> e.getKey().startsWith(PREFIX))
+        .map(e -> new CannotRun(e.getKey().substring(PREFIX.length()), node, e.getValue()))
+        .toList();
+  }
+
+  /** One sentence for people. */
+  public String text() {
+    return resource + " cannot run on " + node + ": " + why;
+  }
+}
