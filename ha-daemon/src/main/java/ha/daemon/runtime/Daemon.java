@@ -127,6 +127,7 @@ public final class Daemon implements AutoCloseable {
     linkCorrection = new LinkCorrection(config, overrides, loop::call, Thread::startVirtualThread);
     lanes = new LaneThreads(loop::post, this::failed);
     agents = new AgentEdge(config, loop, this::failed);
+    agents.use(definitions);
     fences = new FenceEdge(config.directory(), config.node(), store.incarnation(), loop::post);
     OwnKeys keys = OwnKeys.read(config, this::rekey);
     nodeKeys = new KeysEdge(config.node(), config.stateDirectory());
@@ -417,6 +418,7 @@ public final class Daemon implements AutoCloseable {
     relyOn(definitions);
     doors.know(definitions);
     alerts.use(definitions);
+    agents.use(definitions);
     nodeKeys.keys().witnesses(definitions.witnesses());
     definitionsThread.execute(() -> {
       try {
