@@ -40,7 +40,7 @@ class PrerequisitesTest {
 
   private void sent(CoreEvent event) {
     CoreEvent.AttributeSet set = (CoreEvent.AttributeSet) event;
-    events.add(set.name() + ": " + set.value().orElse("-"));
+    events.add(set.attribute() + ": " + set.value().orElse("-"));
   }
 
   private static Definitions running(String program) {

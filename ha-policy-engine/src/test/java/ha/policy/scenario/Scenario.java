@@ -25,6 +25,7 @@ import ha.model.definition.OperationDefinition;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.Rule;
 import ha.model.definition.SourcePosition;
+import ha.model.snapshot.CannotRun;
 import ha.model.snapshot.NodeState.FailureCount;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord.Status;
@@ -110,6 +111,7 @@ public final class Scenario {
       case "granted" ->
           world.tickets.put(
               words[1], new TicketState(words[1], true, false, Optional.empty(), new TreeMap<>()));
+      case "lacks" -> lacks(words);
       case "at" -> at(words);
       case "runs", "promoted" -> runs(words);
       case "probed" -> probed();
@@ -131,6 +133,11 @@ public final class Scenario {
       }
     }
     return values;
+  }
+
+  private void lacks(String[] words) {
+    World.Machine machine = world.machine(new NodeName(words[1]));
+    machine.attributes.put(CannotRun.attribute(new ResourceId(words[2])), "there is no unit");
   }
 
   private void node(String[] words) {
