@@ -9,3 +9,10 @@ alerts:
   team: {mail: [-oQ, "Anna <a@example.org>"], recipient: x, kinds: [errors], timeout: 30}
   none: {mail: [], attributes: [pingd]}
   script: {agent: tell.sh, with: {CRM_alert_kind: node}, user: "a b"}
+  format: {webhook-file: a, format: slak}
+  keyless: {webhook-file: a, format: pagerduty}
+  twice: {webhook-file: a, format: slack, template: "{}"}
+  empty: {webhook-file: a, template: "", headers: {}}
+  typo: {webhook-file: a, template: '{"a": "{{txt}}"}'}
+  unquoted: {webhook-file: a, template: '{"a": {{text}}}'}
+  headers: {webhook-file: a, headers: {Host: b, X-Title: "{{text}}", X-Line: "a\nb", Authorization: Basic hunter2}}

@@ -18,10 +18,18 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 
 /** Runs a program once for each alert, as "Pacemaker Administration" says under Alert Agents. */
 final class AlertAgent implements Transport {
   private static final String PREFIX = "CRM_alert_";
+
+  /** Pacemaker 2 also sets each variable with this prefix, for agents written for ClusterMon. */
+  private static final String OLD_PREFIX = "CRM_notify_";
+
+  /** A literal percent sign, or a fraction of a second with its number of digits. */
+  private static final Pattern FRACTION = Pattern.compile("%%|%0?([1-9]?)N");
+
   private static final AtomicLong SEQUENCE = new AtomicLong();
 
   private final AlertDefinition.ByAgent agent;
@@ -79,7 +87,9 @@ final class AlertAgent implements Transport {
               alert.remedy()));
     }
     SortedMap<String, String> variables = parameters();
-    own.forEach((name, value) -> variables.put(PREFIX + name, value.replace('\0', ' ')));
+    own.replaceAll((_, value) -> value.replace('\0', ' '));
+    own.forEach((name, value) -> variables.put(PREFIX + name, value));
+    own.forEach((name, value) -> variables.putIfAbsent(OLD_PREFIX + name, value));
     return variables;
   }
 
@@ -107,9 +117,22 @@ final class AlertAgent implements Transport {
     return programs
         .run(
             "date",
-            List.of("date", moment, "+" + agent.timestampFormat()),
+            List.of("date", moment, "+" + withFractions(agent.timestampFormat(), at)),
             new TreeMap<>(),
             timeout)
         .stripTrailing();
+  }
+
+  /** Expands {@code %N} here, because the date(1) of uutils before 0.9.0 ignores its width. */
+  static String withFractions(String format, Instant at) {
+    String digits = String.format(Locale.ROOT, "%09d", at.get(ChronoField.NANO_OF_SECOND));
+    return FRACTION
+        .matcher(format)
+        .replaceAll(match ->
+            switch (match.group(1)) {
+              case null -> match.group();
+              case "" -> digits;
+              case String width -> digits.substring(0, Integer.parseInt(width));
+            });
   }
 }

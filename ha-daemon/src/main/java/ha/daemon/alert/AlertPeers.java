@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -93,14 +94,35 @@ final class AlertPeers {
     }
   }
 
-  /** Has one of the others try, another one in each turn; whether it was delivered. Any thread. */
-  boolean relay(List<NodeName> others, int turn, AlertRelay relay) {
+  /** The node to ask for a delivery, another one in each turn. Any thread. */
+  Optional<NodeName> relayNode(List<NodeName> others, int turn) {
     List<NodeName> able = others.stream().filter(node -> !witnesses.contains(node)).toList();
-    if (able.isEmpty()) {
-      return false;
+    return able.isEmpty()
+        ? Optional.empty()
+        : Optional.of(able.get(Math.floorMod(turn, able.size())));
+  }
+
+  /** Asks another node to deliver a message. Empty if it was delivered. Any thread. */
+  Optional<Undelivered> relay(NodeName node, AlertRelay relay) {
+    ApiReply reply = ask(Endpoints.RELAY_ALERTS, node, relay, LONGEST.plus(SHARING)).join();
+    String why = "the delivery from " + node + " failed";
+    if (reply.succeeded()) {
+      return Optional.empty();
+    } else if (reply.status() == errorKind(Undelivered.Fault.MESSAGE).httpStatus()) {
+      return Optional.of(Undelivered.invalid(why));
+    } else if (reply.status() == errorKind(Undelivered.Fault.UNKNOWN).httpStatus()) {
+      return Optional.of(Undelivered.refused(why));
     }
-    NodeName node = able.get(Math.floorMod(turn, able.size()));
-    return ask(Endpoints.RELAY_ALERTS, node, relay, LONGEST.plus(SHARING)).join().succeeded();
+    return Optional.of(Undelivered.unreached(why));
+  }
+
+  /** How a relay reports a failure. Older daemons always report {@code REFUSED}. */
+  static ApiError.Kind errorKind(Undelivered.Fault fault) {
+    return switch (fault) {
+      case RECIPIENT -> ApiError.Kind.REFUSED;
+      case UNKNOWN -> ApiError.Kind.INTERNAL;
+      case MESSAGE -> ApiError.Kind.INVALID;
+    };
   }
 
   private <Q extends Record> CompletableFuture<ApiReply> ask(

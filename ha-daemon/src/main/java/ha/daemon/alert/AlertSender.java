@@ -17,7 +17,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +25,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,8 +36,8 @@ import org.slf4j.LoggerFactory;
 final class AlertSender {
   private static final Logger LOG = LoggerFactory.getLogger("had");
 
-  /** Alerts in one message; it has to fit into a variable of a program's environment. */
-  private static final int MOST_IN_MESSAGE = 20;
+  /** Limits the load on a recipient that rejects everything. */
+  private static final int MAX_REJECTIONS = 50;
 
   private final String name;
   private final AlertDefinition definition;
@@ -48,8 +46,10 @@ final class AlertSender {
   private final DeliverySchedule schedule;
   private final ProblemWatch watch = new ProblemWatch();
 
+  private final DroppedAlerts drops;
+
   /** Of the thread that delivers. */
-  private final Set<Alert> refusedBefore = new HashSet<>();
+  private final DeliveryOrder order;
 
   private int relays;
   private Optional<Thread> underWay = Optional.empty();
@@ -80,6 +80,8 @@ final class AlertSender {
     this.transport = transport;
     this.context = context;
     this.schedule = new DeliverySchedule(!isAgent());
+    this.drops = new DroppedAlerts(name, definition, context.store());
+    this.order = new DeliveryOrder(isAgent(), new Recorder());
   }
 
   AlertDefinition definition() {
@@ -88,6 +90,10 @@ final class AlertSender {
 
   ProblemWatch watch() {
     return watch;
+  }
+
+  DroppedAlerts drops() {
+    return drops;
   }
 
   private boolean isAgent() {
@@ -121,85 +127,135 @@ final class AlertSender {
         troubled(Optional.empty()); // Whoever sends now finds out for itself.
       }
     } else if (schedule.isDue(view.now())) {
-      underWay = Optional.of(context.threads().newThread(() -> attempt(waiting, view, words)));
+      underWay = Optional.of(context.threads().newThread(new Attempt(waiting, view, words)));
       underWay.get().start();
     }
   }
 
-  private void attempt(List<Alert> waiting, AlertView view, AlertText words) {
-    boolean done = false;
-    try {
-      done =
-          isAgent()
-              ? oneByOne(waiting, alert -> words.message(List.of(alert), view))
-              : together(
-                  words.message(waiting.stream().limit(MOST_IN_MESSAGE).toList(), view),
-                  view.others());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      ended(done);
-      context.changed().run();
+  /** Sends the alerts that were pending when it started, in as many messages as that takes. */
+  private final class Attempt implements Runnable {
+    private final List<Alert> alerts;
+    private final AlertView view;
+    private final AlertText words;
+    private Optional<Undelivered> ownFailure = Optional.empty();
+    private Optional<NodeName> relay = Optional.empty();
+    private boolean relayTried;
+    private int accepted;
+
+    Attempt(List<Alert> alerts, AlertView view, AlertText words) {
+      this.alerts = alerts;
+      this.view = view;
+      this.words = words;
+    }
+
+    @Override
+    public void run() {
+      boolean done = false;
+      try {
+        done = sendAll();
+        boolean onlySlowed = accepted > 0 && retryAfter().isPresent();
+        if (relay.isPresent() || (!done && !onlySlowed)) {
+          ownFailure.ifPresent(failure -> report(failure, false));
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      } finally {
+        ended(done, retryAfter());
+        context.changed().run();
+      }
+    }
+
+    private Optional<Duration> retryAfter() {
+      return ownFailure.flatMap(Undelivered::retryAfter);
+    }
+
+    private boolean sendAll() throws InterruptedException {
+      int rejections = 0;
+      while (rejections < MAX_REJECTIONS) {
+        Set<Alert> unsettled = Set.copyOf(waiting(true));
+        List<Alert> pending = alerts.stream().filter(unsettled::contains).toList();
+        int settled = alerts.size() - pending.size();
+        if (pending.isEmpty()
+            || (!isAgent() && accepted > 0 && settled >= DeliveryOrder.MAX_BATCH)) {
+          order.recovered();
+          return true;
+        }
+        Optional<DeliveryOrder.Batch> next =
+            order.next(pending, some -> transport.fits(words.message(some, view)));
+        if (next.isEmpty()) {
+          return false;
+        }
+        DeliveryOrder.Batch batch = next.get();
+        Alert first = batch.alerts().getFirst();
+        Optional<Undelivered> failure =
+            send(batch.brief() ? words.brief(first) : words.message(batch.alerts(), view));
+        if (failure.isEmpty()) {
+          if (batch.brief()) {
+            LOG.warn("alert {} accepted only the short form of '{}'", name, first.text());
+          }
+          order.accepted(batch, pending);
+          accepted++;
+        } else if (!order.failed(batch, pending, failure.get())) {
+          return false;
+        } else if (!isAgent()) {
+          rejections++;
+        }
+      }
+      return false;
+    }
+
+    /**
+     * The fault may be on this node, so another one tries too, and takes over if it gets further.
+     */
+    private Optional<Undelivered> send(AlertMessage message) throws InterruptedException {
+      AlertRelay request = new AlertRelay(name, message);
+      if (relay.isPresent()) {
+        return context.peers().relay(relay.get(), request);
+      }
+      Optional<Undelivered> own = deliver(message, definition.timeout());
+      if (own.isEmpty()) {
+        return own;
+      }
+      ownFailure = own;
+      if (isAgent() || relayTried || own.get().retryAfter().isPresent()) {
+        return own;
+      }
+      relayTried = true;
+      Optional<NodeName> node = context.peers().relayNode(view.others(), relays++);
+      if (node.isEmpty()) {
+        return own;
+      }
+      Optional<Undelivered> other = context.peers().relay(node.get(), request);
+      if (other.isEmpty() || (isUnreachable(own.get()) && !isUnreachable(other.get()))) {
+        relay = node;
+        return other;
+      }
+      return own;
+    }
+
+    private static boolean isUnreachable(Undelivered failure) {
+      return failure.fault() == Undelivered.Fault.RECIPIENT;
     }
   }
 
-  private synchronized void ended(boolean done) {
+  private final class Recorder implements DeliveryOrder.Outcomes {
+    @Override
+    public void delivered(List<Alert> alerts) {
+      settle(box -> box.delivered(alerts));
+    }
+
+    @Override
+    public void dropped(Alert alert, String why) {
+      settle(box -> drops.rejected(box, alert, why));
+    }
+  }
+
+  private synchronized void ended(boolean done, Optional<Duration> retryAfter) {
     underWay = Optional.empty();
     if (done) {
       schedule.delivered(context.clock().now());
     } else {
-      schedule.failed(context.clock().now());
-    }
-  }
-
-  /** The way out of this node may be what is broken, so each time another one tries, too. */
-  private boolean together(AlertMessage message, List<NodeName> others)
-      throws InterruptedException {
-    boolean done =
-        send(message, definition.timeout()).isEmpty()
-            || context.peers().relay(others, relays++, new AlertRelay(name, message));
-    if (done) {
-      settle(box -> box.delivered(message.alerts()));
-    }
-    return done;
-  }
-
-  /**
-   * Pacemaker does not look at exit codes, so there are agents that fail on what does not interest
-   * them, or always. Each alert is therefore tried once whatever became of those before it, and
-   * only the oldest again and again; what still fails when a later one is taken is given up.
-   */
-  private boolean oneByOne(List<Alert> waiting, Function<Alert, AlertMessage> message)
-      throws InterruptedException {
-    refusedBefore.retainAll(Set.copyOf(waiting));
-    List<Alert> passed = new ArrayList<>();
-    for (Alert alert : waiting) {
-      if (!passed.isEmpty() && refusedBefore.contains(alert)) {
-        passed.add(alert);
-        continue;
-      }
-      Optional<Undelivered> failure = send(message.apply(alert), definition.timeout());
-      if (failure.isEmpty()) {
-        lastChance(passed, message);
-        passed.clear();
-        settle(box -> box.delivered(List.of(alert)));
-      } else if (failure.get().wasRefused()) {
-        refusedBefore.add(alert);
-        passed.add(alert);
-      } else {
-        return false;
-      }
-    }
-    return passed.isEmpty();
-  }
-
-  private void lastChance(List<Alert> passed, Function<Alert, AlertMessage> message)
-      throws InterruptedException {
-    for (Alert alert : passed) {
-      Optional<Undelivered> failure = deliver(message.apply(alert), definition.timeout());
-      failure.ifPresent(
-          e -> LOG.warn("alert {} takes others, but not '{}': {}", name, alert.text(), e.why()));
-      settle(box -> failure.isEmpty() ? box.delivered(List.of(alert)) : box.givenUp(alert::equals));
+      schedule.failed(context.clock().now(), retryAfter);
     }
   }
 
@@ -210,13 +266,11 @@ final class AlertSender {
 
   /** Sends a test, and waits; whether it was taken. */
   boolean test(AlertMessage message) throws InterruptedException {
-    boolean taken = send(message, patience()).isEmpty();
-    if (taken) {
-      synchronized (this) {
-        schedule.works();
-      }
+    Optional<Undelivered> failure = deliver(message, patience());
+    synchronized (this) {
+      failure.ifPresentOrElse(e -> report(e, true), schedule::works);
     }
-    return taken;
+    return failure.isEmpty();
   }
 
   /** For another node, which is the one to tell if it fails. */
@@ -228,18 +282,13 @@ final class AlertSender {
     return Durations.min(definition.timeout(), AlertPeers.LONGEST);
   }
 
-  private Optional<Undelivered> send(AlertMessage message, Duration timeout)
-      throws InterruptedException {
-    Optional<Undelivered> failure = deliver(message, timeout);
-    synchronized (this) {
-      // Each other reason would be an entry in the ledger; who asks for a test wants to know it.
-      if (failure.isPresent() && (trouble.isEmpty() || message.test())) {
-        Instant since = trouble.map(Trouble::since).orElseGet(context.wall()::instant);
-        troubled(Optional.of(new Trouble(since, failure.get().why(), message.test())));
-        LOG.warn("alert {} cannot be delivered: {}", name, failure.get().why());
-      }
+  private synchronized void report(Undelivered failure, boolean ofTest) {
+    // Each other reason would be an entry in the ledger; who asks for a test wants to know it.
+    if (trouble.isEmpty() || ofTest) {
+      Instant since = trouble.map(Trouble::since).orElseGet(context.wall()::instant);
+      troubled(Optional.of(new Trouble(since, failure.why(), ofTest)));
+      LOG.warn("alert {} cannot be delivered: {}", name, failure.why());
     }
-    return failure;
   }
 
   private Optional<Undelivered> deliver(AlertMessage message, Duration timeout)

@@ -36,6 +36,32 @@ record AlertText(String cluster, NodeName sender, ZoneId zone) {
     return new AlertMessage(text + "\n" + now(view), subject, cluster, sender, false, alerts);
   }
 
+  /** The shortest useful message for an alert, for a recipient that rejected the full one. */
+  AlertMessage brief(Alert alert) {
+    String subject = cut(cluster + ": " + headline(alert), LONGEST_SUBJECT);
+    Alert shortened =
+        new Alert(
+            alert.id(),
+            alert.kind(),
+            alert.about(),
+            alert.over(),
+            alert.at(),
+            alert.since(),
+            alert.node(),
+            alert.resource(),
+            cut(alert.text(), LONGEST_SUBJECT),
+            "",
+            "",
+            new TreeMap<>());
+    return new AlertMessage(
+        subject + "\n(shortened; see hactl status)",
+        subject,
+        cluster,
+        sender,
+        false,
+        List.of(shortened));
+  }
+
   /**
    * Says that it is a test. To an agent it looks like news of this node, which all of them tell.
    */

@@ -143,12 +143,13 @@ public final class Alerting {
         .forEach((name, recipient) -> {
           List<Alert> wanted =
               alerts.stream()
-                  .filter(a -> wants(recipient, a) && !isTooOld(recipient, a, now))
+                  .filter(a -> wants(recipient, a) && !DroppedAlerts.isExpired(recipient, a, now))
                   .toList();
           if (!wanted.isEmpty() && told instanceof CoreEffect.TellResult) {
-            store.changeOwn(boxes -> boxes.with(name, box -> box.with(wanted)));
+            store.changeOwn(boxes -> boxes.with(name, box -> DroppedAlerts.add(name, box, wanted)));
           } else if (!wanted.isEmpty()) {
-            store.changeShared(boxes -> boxes.with(name, box -> box.with(wanted)));
+            store.changeShared(
+                boxes -> boxes.with(name, box -> DroppedAlerts.add(name, box, wanted)));
           }
         });
   }
@@ -158,10 +159,6 @@ public final class Alerting {
         && (alert.kind() != AlertKind.ATTRIBUTE
             || recipient.attributes().isEmpty()
             || recipient.attributes().contains(alert.details().get("attribute_name")));
-  }
-
-  private static boolean isTooOld(AlertDefinition recipient, Alert alert, Instant now) {
-    return alert.at().plus(recipient.giveUp()).isBefore(now);
   }
 
   private Alert.Serial id(String source) {
@@ -176,13 +173,9 @@ public final class Alerting {
   void look(AlertView view) {
     lastView = Optional.of(view);
     if (view.leader().isPresent() && !view.now().before(redefined.plus(CATCHING_UP))) {
-      store.change(boxes -> boxes.only(senders.keySet()));
+      store.change(boxes -> DroppedAlerts.keepOnly(senders.keySet(), boxes));
     }
-    senders.forEach((name, sender) ->
-        store.change(boxes ->
-            boxes.with(
-                name,
-                box -> box.givenUp(alert -> isTooOld(sender.definition(), alert, view.at())))));
+    senders.values().forEach(sender -> sender.drops().expire(view.at()));
     boolean watches = role.watches(view);
     sends = role.sends(view);
     if (sends) {
@@ -195,6 +188,7 @@ public final class Alerting {
       } else {
         sender.watch().forget();
       }
+      sender.drops().announce(sends, view, () -> id(life + " drops"));
       sender.look(view.by(name), sends, words);
     });
     var _ = store.save();
@@ -206,8 +200,9 @@ public final class Alerting {
             .watch()
             .news(sender.definition(), view, store.shared().of(name).open(), () -> id(life));
     if (sends) {
-      news.forEach(
-          alert -> store.changeShared(boxes -> boxes.with(name, box -> box.saying(alert))));
+      news.forEach(alert ->
+          store.changeShared(
+              boxes -> boxes.with(name, box -> DroppedAlerts.say(name, box, alert))));
     }
   }
 
@@ -270,7 +265,8 @@ public final class Alerting {
         ? unknown(relay.recipient())
         : sender
             .relayed(relay.message())
-            .map(failure -> ApiReply.failed(ApiError.Kind.REFUSED, failure.why(), ""))
+            .map(failure ->
+                ApiReply.failed(AlertPeers.errorKind(failure.fault()), failure.why(), ""))
             .orElseGet(() -> ApiReply.ok(new Here(self)));
   }
 

@@ -14,6 +14,7 @@ final class DeliverySchedule {
 
   private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+  private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(10);
   private static final int BURST = 10;
   private static final Duration STORM = Duration.ofMinutes(15);
 
@@ -53,8 +54,13 @@ final class DeliverySchedule {
     retry = FIRST_RETRY;
   }
 
-  void failed(MonoTime now) {
-    notBefore = Optional.of(now.plus(retry));
-    retry = Durations.min(retry.multipliedBy(2), LONGEST_PAUSE);
+  /** A pause that the recipient asked for replaces the growing one. */
+  void failed(MonoTime now, Optional<Duration> retryAfter) {
+    if (retryAfter.isPresent()) {
+      notBefore = Optional.of(now.plus(Durations.min(retryAfter.get(), MAX_RETRY_AFTER)));
+    } else {
+      notBefore = Optional.of(now.plus(retry));
+      retry = Durations.min(retry.multipliedBy(2), LONGEST_PAUSE);
+    }
   }
 }

@@ -13,6 +13,11 @@ interface Transport {
   /** Returns once the recipient has taken it. */
   void deliver(AlertMessage message, Duration timeout) throws Undelivered, InterruptedException;
 
+  /** False if these alerts have to be split over several messages. */
+  default boolean fits(AlertMessage message) {
+    return true;
+  }
+
   /** Where to, for people; no secret. */
   String where();
 
@@ -27,7 +32,8 @@ interface Transport {
           new AlertAgent(agent, directory, new UserPrograms(agent.user(), commands));
       case AlertDefinition.ByMail mail ->
           new Sendmail(mail, new UserPrograms(mail.user(), commands));
-      case AlertDefinition.ByWebhook webhook -> new Webhook(webhook, directory);
+      case AlertDefinition.ByWebhook webhook ->
+          new Webhook(webhook, directory, new ProxySettings(System.getenv()));
     };
   }
 

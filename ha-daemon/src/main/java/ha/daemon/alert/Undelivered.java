@@ -1,28 +1,54 @@
 package ha.daemon.alert;
 
-/** A recipient did not take something; the message says why, for people, without secrets. */
+import java.time.Duration;
+import java.util.Optional;
+
+/** A recipient did not accept a message. The reason is for people and contains no secrets. */
 final class Undelivered extends Exception {
   private static final long serialVersionUID = 1L;
 
-  private final boolean refused;
+  private final Fault fault;
+  private final Duration retryAfter;
 
-  private Undelivered(String why, boolean refused) {
+  /** Whether another message could get through. */
+  enum Fault {
+    /** The recipient is unreachable or busy, so no message would get through. */
+    RECIPIENT,
+    /** The recipient reported an error, which may or may not depend on the message. */
+    UNKNOWN,
+    /** The recipient rejected the size or content of this message. */
+    MESSAGE
+  }
+
+  private Undelivered(String why, Fault fault, Duration retryAfter) {
     super(why, null, false, false);
-    this.refused = refused;
+    this.fault = fault;
+    this.retryAfter = retryAfter;
   }
 
-  /** It was not reached, so nothing else would reach it now. */
   static Undelivered unreached(String why) {
-    return new Undelivered(why, false);
+    return busy(why, Duration.ZERO);
   }
 
-  /** It said no, perhaps to this alone. */
+  /** The recipient asked for a pause before the next request. */
+  static Undelivered busy(String why, Duration retryAfter) {
+    return new Undelivered(why, Fault.RECIPIENT, retryAfter);
+  }
+
   static Undelivered refused(String why) {
-    return new Undelivered(why, true);
+    return new Undelivered(why, Fault.UNKNOWN, Duration.ZERO);
   }
 
-  boolean wasRefused() {
-    return refused;
+  static Undelivered invalid(String why) {
+    return new Undelivered(why, Fault.MESSAGE, Duration.ZERO);
+  }
+
+  Fault fault() {
+    return fault;
+  }
+
+  Optional<Duration> retryAfter() {
+    return Optional.of(retryAfter).filter(Duration::isPositive);
   }
 
   String why() {

@@ -4,42 +4,66 @@ import ha.api.AlertMessage;
 import ha.api.Product;
 import ha.model.Durations;
 import ha.model.definition.AlertDefinition;
-import ha.model.json.Json;
+import ha.model.definition.WebhookFormat;
+import ha.model.key.Spelling;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
+import java.net.MalformedURLException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.net.URL;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateException;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Posts a message as JSON; a status of 2xx means that it was taken. Of the URL no more than its
- * host is ever told, and nothing of an answer but its status: both may hold a secret.
+ * Posts a message. A status of 2xx means that it was accepted. Errors show only the host of the URL
+ * and the status of the response, because the rest may contain secrets.
  */
-record Webhook(AlertDefinition.ByWebhook webhook, Path directory) implements Transport {
-  /** Where Debian and Red Hat keep what the system trusts; our own Java does not look there. */
-  private static final List<String> TRUSTED =
-      List.of("/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt");
+final class Webhook implements Transport {
+  /** Services that cannot use the default format. A Teams workflow even reports success. */
+  private static final Map<WebhookFormat, String> SERVICE_URLS =
+      Map.of(
+          WebhookFormat.TEAMS, "https://[^/]*\\.(logic\\.azure|api\\.powerplatform)\\.com[:/].*",
+          WebhookFormat.DISCORD, "https://discord(app)?\\.com/api/(?!.*/slack\\b).*",
+          WebhookFormat.PAGERDUTY, "https://events\\.(eu\\.)?pagerduty\\.com/v2/enqueue",
+          WebhookFormat.NTFY, "https://ntfy\\.sh/[^?]*");
+
+  /** The older connectors of Teams report errors in the body of a response with status 200. */
+  private static final Pattern TEAMS_ERROR = Pattern.compile("returned HTTP error (\\d{3})");
+
+  /** The JDK reports the response to CONNECT only in the text of its exception. */
+  private static final Pattern TUNNEL_ERROR = Pattern.compile("Proxy returns \"\\S+ (\\d{3})");
+
+  private static final int MAX_RESPONSE_BYTES = 1024;
+
+  private final AlertDefinition.ByWebhook webhook;
+  private final Path directory;
+  private final ProxySettings proxies;
+
+  /** Known once the URL has been read. */
+  private volatile String formatHint = "";
+
+  Webhook(AlertDefinition.ByWebhook webhook, Path directory, ProxySettings proxies) {
+    this.webhook = webhook;
+    this.directory = directory;
+    this.proxies = proxies;
+  }
 
   @Override
   public String where() {
@@ -47,31 +71,42 @@ record Webhook(AlertDefinition.ByWebhook webhook, Path directory) implements Tra
         + webhook
             .url()
             .map(url -> "at " + host(url))
-            .orElseGet(() -> "in " + webhook.urlFile().orElseThrow());
+            .orElseGet(() -> "in " + webhook.urlFile().orElseThrow())
+        + webhook.format().map(format -> " (" + Spelling.of(format) + ")").orElse(formatHint);
   }
 
   private static String host(String url) {
     return url.replaceFirst("^https?://([^/?]*).*", "$1");
   }
 
+  /** Advice for the URL of a known service, or empty. */
+  static String formatHint(String url) {
+    return SERVICE_URLS.entrySet().stream()
+        .filter(service -> url.matches(service.getValue()))
+        .map(service -> " (this URL probably needs format: " + Spelling.of(service.getKey()) + ")")
+        .findFirst()
+        .orElse("");
+  }
+
+  @Override
+  public boolean fits(AlertMessage message) {
+    return WebhookRequest.fits(webhook, message);
+  }
+
   @Override
   public void deliver(AlertMessage message, Duration timeout)
       throws Undelivered, InterruptedException {
     String url = url();
+    formatHint = webhook.isCustomized() ? "" : formatHint(url);
+    String token =
+        webhook.tokenFile().isPresent()
+            ? Transport.secret(directory.resolve(webhook.tokenFile().get()))
+            : "";
     try {
-      int status = post(connection(url, timeout), Json.bytes(message), timeout);
-      if (status / 100 != 2) {
-        throw Undelivered.refused(host(url) + " answered with status " + status);
-      }
-    } catch (SocketTimeoutException | TimeoutException e) {
-      throw Undelivered.unreached(host(url) + " did not answer within " + Durations.text(timeout));
-    } catch (UnknownHostException e) {
-      throw Undelivered.unreached("the name of " + host(url) + " is not known");
-    } catch (SocketException | SSLException e) {
-      throw Undelivered.unreached(host(url) + ": " + e.getMessage());
-    } catch (IOException | IllegalArgumentException e) {
+      new Post(WebhookRequest.of(webhook, url, token, message), timeout).run();
+    } catch (MalformedURLException | IllegalArgumentException e) {
       throw Undelivered.unreached(
-          host(url) + " cannot be spoken with in HTTP: " + e.getClass().getSimpleName());
+          "the URL or the token for " + host(url) + " is not valid in HTTP");
     }
   }
 
@@ -86,73 +121,126 @@ record Webhook(AlertDefinition.ByWebhook webhook, Path directory) implements Tra
             () -> Undelivered.unreached(file + " holds no URL of HTTP, or one with a login"));
   }
 
-  private HttpURLConnection connection(String url, Duration timeout)
-      throws IOException, Undelivered {
-    HttpURLConnection connection = (HttpURLConnection) URI.create(url).toURL().openConnection();
-    connection.setRequestMethod("POST");
-    connection.setDoOutput(true);
-    connection.setInstanceFollowRedirects(false);
-    connection.setConnectTimeout(Math.toIntExact(timeout.toMillis()));
-    connection.setReadTimeout(Math.toIntExact(timeout.toMillis()));
-    connection.setRequestProperty("Content-Type", "application/json");
-    connection.setRequestProperty("User-Agent", "had/" + Product.version());
-    if (webhook.tokenFile().isPresent()) {
-      connection.setRequestProperty(
-          "Authorization",
-          "Bearer " + Transport.secret(directory.resolve(webhook.tokenFile().get())));
-    }
-    if (connection instanceof HttpsURLConnection secure) {
-      Optional<Path> trusted =
+  private record Response(int status, Duration retryAfter) {}
+
+  /** One request and its response. */
+  private final class Post {
+    private final WebhookRequest request;
+    private final Duration timeout;
+    private final URL url;
+    private final Optional<ProxySettings.HttpProxy> proxy;
+    private final Optional<Path> trusted;
+    private final String target;
+    private volatile boolean connected;
+
+    Post(WebhookRequest request, Duration timeout) throws MalformedURLException, Undelivered {
+      this.request = request;
+      this.timeout = timeout;
+      this.url = URI.create(request.url()).toURL();
+      this.proxy = proxies.proxyFor(url);
+      this.trusted =
           webhook
               .caFile()
               .map(directory::resolve)
-              .or(() -> TRUSTED.stream().map(Path::of).filter(Files::exists).findFirst());
-      if (trusted.isPresent()) {
-        secure.setSSLSocketFactory(trusting(trusted.get()));
+              .or(() -> TrustedCertificates.systemBundle(Path.of("/")));
+      this.target = host(request.url()) + proxy.map(via -> " (via proxy " + via + ")").orElse("");
+    }
+
+    void run() throws Undelivered, InterruptedException {
+      Response response;
+      try {
+        response = await(connection());
+      } catch (SocketTimeoutException | TimeoutException e) {
+        throw Undelivered.unreached(target + " did not answer within " + Durations.text(timeout));
+      } catch (UnknownHostException e) {
+        String name = proxy.map(via -> "proxy " + via).orElse(target);
+        throw Undelivered.unreached("the name of " + name + " is not known");
+      } catch (IOException e) {
+        // Some servers close the connection on a request that they dislike.
+        throw connected ? Undelivered.refused(describe(e)) : Undelivered.unreached(describe(e));
+      }
+      if (response.status() / 100 != 2) {
+        String why = target + " answered with status " + response.status() + formatHint;
+        throw switch (response.status()) {
+          case 400, 413, 422 -> Undelivered.invalid(why);
+          case 429, 503 -> Undelivered.busy(why, response.retryAfter());
+          case 301, 302, 307, 308, 401, 404, 405, 407, 408, 410, 502, 504 ->
+              Undelivered.unreached(why);
+          default -> Undelivered.refused(why);
+        };
       }
     }
-    return connection;
-  }
 
-  /**
-   * On a thread of its own: the connection's times hold for each read, not for all, nor for names.
-   */
-  private static int post(HttpURLConnection connection, byte[] body, Duration timeout)
-      throws IOException, InterruptedException, TimeoutException {
-    connection.setFixedLengthStreamingMode(body.length);
-    FutureTask<Integer> status =
-        new FutureTask<>(() -> {
-          try (OutputStream out = connection.getOutputStream()) {
-            out.write(body);
-          }
-          return connection.getResponseCode();
-        });
-    Thread.ofPlatform().daemon().name("webhook").start(status);
-    try {
-      return status.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
-    } finally {
-      connection.disconnect();
-    }
-  }
-
-  private static SSLSocketFactory trusting(Path file) throws Undelivered {
-    try (InputStream in = Files.newInputStream(file)) {
-      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-      store.load(null, null);
-      for (Certificate certificate :
-          CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-        store.setCertificateEntry("ca" + store.size(), certificate);
+    private String describe(IOException e) {
+      Matcher tunnel = TUNNEL_ERROR.matcher(String.valueOf(e.getMessage()));
+      if (tunnel.find()) {
+        return target + ": the proxy answered with status " + tunnel.group(1);
+      } else if (e.getCause() instanceof CertificateException) {
+        return "%s: %s (trusted CAs: %s; ca-file sets others)"
+            .formatted(
+                target,
+                e.getMessage(),
+                trusted.map(Path::toString).orElse("those of Java, as the system has no bundle"));
+      } else if (e instanceof SocketException || e instanceof SSLException) {
+        return target + ": " + e.getMessage();
       }
-      TrustManagerFactory trust =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(store);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, trust.getTrustManagers(), null);
-      return context.getSocketFactory();
-    } catch (IOException | GeneralSecurityException e) {
-      throw Undelivered.unreached("no certificates can be read from " + file + ": " + e);
+      return target + " cannot be spoken with in HTTP: " + e.getClass().getSimpleName();
+    }
+
+    private HttpURLConnection connection() throws IOException, Undelivered {
+      HttpURLConnection connection = ProxySettings.open(url, proxy);
+      connection.setRequestMethod("POST");
+      connection.setDoOutput(true);
+      connection.setInstanceFollowRedirects(false);
+      connection.setConnectTimeout(Math.toIntExact(timeout.toMillis()));
+      connection.setReadTimeout(Math.toIntExact(timeout.toMillis()));
+      connection.setRequestProperty("User-Agent", "had/" + Product.version());
+      request.headers().forEach(connection::setRequestProperty);
+      if (connection instanceof HttpsURLConnection secure && trusted.isPresent()) {
+        secure.setSSLSocketFactory(TrustedCertificates.sockets(trusted.get()));
+      }
+      return connection;
+    }
+
+    /** Uses a thread, because the connection's timeouts cover neither DNS nor the whole request. */
+    private Response await(HttpURLConnection connection)
+        throws IOException, InterruptedException, TimeoutException {
+      FutureTask<Response> response = new FutureTask<>(() -> exchange(connection));
+      Thread.ofPlatform().daemon().name("webhook").start(response);
+      try {
+        return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      } catch (ExecutionException e) {
+        throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
+      } finally {
+        // This blocks while the other thread reads a response body.
+        Thread.ofPlatform().daemon().name("webhook-close").start(connection::disconnect);
+      }
+    }
+
+    private Response exchange(HttpURLConnection connection) throws IOException {
+      byte[] body = request.body().getBytes(StandardCharsets.UTF_8);
+      connection.setFixedLengthStreamingMode(body.length);
+      connection.connect();
+      connected = true;
+      try (OutputStream out = connection.getOutputStream()) {
+        out.write(body);
+      }
+      int status = connection.getResponseCode();
+      if (status == 200 && webhook.format().equals(Optional.of(WebhookFormat.TEAMS))) {
+        try (InputStream in = connection.getInputStream()) {
+          Matcher error =
+              TEAMS_ERROR.matcher(
+                  new String(in.readNBytes(MAX_RESPONSE_BYTES), StandardCharsets.UTF_8));
+          status = error.find() ? Integer.parseInt(error.group(1)) : status;
+        }
+      }
+      String seconds =
+          status == 429 || status == 503 ? connection.getHeaderField("Retry-After") : null;
+      return new Response(
+          status,
+          seconds != null && seconds.matches("\\d{1,9}(\\.\\d+)?")
+              ? Duration.ofSeconds((long) Math.ceil(Double.parseDouble(seconds)))
+              : Duration.ZERO);
     }
   }
 }

@@ -14,6 +14,7 @@ import ha.daemon.controller.RedefinedFailures;
 import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.Shell;
+import ha.model.definition.AlertDefinition;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
@@ -152,6 +153,12 @@ public final class ApplyHandler {
     requireFormat(Build.ACCESS, !next.access().isEmpty(), "'access'", s);
     requireFormat(Build.SILENCES, next.cluster().range().written(), "a bound of the detection", s);
     requireFormat(Build.ALERTS, !next.alerts().isEmpty(), "'alerts'", s);
+    requireFormat(
+        Build.WEBHOOK_FORMATS,
+        next.alerts().values().stream()
+            .anyMatch(a -> a.channel() instanceof AlertDefinition.ByWebhook w && w.isCustomized()),
+        "'format', 'template' or 'headers' of a webhook",
+        s);
     if (s.definitions().isEmpty()) {
       return;
     }

@@ -12,6 +12,7 @@ import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
+import ha.model.definition.AlertDefinition;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
@@ -35,6 +36,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 
 /** Three nodes and one recipient, in time that passes when it is told to. */
@@ -51,6 +53,13 @@ final class AlertScene implements AutoCloseable {
 
   /** Whether it takes a message from a node. */
   volatile BiPredicate<NodeName, AlertMessage> takes = (_, _) -> true;
+
+  /** Sees each message before {@link #takes}, and may fail in any way. */
+  volatile BiFunction<NodeName, AlertMessage, Optional<Undelivered>> errors =
+      (_, _) -> Optional.empty();
+
+  /** Also send through the transport that the configuration names. */
+  volatile boolean realTransport;
 
   /** What a node answers instead of what it knows. */
   final Map<NodeName, ApiReply> lies = new ConcurrentHashMap<>();
@@ -117,7 +126,7 @@ final class AlertScene implements AutoCloseable {
             },
             this::now,
             this::wall);
-    Alerting alerting = new Alerting(node, _ -> new Taker(node), context);
+    Alerting alerting = new Alerting(node, channel -> new Taker(node, channel), context);
     alerting.use(definitions);
     ledger.forEach(alerting::take);
     nodes.put(node, alerting);
@@ -144,6 +153,10 @@ final class AlertScene implements AutoCloseable {
   }
 
   void failsAt(String resource, Instant at) {
+    failsWith(resource, at, "gone");
+  }
+
+  void failsWith(String resource, Instant at, String reason) {
     commit(
         new LedgerEntry.OperationFailed(
             at,
@@ -152,12 +165,17 @@ final class AlertScene implements AutoCloseable {
             "monitor",
             Duration.ofSeconds(10),
             7,
-            "gone",
+            reason,
             false));
   }
 
   void ended(NodeName node, OperationRecord result) {
     Objects.requireNonNull(nodes.get(node)).take(new CoreEffect.TellResult(result, definitions));
+  }
+
+  /** Time passes, and no node looks. */
+  void skip(int count) {
+    seconds.addAndGet(count);
   }
 
   /** Each node looks once a second. */
@@ -216,13 +234,35 @@ final class AlertScene implements AutoCloseable {
   private final class Taker implements Transport {
     private final NodeName from;
 
-    Taker(NodeName from) {
+    private final AlertDefinition.Channel channel;
+
+    Taker(NodeName from, AlertDefinition.Channel channel) {
       this.from = from;
+      this.channel = channel;
+    }
+
+    private Optional<Transport> real() {
+      return realTransport && channel instanceof AlertDefinition.ByWebhook webhook
+          ? Optional.of(new Webhook(webhook, directory, new ProxySettings(Map.of())))
+          : Optional.empty();
     }
 
     @Override
-    public void deliver(AlertMessage message, Duration timeout) throws Undelivered {
+    public boolean fits(AlertMessage message) {
+      return real().map(transport -> transport.fits(message)).orElse(true);
+    }
+
+    @Override
+    public void deliver(AlertMessage message, Duration timeout)
+        throws Undelivered, InterruptedException {
       offered.add(message);
+      Optional<Undelivered> error = errors.apply(from, message);
+      if (error.isPresent()) {
+        throw error.get();
+      }
+      if (real().isPresent()) {
+        real().get().deliver(message, timeout);
+      }
       if (!takes.test(from, message)) {
         throw Undelivered.refused("no");
       }

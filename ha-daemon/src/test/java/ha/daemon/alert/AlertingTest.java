@@ -39,7 +39,7 @@ class AlertingTest {
     return new AlertScene(directory, "{mail: root}");
   }
 
-  private static List<StatusProblem> problem(Problem.Severity severity, String text) {
+  static List<StatusProblem> problem(Problem.Severity severity, String text) {
     return List.of(
         new StatusProblem(
             severity,

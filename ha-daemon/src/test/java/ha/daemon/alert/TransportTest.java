@@ -77,11 +77,31 @@ class TransportTest {
             "CRM_alert_kind=node",
             "CRM_alert_node=alice",
             "CRM_alert_desc=member",
+            "CRM_notify_node=alice",
+            "CRM_notify_desc=member",
             "CRM_alert_timestamp=86400.000005",
             "CRM_alert_timestamp_epoch=86400",
             "CRM_alert_version=" + Product.version(),
             "trap_community=hunter2")
         .endsWith("night");
+  }
+
+  @Test
+  void fractionsOfASecondDoNotDependOnTheDateProgram() {
+    assertThat(
+            AlertAgent.withFractions(
+                "%S.%06N %01N %3N %N %%N %%%2N", Instant.ofEpochSecond(1, 12_345_678)))
+        .isEqualTo("%S.012345 0 012 012345678 %%N %%01");
+  }
+
+  @Test
+  void theCaBundleIsFoundOnFedora44() throws IOException {
+    assertThat(TrustedCertificates.systemBundle(directory)).isEmpty();
+    Path bundle = directory.resolve("etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem");
+    Files.createDirectories(directory.resolve("etc/pki/ca-trust/extracted/pem"));
+    Files.createFile(bundle);
+
+    assertThat(TrustedCertificates.systemBundle(directory)).contains(bundle);
   }
 
   @Test
@@ -142,7 +162,10 @@ class TransportTest {
                 NONE,
                 Optional.of(file("url", "http://" + host + "/hunter2")),
                 Optional.of(file("token", "4711\n")),
-                NONE));
+                NONE,
+                Optional.empty(),
+                Optional.empty(),
+                new TreeMap<>()));
     try {
       webhook.deliver(MESSAGE, LONG);
       assertThat(seen.getFirst()).isEqualTo("Bearer 4711");

@@ -47,6 +47,9 @@ public record Build(String version, int needs, int knows) {
   /** From this format on the cluster records whether a fence device belongs to its node. */
   public static final int DEVICE_IDENTITY = 5;
 
+  /** From this format on a webhook may have a format, a template and headers. */
+  public static final int WEBHOOK_FORMATS = 5;
+
   private static final int OLDEST = 0;
 
   /** A daemon from before there were formats. */

@@ -4,6 +4,7 @@ import ha.model.FixedMap;
 import ha.model.SecretNames;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -87,13 +88,46 @@ public record AlertDefinition(
     }
   }
 
-  /** JSON over HTTP, to a URL that is written down or, where it is a secret, stands in a file. */
+  /**
+   * An HTTP request to a URL. A secret URL is read from a file.
+   *
+   * @param format absent unless the configuration names it
+   * @param template the request body, in place of a format
+   * @param headers additional headers; each value is a template that may use the token
+   */
   public record ByWebhook(
       Optional<String> url,
       Optional<String> urlFile,
       Optional<String> tokenFile,
-      Optional<String> caFile)
+      Optional<String> caFile,
+      Optional<WebhookFormat> format,
+      Optional<WebhookTemplate> template,
+      SortedMap<String, String> headers)
       implements Channel {
+    public ByWebhook {
+      headers = FixedMap.copyOf(headers);
+    }
+
+    /** True if it sets a format, a template or headers. */
+    public boolean isCustomized() {
+      return format.isPresent() || template.isPresent() || !headers.isEmpty();
+    }
+
+    /** True if the format, the template or a header determines where the token goes. */
+    public boolean placesToken() {
+      return format.equals(Optional.of(WebhookFormat.PAGERDUTY))
+          || Stream.concat(template.stream(), headers.values().stream().map(WebhookTemplate::new))
+              .anyMatch(text -> text.uses(WebhookTemplate.Placeholder.TOKEN));
+    }
+
+    /** The content type of the template, in lower case. */
+    public String contentType() {
+      return headers.entrySet().stream()
+          .filter(header -> header.getKey().equalsIgnoreCase("Content-Type"))
+          .map(header -> header.getValue().toLowerCase(Locale.ROOT))
+          .findFirst()
+          .orElse("application/json");
+    }
 
     /** Whether it is a URL of HTTP that holds no login. */
     public static boolean isUrl(String text) {

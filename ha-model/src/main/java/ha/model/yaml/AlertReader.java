@@ -4,7 +4,6 @@ import ha.model.Durations;
 import ha.model.definition.AlertDefinition;
 import ha.model.definition.AlertKind;
 import ha.model.definition.DefinitionKeys;
-import ha.model.definition.SourcePosition;
 import ha.model.key.Keys;
 import ha.model.key.Kind;
 import ha.model.key.Spelling;
@@ -31,10 +30,6 @@ record AlertReader(ReadContext context) {
   private static final Pattern ADDRESS = Pattern.compile("\\w[\\w.+=%'-]*(@[A-Za-z0-9.-]+)?");
   private static final Pattern USER = Pattern.compile("\\w[\\w.@-]*");
   private static final Pattern PROGRAM = Pattern.compile("/.*[^/]");
-
-  /** As the URLs are that chat systems hand out: whoever knows one may write there. */
-  private static final Pattern KEY_IN_URL =
-      Pattern.compile("https?://[^/?]*[/?].*[A-Za-z0-9]{20}.*");
 
   SortedMap<String, AlertDefinition> read(List<Yaml.Entry> all) {
     SortedMap<String, AlertDefinition> alerts = new TreeMap<>();
@@ -69,7 +64,7 @@ record AlertReader(ReadContext context) {
         switch (named.getFirst()) {
           case "agent" -> agent(context.fields(mapping, owner, AGENT.and(RUN).and(ANY)));
           case "mail" -> mail(context.fields(mapping, owner, MAIL.and(ANY).and(RUN)));
-          default -> webhook(context.fields(mapping, owner, WEBHOOK.and(ANY)));
+          default -> new WebhookReader(context.fields(mapping, owner, WEBHOOK.and(ANY))).read();
         };
     List<AlertKind> kinds =
         list(fields, "kinds", one -> context.plain(one, "a kind of alert", KINDS)).stream()
@@ -135,31 +130,6 @@ record AlertReader(ReadContext context) {
         fields.take("from").flatMap(value -> address(value, "from")),
         program(fields, "sendmail").orElseGet(() -> ALL.get("sendmail").standard()),
         user(fields));
-  }
-
-  private AlertDefinition.Channel webhook(Fields fields) {
-    Optional<String> url = fields.given("webhook");
-    if (url.isPresent()) {
-      // What is wrong with it is told without it: it may hold a secret.
-      SourcePosition position = fields.take("webhook").orElseThrow().position();
-      if (!AlertDefinition.ByWebhook.isUrl(url.get())) {
-        context.findings.error(
-            position,
-            "webhook is no URL of HTTP, or holds a login",
-            "http:// or https://, a host, perhaps a port and a path",
-            "write it as in "
-                + WEBHOOK.get("webhook").example()
-                + "; a token goes into token-file");
-      } else if (KEY_IN_URL.matcher(url.get()).matches()) {
-        context.findings.warning(
-            position,
-            "the URL seems to hold a secret, and this file is shown and copied",
-            "the name of a file that holds it, readable by root only",
-            "write the URL into a file and name that: webhook-file: secrets/NAME");
-      }
-    }
-    return new AlertDefinition.ByWebhook(
-        url, fields.given("webhook-file"), fields.given("token-file"), fields.given("ca-file"));
   }
 
   private Optional<String> program(Fields fields, String key) {

@@ -1,6 +1,7 @@
 package ha.model.yaml;
 
 import ha.model.definition.AlertDefinition;
+import ha.model.definition.WebhookTemplate;
 import java.util.Map;
 
 /** Writes {@code alerts:}. */
@@ -39,7 +40,10 @@ final class AlertWriter {
               .put("webhook", webhook.url())
               .put("webhook-file", webhook.urlFile())
               .put("token-file", webhook.tokenFile())
-              .put("ca-file", webhook.caFile());
+              .put("ca-file", webhook.caFile())
+              .put("format", webhook.format())
+              .put("template", webhook.template().map(WebhookTemplate::text))
+              .put("headers", webhook.headers(), Map.of());
     };
   }
 }

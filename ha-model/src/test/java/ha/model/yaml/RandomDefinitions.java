@@ -28,6 +28,8 @@ import ha.model.definition.ResourceDefinition.Network;
 import ha.model.definition.ResourceDefinition.Port;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
+import ha.model.definition.WebhookFormat;
+import ha.model.definition.WebhookTemplate;
 import ha.model.key.Key;
 import ha.model.key.Keys;
 import ha.model.key.Kind;
@@ -158,9 +160,21 @@ final class RandomDefinitions {
             new AlertDefinition.ByMail(
                 List.of("a@example.org", "root"), Optional.of("ha"), "/bin/post", "nobody"),
             new AlertDefinition.ByWebhook(
-                Optional.of("http://[::1]:80/a?b=c"), none, Optional.of("t"), none),
+                Optional.of("http://[::1]:80/a?b=c"),
+                none,
+                Optional.of("t"),
+                none,
+                Optional.empty(),
+                Optional.of(new WebhookTemplate("{\"a\":\n \"{{text}}\"}\n")),
+                new TreeMap<>(Map.of("X-Key", "{{token}}"))),
             new AlertDefinition.ByWebhook(
-                none, Optional.of("secrets/chat"), none, Optional.of("ca")))) {
+                none,
+                Optional.of("secrets/chat"),
+                none,
+                Optional.of("ca"),
+                Optional.of(WebhookFormat.JSON),
+                Optional.empty(),
+                new TreeMap<>()))) {
       boolean usual = alerts.size() % 2 == 0;
       alerts.put(
           "alert" + alerts.size(),

@@ -1,0 +1,37 @@
+package ha.daemon.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.ApplyRequest;
+import ha.api.Endpoints;
+import ha.daemon.call.ApiEffect;
+import ha.membership.agreement.Build;
+import ha.model.json.Json;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** An older daemon cannot read a configuration with the newer keys of a webhook. */
+class WebhookKeysTest extends HandlerScene {
+  private List<ApiEffect> apply(String keys, int format) {
+    String yaml = YAML + "alerts: {chat: {webhook-file: chat, " + keys + "}}\n";
+    String body = Json.text(new ApplyRequest("new.yaml", yaml, false, Optional.empty(), ""));
+    return call(Endpoints.APPLY, "", body, leadingIn(format));
+  }
+
+  @Test
+  void theyAreRefusedUntilAllDaemonsKnowThem() {
+    for (String keys : List.of("format: json", "template: '{}'", "headers: {A: b}")) {
+      assertThat(error(apply(keys, Build.WEBHOOK_FORMATS - 1)).message())
+          .contains("of a webhook is unknown to a node with an older version");
+    }
+    assertThat(apply("format: slack", Build.WEBHOOK_FORMATS).getFirst())
+        .isInstanceOf(ApiEffect.Commit.class);
+  }
+
+  @Test
+  void aPlainWebhookIsAcceptedDuringAnUpgrade() {
+    assertThat(apply("token-file: a", Build.ALERTS).getFirst())
+        .isInstanceOf(ApiEffect.Commit.class);
+  }
+}
