@@ -1,7 +1,5 @@
 package ha.daemon.api;
 
-import com.github.difflib.DiffUtils;
-import com.github.difflib.UnifiedDiffUtils;
 import ha.api.ApiError.Kind;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
@@ -78,7 +76,7 @@ public final class ApplyHandler {
     List<Finding> undone = rollback ? List.of() : RevertedRevisions.by(request.yaml(), revisions);
     findings.addAll(undone);
     String before = s.record().revision().map(Revision::yaml).orElse("");
-    String diff = diff(before, request.yaml(), Revision.label(base), request.file());
+    String diff = ConfigDiff.of(before, request.yaml(), Revision.label(base), request.file());
     PlanSummary plan =
         read.definitions()
             .map(d -> planned(d, s, decider))
@@ -192,13 +190,5 @@ public final class ApplyHandler {
             .orElse(List.of());
     return PlanSummaries.of(PlanSummaries.planAfter(follows, definitions, s, decider), s)
         .with(warnings);
-  }
-
-  private static String diff(String before, String after, String beforeName, String afterName) {
-    List<String> old = before.lines().toList();
-    List<String> lines =
-        UnifiedDiffUtils.generateUnifiedDiff(
-            beforeName, afterName, old, DiffUtils.diff(old, after.lines().toList()), 3);
-    return lines.isEmpty() ? "" : String.join("\n", lines) + "\n";
   }
 }
