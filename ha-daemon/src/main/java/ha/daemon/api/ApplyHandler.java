@@ -132,7 +132,8 @@ public final class ApplyHandler {
         needs,
         answers -> {
           UnmetNeeds unmet = new UnmetNeeds(next, needs, answers);
-          return answer.with(unmet.findings(), unmet.in(answer.plan(), already));
+          PlanSummary plan = unmet.replanned(answer.plan(), s, decider, d -> planned(next, s, d));
+          return answer.with(unmet.findings(), unmet.in(plan, already));
         });
   }
 
