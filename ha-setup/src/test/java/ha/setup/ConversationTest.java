@@ -348,6 +348,7 @@ class ConversationTest {
   /** Bob receives the BMC password of alice, and then fails to log in with it. */
   private void bobFailsHalfway(Door door) throws Exception {
     bob.rightPassword = "other";
+    atAlice.answers("Look again?", "n");
     bobIsAway = true;
     CompletableFuture<Void> broken = comes(door.code());
     Applicant applicant = door.next().orElseThrow();

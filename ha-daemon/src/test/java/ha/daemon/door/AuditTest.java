@@ -156,7 +156,7 @@ final class AuditTest {
   void floodIsCountedAndHidesNobodyElse() {
     Visitor eve = new Visitor("eve@alice", Optional.of(List.of()), Optional.empty());
     for (int i = 0; i < 500; i++) {
-      call(eve, Endpoints.ORDER, standby("x".repeat(2000)), DENIED);
+      call(eve, Endpoints.ORDER, standby("x".repeat(1000)), DENIED);
     }
     call(ANNA, Endpoints.CONFIG, new Queries.All(), DENIED);
 
