@@ -237,6 +237,13 @@ final class Election {
     if (state.now.before(notBefore)) {
       return Optional.of("trying again shortly");
     }
+    // A new term cannot include a node that is being fenced. It would have to wait for the end of
+    // that node's lease, and meanwhile no member could act or feed its watchdog.
+    Optional<NodeName> fenced =
+        desired.keySet().stream().filter(state.peers::isBeingFenced).findFirst();
+    if (leaderTerm != null && fenced.isPresent()) {
+      return Optional.of("waiting for the fence of " + fenced.get() + " to end");
+    }
     if (leaderTerm == null) {
       for (NodeName node : candidates) {
         if (state.peers.says(node, this::busy)) {
