@@ -332,9 +332,7 @@ final class LocalNode {
 
   private void forget(ResourceId resource, Step step) {
     // Without its history no plan would cancel a monitor, and it would report a failure later.
-    history.latest(resource).stream()
-        .filter(result -> !result.interval().isZero())
-        .forEach(result -> step.add(new CoreEffect.CancelRecurring(result.key())));
+    history.monitors(resource).forEach(key -> step.add(new CoreEffect.CancelRecurring(key)));
     leftovers.addIfActive(resource, history, arrivals);
     if (arrivals.expects(resource)) {
       forgotten.add(resource);

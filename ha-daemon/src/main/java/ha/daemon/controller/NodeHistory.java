@@ -101,6 +101,15 @@ final class NodeHistory {
     return wereActive;
   }
 
+  /** The recurring monitors of a resource and of its numbered instances. */
+  List<OperationKey> monitors(ResourceId resource) {
+    return instances(resource).stream()
+        .flatMap(id -> latest(id).stream())
+        .filter(result -> !result.interval().isZero())
+        .map(OperationRecord::key)
+        .toList();
+  }
+
   List<ResourceId> activeInstances(ResourceId resource) {
     return instances(resource).stream().filter(active::contains).toList();
   }

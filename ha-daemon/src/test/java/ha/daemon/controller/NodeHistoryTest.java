@@ -38,6 +38,25 @@ final class NodeHistoryTest {
   }
 
   @Test
+  void theMonitorsOfAResourceIncludeThoseOfItsInstances() {
+    done("start");
+    OperationRecord plain = ended("monitor", 10, OcfExitCode.OK, OcfExitCode.OK);
+    OperationRecord numbered = monitorOf("disk:1");
+    List.of(plain, numbered, monitorOf("disk2")).forEach(history::add);
+
+    assertThat(history.monitors(DISK)).containsExactly(plain.key(), numbered.key());
+  }
+
+  private OperationRecord monitorOf(String instance) {
+    return new OperationRecord(
+        new OperationKey(new ResourceId(instance), "monitor", Duration.ofSeconds(10)),
+        AgentRef.builtIn("drbd"),
+        ++calls,
+        new OperationRecord.Answer(OperationRecord.Status.DONE, OcfExitCode.OK, OcfExitCode.OK, ""),
+        OperationRecord.Timing.of(Optional.empty(), Optional.empty()));
+  }
+
+  @Test
   void aNotificationTellsNothingOfTheRole() {
     done("start");
     done("promote");
