@@ -37,8 +37,11 @@ final class StartPreconditions {
 
   /** Why it must not begin yet; empty if it may. */
   Optional<HeldBack> objection(PlannedAction.Operation action) {
+    // A stop only waits for a live migration, which a cleanup would not end.
+    String remedy =
+        action.operation().equals("stop") ? "hactl status" : "hactl cleanup " + action.base().base();
     return why(action)
-        .map(why -> new HeldBack(action, why, "hactl cleanup " + action.base().base()))
+        .map(why -> new HeldBack(action, why, remedy))
         .or(() -> removed.objection(action));
   }
 
