@@ -1,4 +1,7 @@
 package ha.simulation.oracle;
+import ha.model.snapshot.Standing;
+import java.util.HashSet;
+import java.util.Set;
 
 import ha.membership.ledger.Electorate;
 import ha.model.Incarnation;
@@ -30,6 +33,9 @@ final class Fences {
   private final Map<NodeName, Long> lastAdmitted = new HashMap<>();
   private final TreeMap<Incarnation, Long> tookPart = new TreeMap<>();
   private final TreeMap<Incarnation, Long> letIn = new TreeMap<>();
+
+  /** Nodes whose previous fence was already on record when they were last fenced. */
+  private final Set<NodeName> recordedAsFenced = new HashSet<>();
 
   /** A power cut. {@code slow}: the BMC took longer than the manual allows. */
   private record Cut(Machine by, long atNanos, boolean slow) {}
@@ -64,6 +70,11 @@ final class Fences {
           "%s fences %s, although its life %s was in no term yet"
               .formatted(by.machine(), node, by.life()));
     }
+    if (by.core().controller().record().node(node).standing() == Standing.FENCED) {
+      recordedAsFenced.add(node);
+    } else {
+      recordedAsFenced.remove(node);
+    }
     ClusterSettings settings = by.definitions().cluster();
     Duration allowed =
         world.blueprint().hasDefaultFenceDelay()
@@ -88,6 +99,7 @@ final class Fences {
     Cut former = lastCuts.put(machine, cut);
     if (former != null
         && former.by() != by
+        && !recordedAsFenced.contains(machine.name())
         && lastAdmitted.getOrDefault(machine.name(), 0L) < former.atNanos()) {
       verdict.excuse(Limit.REPEATED_FENCE);
       world.counters().count(RunVerdict.REPEATED_FENCES);
