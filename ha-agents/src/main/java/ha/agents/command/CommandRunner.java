@@ -2,6 +2,7 @@ package ha.agents.command;
 
 import ha.model.MonoTime;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -55,17 +56,17 @@ public final class CommandRunner implements Commands {
   @Override
   public CommandOutcome run(Command command, MonoTime deadline) throws InterruptedException {
     MonoTime began = clock.now();
-    Process process;
-    try {
-      process = launcher.start(command, b -> connect(b, command));
+    try (OutputPipe pipe = OutputPipe.open(launcher)) {
+      Process process =
+          launcher.start(command, b -> connect(b.redirectOutput(pipe.writeEnd()), command));
+      Optional<Path> note = noted(process);
+      try {
+        return await(command, process, pipe.readEnd(), began, deadline);
+      } finally {
+        forget(note);
+      }
     } catch (IOException e) {
       return new CommandOutcome.NotStarted(command + ": " + e.getMessage());
-    }
-    Optional<Path> note = noted(process);
-    try {
-      return await(command, process, began, deadline);
-    } finally {
-      forget(note);
     }
   }
 
@@ -74,22 +75,22 @@ public final class CommandRunner implements Commands {
     return new CommandFollower(command, lines, launcher, processes, journal).begin();
   }
 
-  private CommandOutcome await(Command command, Process process, MonoTime began, MonoTime deadline)
+  private CommandOutcome await(
+      Command command, Process process, InputStream stream, MonoTime began, MonoTime deadline)
       throws InterruptedException {
-    WholeOutput whole = new WholeOutput(process.getInputStream());
-    try (OutputTap output = new OutputTap(command.errorsToo() ? process.getInputStream() : whole)) {
-      try {
-        if (!endsBy(deadline, process, output)) {
-          return expire(process, output);
-        }
-      } catch (InterruptedException e) {
-        expire(process, output);
-        throw e;
+    WholeOutput whole = new WholeOutput(stream);
+    OutputTap output = new OutputTap(command.errorsToo() ? stream : whole);
+    try {
+      if (!endsBy(deadline, process, output)) {
+        return expire(process, output);
       }
-      CommandOutcome outcome =
-          ended(command, process.exitValue(), output.text(), clock.now().since(began));
-      return command.errorsToo() ? outcome : whole.completed(outcome);
+    } catch (InterruptedException e) {
+      expire(process, output);
+      throw e;
     }
+    CommandOutcome outcome =
+        ended(command, process.exitValue(), output.text(), clock.now().since(began));
+    return command.errorsToo() ? outcome : whole.completed(outcome);
   }
 
   private boolean endsBy(MonoTime deadline, Process process, OutputTap output)
