@@ -44,6 +44,11 @@ class DaemonDeathTest {
       await()
           .atMost(Duration.ofMinutes(3))
           .until(() -> Files.exists(pid) && Files.exists(directory.resolve("done-web")));
+      // A program is entered in the journal just after it has started.
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .ignoreExceptions()
+          .untilAsserted(() -> assertThat(directory.resolve("run/commands")).isNotEmptyDirectory());
     } finally {
       daemon.destroyForcibly().waitFor();
     }
