@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Who is heard, and who hears this node. */
 final class Peers {
+  static final String BAD_DISK = "it cannot write to its state disk (full, read-only or hanging)";
+
   private final AgreementState state;
   private final Map<NodeName, Peer> peers = new LinkedHashMap<>();
 
@@ -343,8 +345,17 @@ final class Peers {
     return unable || isGone(peer) || (canJudge(node) && !begins);
   }
 
+  /** Whether the node's last heartbeat reported that it cannot write its state disk. */
+  boolean hasBadDisk(NodeName node) {
+    PeerMessage.Beat beat = of(node).beat;
+    return beat != null && !beat.able();
+  }
+
   /** How this node knows that one is lost, in words. */
   String howLost(NodeName node) {
+    if (hasBadDisk(node)) {
+      return BAD_DISK;
+    }
     return switch (gone(node)) {
       case NOTHING ->
           "not heard for "

@@ -62,6 +62,9 @@ final class TermOpening {
     if (!state.configured(node)) {
       return "no longer configured";
     }
+    if (state.peers.hasBadDisk(node)) {
+      return Peers.BAD_DISK;
+    }
     String detection = Durations.text(state.settings.detection());
     return switch (state.peers.gone(node)) {
       case NOTHING ->

@@ -148,4 +148,23 @@ final class AnyMomentTest {
       assertThat(leader.rank).as("at moment " + moment).isNotEqualTo(follower.rank);
     }
   }
+
+  @Test
+  void aBadStateDiskIsOnRecordAsTheReasonForTheLoss() {
+    for (String names : new String[] {"alice bob", "alice bob carol"}) {
+      World cluster = new World(1, Set.of(), names.split(" ", -1));
+      Host alice = cluster.host("alice");
+      cluster.startAll();
+      cluster.run(Duration.ofSeconds(3));
+      cluster.host("bob").disk.setFull(true);
+      alice.append("a change");
+      cluster.run(Duration.ofSeconds(30));
+
+      assertThat(alice.all(AgreementEffect.Committed.class))
+          .as(names)
+          .anyMatch(one ->
+              one.entry() instanceof LedgerEntry.NodeLost lost
+                  && lost.how().equals(Peers.BAD_DISK));
+    }
+  }
 }
