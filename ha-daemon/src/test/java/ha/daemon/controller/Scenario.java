@@ -80,6 +80,7 @@ final class Scenario {
               new AgreementEffect.Reborn(cluster.incarnation(new NodeName(words[1])), "lost"));
       case "leave" -> leave(words[1]);
       case "run" -> cluster.pass(time(rest));
+      case "clock" -> cluster.setClock(time(rest)); // clock -1h
       case "order" -> order(words);
       case "lift" -> commit(new LedgerEntry.OverrideLifted(wall(), rest, "root", ""));
       case "cleanup" -> cleanup(new ResourceId(words[1]));

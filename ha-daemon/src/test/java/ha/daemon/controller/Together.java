@@ -184,6 +184,13 @@ final class Together {
     }
   }
 
+  /** Sets the system clock of all nodes. Timers that already run keep their remaining time. */
+  void setClock(Duration by) {
+    pass(Duration.ofMillis(100));
+    wall = wall.plus(by);
+    wakes.replaceAll((_, at) -> at.plus(by));
+  }
+
   void pass(Duration time) {
     long steps = Math.max(1, time.toMillis() / 100);
     for (long i = 0; i < steps; i++) {
