@@ -16,6 +16,7 @@ public final class FuzzTargets {
       new TreeMap<>(
           Map.<String, Callable<FuzzTarget>>ofEntries(
               Map.entry("agent-output", AgentOutputTarget::new),
+              Map.entry("backup", BackupTarget::new),
               Map.entry("cib", ImportTarget::cib),
               Map.entry("corosync", ImportTarget::corosync),
               Map.entry("crm", ImportTarget::crm),

@@ -64,7 +64,11 @@ public final class Json {
    */
   public static <T> T read(byte[] json, Class<T> type) {
     try {
-      return MAPPER.readValue(json, type);
+      T value = MAPPER.readValue(json, type);
+      if (value == null) {
+        throw new IllegalArgumentException("not a JSON " + type.getSimpleName() + ": null");
+      }
+      return value;
     } catch (JacksonException e) {
       throw new IllegalArgumentException(
           "not a JSON " + type.getSimpleName() + ": " + e.getOriginalMessage(), e);
