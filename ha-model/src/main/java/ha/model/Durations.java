@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
  * do it: {@link #readAny}.
  */
 public final class Durations {
+  /** A longer text is read as this, so that sums and small multiples fit in 64-bit nanoseconds. */
+  public static final Duration MAX = Duration.ofDays(3650);
+
   /** Name of units that nobody here writes. */
   private static final String NOT_HERE = "";
 
@@ -66,7 +69,7 @@ public final class Durations {
         .anyUnit()
         .filter(unit -> unit.name.equals(parts.unit))
         .filter(unit -> parts.number.length() <= MOST_DIGITS)
-        .map(unit -> unit.length.multipliedBy(Long.parseLong(parts.number)));
+        .map(unit -> min(unit.length.multipliedBy(Long.parseLong(parts.number)), MAX));
   }
 
   /**
@@ -74,6 +77,10 @@ public final class Durations {
    * {@code 2m}, {@code 5 sec}, {@code 1m30s}, {@code PT5M}; empty if it is no length of time.
    */
   public static Optional<Duration> readAny(String text) {
+    return readUnbounded(text).map(duration -> max(min(duration, MAX), MAX.negated()));
+  }
+
+  private static Optional<Duration> readUnbounded(String text) {
     if (text.equals("0")) {
       return Optional.of(Duration.ZERO); // The default of several options of every resource.
     }

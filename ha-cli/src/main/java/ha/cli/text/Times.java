@@ -92,6 +92,11 @@ public final class Times {
       throw new IllegalArgumentException(
           "'" + text + "' is not a duration; write for example 30s, 5min, 2h, 1d");
     }
-    return parts.stream().flatMap(Optional::stream).reduce(Duration.ZERO, Duration::plus);
+    Duration sum = parts.stream().flatMap(Optional::stream).reduce(Duration.ZERO, Duration::plus);
+    if (sum.compareTo(Durations.MAX) >= 0) {
+      throw new IllegalArgumentException(
+          "'" + text + "' is too long; write less than " + Durations.MAX.toDays() + "d");
+    }
+    return sum;
   }
 }

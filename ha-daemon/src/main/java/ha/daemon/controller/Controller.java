@@ -9,6 +9,7 @@ import ha.model.Term;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.EntryLimits;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OwedPower;
 import ha.model.ledger.Position;
@@ -362,7 +363,11 @@ public final class Controller {
 
   private void restored(AgreementEffect.Restored event, Step step) {
     String state = event.state();
-    define(state.isEmpty() ? ClusterRecord.EMPTY : Json.read(state, ClusterRecord.class), step);
+    define(
+        state.isEmpty()
+            ? ClusterRecord.EMPTY
+            : EntryLimits.FIELDS.clamp(Json.read(state, ClusterRecord.class)),
+        step);
     somethingChanged();
   }
 

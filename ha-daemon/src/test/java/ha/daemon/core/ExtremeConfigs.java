@@ -9,7 +9,9 @@ import java.util.regex.Pattern;
 final class ExtremeConfigs {
   static final String VALID =
       """
-      cluster: {name: test, detection: 10s}
+      cluster:
+        {name: test, detection: 10s, heartbeat: 1s, lease: 8s, startup-wait: 20s, fence-delay: 15s,
+         fence-timeout: 60s}
       nodes:
         alice: {links: [127.0.0.1], fence: [pdu], utilization: {cpu: 8}}
         bob: {links: [127.0.0.2], fence: [pdu], utilization: {cpu: 8}}

@@ -5,7 +5,10 @@ import ha.model.key.Keys;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -50,6 +53,18 @@ public record ClusterSettings(
    */
   public static final List<String> TIMES = List.of("heartbeat", "detection", "lease");
 
+  /** Times that the protocol multiplies. A longer value is read as this maximum. */
+  public static final SortedMap<String, Duration> MAXIMUM =
+      Collections.unmodifiableSortedMap(
+          new TreeMap<>(
+              Map.of(
+                  "heartbeat", Duration.ofHours(1),
+                  "lease", Duration.ofHours(12),
+                  "detection", Duration.ofDays(1),
+                  "detection-least", Duration.ofDays(1),
+                  "detection-most", Duration.ofDays(1),
+                  "fence-delay", Duration.ofDays(1))));
+
   private static final Duration FENCE_DELAY_IN_FORMAT_4 = Duration.ofSeconds(1);
   private static final int MIN_HEARTBEATS_PER_FENCE_DELAY = 15;
 
@@ -62,12 +77,17 @@ public record ClusterSettings(
   public static ClusterSettings of(String name, Function<String, Optional<String>> written) {
     Keys keys = DefinitionKeys.of("cluster");
     UnaryOperator<String> text = key -> written.apply(key).or(keys.get(key)::usual).orElseThrow();
-    Function<String, Optional<Duration>> time = key -> written.apply(key).map(Durations::parse);
-    Duration usual = Durations.parse(text.apply("detection"));
+    Function<String, Duration> value =
+        key ->
+            Durations.min(
+                Durations.parse(text.apply(key)), MAXIMUM.getOrDefault(key, Durations.MAX));
+    Function<String, Optional<Duration>> time =
+        key -> written.apply(key).map(_ -> value.apply(key));
+    Duration usual = value.apply("detection");
     Optional<DetectionBounds> bounds = bounds(time, usual);
     Duration detection =
         time.apply("detection").or(() -> bounds.map(b -> b.clamp(usual))).orElse(usual);
-    Duration heartbeat = Durations.parse(text.apply("heartbeat"));
+    Duration heartbeat = value.apply("heartbeat");
     // Two nodes detect a split some heartbeats apart, so a slow heartbeat needs a longer delay.
     Duration minDefaultDelay = heartbeat.multipliedBy(MIN_HEARTBEATS_PER_FENCE_DELAY);
     return new ClusterSettings(
@@ -76,11 +96,11 @@ public record ClusterSettings(
         detection,
         bounds.filter(DetectionBounds::leaveChoice).isPresent()
             ? DetectionBounds.leaseOf(detection)
-            : Durations.parse(text.apply("lease")),
+            : value.apply("lease"),
         Integer.parseInt(text.apply("port")),
-        Durations.parse(text.apply("startup-wait")),
+        value.apply("startup-wait"),
         time.apply("fence-delay")
-            .orElse(Durations.max(Durations.parse(text.apply("fence-delay")), minDefaultDelay)),
+            .orElse(Durations.max(value.apply("fence-delay"), minDefaultDelay)),
         time.apply("fence-delay"),
         Boolean.parseBoolean(text.apply("last-man")),
         bounds);

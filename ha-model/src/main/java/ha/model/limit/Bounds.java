@@ -1,5 +1,6 @@
 package ha.model.limit;
 
+import ha.model.Durations;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -24,7 +25,7 @@ public record Bounds(
           4096,
           Integer.MAX_VALUE,
           10_000,
-          Duration.ofDays(3650),
+          Durations.MAX,
           Instant.parse("0001-01-01T00:00:00Z"),
           Instant.parse("9999-12-31T00:00:00Z"));
 

@@ -78,6 +78,12 @@ public record FieldBounds(Bounds usual, Map<String, Bounds> byName) {
       if (refuses && bounds.hasTooManyLines(text)) {
         throw exceeded(field, "has more than the maximum of " + bounds.lines() + " lines");
       }
+      if (!Unicode.isWellFormed(text)) {
+        if (refuses) {
+          throw exceeded(field, "contains half of a surrogate pair; it must be valid Unicode");
+        }
+        return text(Unicode.repaired(text), field, bounds);
+      }
       int maximum = bounds.characters();
       if (text.length() <= maximum) {
         return text;

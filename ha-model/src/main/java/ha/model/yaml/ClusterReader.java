@@ -29,8 +29,21 @@ final class ClusterReader {
       return ClusterSettings.named(NAMELESS);
     }
     ClusterSettings settings = ClusterSettings.of(name(written.get()), written.get()::given);
+    ClusterSettings.MAXIMUM.forEach((key, maximum) -> tooLong(key, maximum, written.get()));
     times(settings, written.get());
     return settings;
+  }
+
+  /** Only a warning, because released versions accept it. */
+  private static void tooLong(String key, Duration maximum, Fields fields) {
+    if (fields.given(key).map(Durations::parse).filter(t -> t.compareTo(maximum) > 0).isPresent()) {
+      String limit = Durations.text(maximum);
+      fields.context.findings.warning(
+          fields.take(key).orElseThrow().position(),
+          key + " is too long, so " + limit + " is used",
+          "at most " + limit,
+          "check the unit");
+    }
   }
 
   static List<AttributeSet> options(Fields fields) {

@@ -1,6 +1,7 @@
 package ha.model.yaml;
 
 import ha.model.definition.SourcePosition;
+import ha.model.limit.Unicode;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -139,7 +140,7 @@ final class YamlParser {
         switch (node) {
           case ScalarNode scalar -> {
             lookAt(scalar, position, false);
-            yield new Yaml.Scalar(scalar.getValue(), scalar.isPlain(), position);
+            yield new Yaml.Scalar(text(scalar), scalar.isPlain(), position);
           }
           case SequenceNode sequence ->
               new Yaml.Sequence(sequence.getValue().stream().map(this::convert).toList(), position);
@@ -151,7 +152,18 @@ final class YamlParser {
     return result;
   }
 
+  private static String text(ScalarNode scalar) {
+    return Unicode.repaired(scalar.getValue());
+  }
+
   private void lookAt(ScalarNode scalar, SourcePosition position, boolean key) {
+    if (!Unicode.isWellFormed(scalar.getValue())) {
+      findings.warning(
+          position,
+          "an escape stands for half of a surrogate pair, and is read as U+FFFD",
+          "valid Unicode",
+          "write the character itself");
+    }
     if (scalar.isPlain()) {
       ConfusableCharacter.in(scalar.getValue(), key)
           .ifPresent(one -> findings.suspect(position, one));
@@ -174,7 +186,7 @@ final class YamlParser {
           sources.addAll(value.items());
         }
       } else {
-        enter(entries, new Yaml.Entry(key.getValue(), where, value));
+        enter(entries, new Yaml.Entry(text(key), where, value));
       }
     }
     for (Yaml source : sources) {

@@ -2,6 +2,8 @@ package ha.model.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.model.definition.ClusterSettings;
+import java.time.Duration;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,6 +27,29 @@ final class ConfigLimitsTest {
 
   private static String resources(int count, String body) {
     return "resources: {" + each(count, i -> "r" + i + ": {" + body + "}") + "}\n";
+  }
+
+  @Test
+  void durationsThatWouldOverflowAreShortened() {
+    String text = HEAD.replace("false}", "false, detection: 110000d, startup-wait: 999999999d}");
+
+    ReadResult result = new YamlReader().read("test.yaml", text);
+
+    ClusterSettings settings = result.definitions().orElseThrow().cluster();
+    assertThat(settings.detection()).isEqualTo(Duration.ofDays(1));
+    assertThat(settings.startupWait()).isEqualTo(Duration.ofDays(3650));
+    assertThat(result.findings())
+        .anyMatch(finding -> finding.message().equals("detection is too long, so 24h is used"));
+  }
+
+  @Test
+  void anUnpairedSurrogateInAKeyIsReplacedWithAWarning() {
+    String text = HEAD + resources(1, "agent: 'ocf:a:B', with: {\"a\\uD800\": 1}");
+
+    ReadResult result = new YamlReader().read("test.yaml", text);
+
+    assertThat(result.findings()).anyMatch(finding -> finding.message().contains("surrogate"));
+    assertThat(result.definitions().toString()).doesNotContain("\uD800");
   }
 
   static Stream<Arguments> oversized() {
