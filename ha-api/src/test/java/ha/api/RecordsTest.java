@@ -85,7 +85,7 @@ class RecordsTest {
     assertThat(Json.text(answer))
         .isEqualTo(
             "{\"base\":3,\"findings\":[],\"diff\":\"\","
-                + "\"plan\":{\"steps\":[],\"downtime\":[],\"risks\":[]},"
+                + "\"plan\":{\"steps\":[],\"downtime\":[],\"risks\":[],\"failures\":[]},"
                 + "\"revision\":null,\"cursor\":null}");
   }
 

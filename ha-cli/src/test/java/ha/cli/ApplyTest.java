@@ -268,9 +268,11 @@ class ApplyTest extends CommandTest {
             List.of(),
             List.of(error)));
     String yaml =
-        "cluster: {name: one, fencing: false}\n"
-            + "nodes: {alice: {links: [10.0.0.1]}}\n"
-            + "resources: {mail: {agent: dummy}}\n";
+        """
+        cluster: {name: one, fencing: false}
+        nodes: {alice: {links: [10.0.0.1]}}
+        resources: {mail: {agent: dummy}}
+        """;
     daemon().on(Endpoints.CONFIG, _ -> new Revision(12, Samples.NOW, yaml, "root@alice", ""));
     PlanSummary.Step retry =
         new PlanSummary.Step("start", "mail", Optional.empty(), Optional.of(Samples.ALICE), "");

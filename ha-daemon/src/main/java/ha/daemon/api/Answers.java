@@ -235,6 +235,16 @@ final class Answers {
     PlanSummary summary = PlanSummaries.of(plan, s);
     SortedMap<NodeName, NodeNeeds> needs = ResourceNeeds.of(plan, s);
     return Considered.Asking.of(
-        needs, answers -> new UnmetNeeds(definitions, needs, answers).in(summary, Map.of()));
+        needs,
+        answers -> {
+          UnmetNeeds unmet = new UnmetNeeds(definitions, needs, answers);
+          PlanSummary informed =
+              unmet.replanned(
+                  summary,
+                  s,
+                  decider,
+                  d -> PlanSummaries.of(PlanSummaries.planAfter(entries, definitions, s, d), s));
+          return unmet.in(informed, Map.of());
+        });
   }
 }

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,7 +71,7 @@ final class PlanSummaries {
     List<String> risks = risks(plan);
     risks.removeAll(risks(situation.plan())); // What is so anyway does not come of this.
     List<String> failures = failures(plan);
-    failures.removeAll(Set.copyOf(failures(situation.plan())));
+    failures.removeAll(new TreeSet<>(failures(situation.plan())));
     return new PlanSummary(steps, downtime, risks, failures);
   }
 
