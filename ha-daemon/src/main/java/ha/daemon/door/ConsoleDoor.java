@@ -76,7 +76,7 @@ final class ConsoleDoor extends Handler.Abstract {
     this.sessions = sessions;
     this.streams = streams;
     this.threads = threads;
-    this.api = new ApiDoor(backend::ask, ApiDoor.PATIENCE, threads);
+    this.api = new ApiDoor(backend::ask, backend::role, ApiDoor.Timeouts.CONSOLE, threads);
     this.cookie = "__Host-ha-" + backend.node();
   }
 
