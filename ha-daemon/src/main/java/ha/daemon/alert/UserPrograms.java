@@ -7,7 +7,7 @@ import ha.agents.command.CommandOutcome;
 import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
 import ha.model.Durations;
-import ha.model.SecretNames;
+import ha.model.secret.SecretMasking;
 import ha.model.system.FileOwner;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -77,13 +77,13 @@ record UserPrograms(String user, Commands commands) {
   }
 
   private static String masked(String output, SortedMap<String, String> variables) {
-    String text = output;
-    for (Map.Entry<String, String> variable : variables.entrySet()) {
-      boolean secret = SecretNames.isSecret(variable.getKey()) || mayHoldKey(variable.getValue());
-      if (secret && !variable.getValue().isEmpty()) {
-        text = text.replace(variable.getValue(), "***");
+    SecretMasking masking = new SecretMasking();
+    variables.forEach((name, value) -> {
+      masking.learn(name, value);
+      if (mayHoldKey(value)) {
+        masking.addIfLong(value);
       }
-    }
-    return text;
+    });
+    return masking.maskedMessage(output);
   }
 }

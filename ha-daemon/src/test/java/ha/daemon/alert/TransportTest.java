@@ -108,7 +108,7 @@ class TransportTest {
   void anAgentThatFailsIsQuotedWithoutItsSecrets() throws IOException {
     Transport failing = agent("echo no such community $trap_community at $chat; exit 3");
     assertThatThrownBy(() -> failing.deliver(plain(), LONG))
-        .hasMessageEndingWith("ended with 3: no such community *** at ***");
+        .hasMessageEndingWith("ended with 3: no such community <masked> at <masked>");
     Transport hanging = agent("sleep 60");
     assertThatThrownBy(() -> hanging.deliver(plain(), Duration.ofSeconds(1)))
         .hasMessageEndingWith("was not done after 1s");
