@@ -20,7 +20,9 @@ public final class JoinConnection implements AutoCloseable {
   /** Bytes that are read from a peer that has not presented the secret. */
   static final int MAX_BEFORE_SECRET = 64 << 10;
 
-  private static final String AGAIN = "type the same line there again; what is done stays done";
+  private static final String AGAIN =
+      "run hactl join again, with the new code if hactl init was restarted; finished steps are"
+          + " kept";
 
   private final Socket socket;
   private final InputStream in;
