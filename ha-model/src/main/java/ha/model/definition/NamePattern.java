@@ -1,5 +1,8 @@
 package ha.model.definition;
 
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
@@ -7,7 +10,7 @@ import java.util.regex.PatternSyntaxException;
  * Looks for a person's regular expression in a name. Some expressions, such as {@code (a+)+$}, take
  * years on a name of forty letters, and those who ask here have to beat meanwhile.
  */
-final class NamePattern {
+public final class NamePattern {
   /** An honest expression reads each letter of a name a few times. */
   private static final int MOST_READS = 100_000;
 
@@ -15,10 +18,38 @@ final class NamePattern {
 
   /** Whether it occurs; no where it is no expression, or takes too long to tell. */
   static boolean occursIn(String name, String expression) {
+    return compile(expression).flatMap(pattern -> search(pattern, name).match()).isPresent();
+  }
+
+  /** Empty if the expression is not valid. */
+  public static Optional<Pattern> compile(String expression) {
     try {
-      return Pattern.compile(expression).matcher(new Counted(name)).find();
-    } catch (PatternSyntaxException | TooLong e) {
-      return false;
+      return Optional.of(Pattern.compile(expression));
+    } catch (PatternSyntaxException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * The result of one search.
+   *
+   * @param reads how many characters it has read
+   */
+  public record Search(Optional<MatchResult> match, int reads) {
+    /** True if the search was abandoned, so that it has no match. */
+    public boolean abandoned() {
+      return reads > MOST_READS;
+    }
+  }
+
+  /** Looks for the first match with bounded effort. */
+  public static Search search(Pattern pattern, String name) {
+    Counted text = new Counted(name);
+    Matcher matcher = pattern.matcher(text);
+    try {
+      return new Search(matcher.find() ? Optional.of(matcher) : Optional.empty(), text.reads);
+    } catch (TooLong e) {
+      return new Search(Optional.empty(), text.reads);
     }
   }
 

@@ -34,6 +34,7 @@ final class SizeChecks {
           "divide them among several clusters");
     }
     InstanceChecks.run(definitions, findings);
+    PatternChecks.run(definitions, findings);
     List<NodeDefinition> nodes =
         definitions.nodes().values().stream().filter(NodeDefinition::hasLinks).toList();
     if (nodes.size() > MOST_NODES) {

@@ -72,6 +72,10 @@ final class ConfigLimitsTest {
         Arguments.of(
             "more than 100 levels deep",
             "x-a: [&a0 1, " + each(200, i -> "&a" + (i + 1) + " [*a" + i + "]") + "]"),
+        Arguments.of(
+            "takes too long",
+            "resources: {%s: {agent: dummy}}\n".formatted("a".repeat(200))
+                + "constraints: [{location: {matching: '(.*a){25}b'}, node: alice, score: 5}]"),
         Arguments.of("too many lines", "#\n".repeat(300_000)),
         Arguments.of("pairs of resources", plain + "constraints: [{apart: " + names + "}]"),
         Arguments.of(

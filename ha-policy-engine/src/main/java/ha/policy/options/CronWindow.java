@@ -28,7 +28,7 @@ final class CronWindow {
    */
   static boolean open(Expression.Window window, Instant now) {
     try {
-      CronExpression cron = new CronExpression(window.cron());
+      CronExpression cron = QuartzCron.parse(window.cron());
       cron.setTimeZone(TimeZone.getTimeZone(ZoneOffset.UTC));
       ZoneId zone = ZoneId.of(window.zone());
       Instant since = now.minus(window.length());

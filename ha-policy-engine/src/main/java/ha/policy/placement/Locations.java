@@ -6,6 +6,7 @@ import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Discovery;
 import ha.model.definition.Constraint.Preference;
 import ha.model.definition.Constraint.Selector;
+import ha.model.definition.NamePattern;
 import ha.model.plan.Reason;
 import ha.policy.facts.BundleReplica;
 import ha.policy.facts.Node;
@@ -18,9 +19,8 @@ import ha.policy.options.Rules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 
 /** Phase: which nodes resources like or dislike, from the definitions. */
 public final class Locations {
@@ -83,31 +83,24 @@ public final class Locations {
     switch (location.resources()) {
       case Selector.Ids ids ->
           places.facts.expand(ids.ids()).forEach(r -> apply(location, r, List.of()));
+      // Only a CIB can have an invalid expression, and Pacemaker ignores it.
       case Selector.Pattern pattern ->
-          compiled(pattern.expression()).ifPresent(p -> apply(location, p, pattern.negated()));
-    }
-  }
-
-  /** None if it is none: only a CIB may say so, and Pacemaker passes over it. */
-  private static Optional<Pattern> compiled(String expression) {
-    try {
-      return Optional.of(Pattern.compile(expression));
-    } catch (PatternSyntaxException e) {
-      return Optional.empty();
+          NamePattern.compile(pattern.expression())
+              .ifPresent(p -> apply(location, p, pattern.negated()));
     }
   }
 
   private void apply(Constraint.Location location, Pattern pattern, boolean negated) {
     for (Resource r : places.resources) {
-      Matcher matcher = pattern.matcher(r.id.value());
-      if (matcher.find() != negated) {
-        apply(location, r, negated ? List.of() : groups(matcher));
+      Optional<MatchResult> match = NamePattern.search(pattern, r.id.value()).match();
+      if (match.isPresent() != negated) {
+        apply(location, r, match.map(Locations::groups).orElse(List.of()));
       }
     }
   }
 
   /** What {@code %0} to {@code %9} stand for. */
-  private static List<String> groups(Matcher matcher) {
+  private static List<String> groups(MatchResult matcher) {
     List<String> groups = new ArrayList<>();
     for (int i = 0; i <= 9; i++) {
       boolean matched = i <= matcher.groupCount() && matcher.group(i) != null;

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.definition.Rule.Expression;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.OffsetDateTime;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +27,15 @@ final class CronWindowTest {
   })
   void opensWhenItFiresAndClosesAfterItsLength(OffsetDateTime now, boolean open) {
     assertThat(CronWindow.open(SUNDAYS_AT_TWO, now.toInstant())).isEqualTo(open);
+  }
+
+  @Test
+  void aRangeOfBillionsOfYearsFitsInMemory() {
+    String cron = "0 0 0 1 1 ? 1970-2000000000";
+    Expression.Window newYear = new Expression.Window(cron, Duration.ofHours(1), "UTC");
+
+    assertThat(new QuartzCron().problem(cron)).isEmpty();
+    assertThat(CronWindow.open(newYear, Instant.parse("2027-01-01T00:30:00Z"))).isTrue();
   }
 
   /** On 29 March 2026 the clocks there go from 2 to 3. */
