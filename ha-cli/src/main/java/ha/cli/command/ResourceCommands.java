@@ -110,6 +110,12 @@ record ResourceCommands(Context context) {
                       .flatMap(r -> r.all().stream())
                       .toList())
               .orElseGet(status::allResources);
+      // A removed resource is not listed, but its failed stop is a problem.
+      if (of.isPresent()
+          && looked.isEmpty()
+          && status.problems().stream().anyMatch(problem -> problem.resource().equals(of))) {
+        return new Verdict(false, of.get() + " is not stopped yet");
+      }
       List<Failure> left =
           looked.stream()
               .flatMap(r -> r.failures().stream())

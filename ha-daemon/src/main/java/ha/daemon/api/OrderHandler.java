@@ -55,10 +55,22 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
 
   ToRecord take(Order order) throws Refusal {
     ToRecord accepted = accept(order);
-    if (accepted.entries().stream().anyMatch(LedgerEntry.OverrideSet.class::isInstance)) {
-      requireRoomFor(order.reason());
+    for (LedgerEntry entry : accepted.entries()) {
+      if (entry instanceof LedgerEntry.OverrideSet set) {
+        requireRoomFor(order.reason());
+        requireNotExpired(set.override());
+      }
     }
     return accepted;
+  }
+
+  private void requireNotExpired(OperatorOverride override) throws Refusal {
+    if (override.expires().filter(situation.at()::isAfter).isPresent()) {
+      throw new Refusal(
+          Kind.USAGE,
+          "the end time " + override.expires().get() + " is in the past; it is " + situation.at(),
+          "give a later time, or check the clock of " + situation.self());
+    }
   }
 
   private void requireRoomFor(String reason) throws Refusal {
@@ -234,7 +246,9 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
 
   private ToRecord cleanup(Order.CleanupOrder o) throws Refusal {
     SortedSet<String> ids = new TreeSet<>();
-    if (o.resource().isPresent()) {
+    if (o.resource().filter(this::isRemoved).isPresent()) {
+      ids.add(o.resource().get().value());
+    } else if (o.resource().isPresent()) {
       ids.addAll(primitives(resource(o.resource().get())));
     } else {
       situation.record().failures().forEach(f -> ids.add(f.resource().base()));
@@ -250,6 +264,14 @@ record OrderHandler(ApiView situation, Definitions definitions, String author) {
     }
     return accepted(
         entries, entries.isEmpty() ? "no failures to forget" : "failures of " + ids + " forgotten");
+  }
+
+  /** Whether the resource is no longer configured, and may still have to be stopped. */
+  private boolean isRemoved(ResourceId id) {
+    return definitions.resources().values().stream()
+            .flatMap(resource -> resource.withParts().stream())
+            .noneMatch(part -> part.id().equals(id))
+        && situation.record().removals().stream().anyMatch(one -> one.removed().contains(id));
   }
 
   private ToRecord ticket(Order.TicketOrder o) throws Refusal {

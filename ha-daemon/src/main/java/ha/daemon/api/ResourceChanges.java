@@ -119,8 +119,22 @@ final class ResourceChanges {
       return Optional.of("moves " + id + (next.cloned() ? " into" : " out of") + " a clone");
     }
     return Service.of(old).equals(Service.of(next))
-        ? Optional.empty()
+        ? newNameOf(Service.of(old))
+            .map(name -> "gives " + name + " the same agent and parameters as " + id)
         : Optional.of("changes the agent or the parameters of " + id);
+  }
+
+  /** A resource that will run this service and did not before. */
+  private Optional<ResourceId> newNameOf(Service service) {
+    if (service.parameters().isEmpty()) {
+      return Optional.empty();
+    }
+    return after.entrySet().stream()
+        .filter(next -> Service.of(next.getValue()).equals(service))
+        .map(Map.Entry::getKey)
+        .filter(id ->
+            Optional.ofNullable(before.get(id)).map(Service::of).filter(service::equals).isEmpty())
+        .findFirst();
   }
 
   /** The removals to record with the new configuration: its own, and earlier unfinished ones. */

@@ -143,6 +143,9 @@ final class RemovedResources {
           + "; if the node is off: hactl fence confirm "
           + orphan.node();
     }
+    if (!orphan.history().isEmpty() && orphan.history().getLast().operation().equals("stop")) {
+      return "fix the cause of the failed stop, then: hactl cleanup " + orphan.resource().base();
+    }
     return (stopsOrphans() ? "end the maintenance" : "set stop-orphan-resources: true")
         + " so that "
         + orphan.resource()

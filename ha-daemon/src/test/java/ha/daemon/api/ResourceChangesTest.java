@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.api.ApplyRequest;
+import ha.api.Order;
 import ha.api.Refusal;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.InFlight;
@@ -67,6 +68,30 @@ final class ResourceChangesTest extends HandlerScene {
     assertThatThrownBy(() -> request(resource))
         .isInstanceOf(Refusal.class)
         .hasMessageContainingAll(change, "still runs on bob");
+  }
+
+  @Test
+  void refusesASecondNameForAResourceThatRunsWithoutItsDaemon() throws Refusal {
+    String web = "web: {agent: dummy, with: {state: /x}}";
+    apply(web);
+    bobLeavesAndKeepsWeb();
+
+    assertThatThrownBy(() -> request(web + "\n  www: {agent: dummy, with: {state: /x}}"))
+        .isInstanceOf(Refusal.class)
+        .hasMessageContaining("gives www the same agent and parameters as web");
+    apply(web + "\n  www: {agent: dummy, with: {state: /y}}");
+  }
+
+  @Test
+  void aRemovedResourceCanBeCleanedUp() throws Refusal {
+    apply("www: {agent: dummy}");
+    Order cleanup = new Order.CleanupOrder(Optional.of(WEB), Optional.empty(), "");
+
+    assertThat(new OrderHandler(leading(), inForce.orElseThrow(), "root").take(cleanup).entries())
+        .singleElement()
+        .isInstanceOfSatisfying(
+            LedgerEntry.FailuresCleared.class,
+            entry -> assertThat(entry.resource()).isEqualTo(WEB));
   }
 
   @Test

@@ -51,6 +51,14 @@ final class TicketOrdersTest extends HandlerScene {
     entries(state, until).forEach(this::commit);
   }
 
+  @Test
+  void anEndTimeInThePastIsRefused() {
+    assertThat(take("north", State.GRANTED, Optional.of(AT.minusSeconds(60))))
+        .isInstanceOfSatisfying(
+            Considered.Refused.class,
+            refused -> assertThat(refused.error().message()).contains("is in the past"));
+  }
+
   /** What becomes of web, which runs on alice. */
   private Decision.Kind fate(Instant at) {
     PlanInputs inputs = PlanInputs.of(definitions, record, leading().leading().orElseThrow(), at);
