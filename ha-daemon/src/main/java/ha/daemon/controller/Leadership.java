@@ -12,6 +12,7 @@ import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.LedgerEntry;
 import ha.model.plan.Plan;
+import ha.model.snapshot.CannotRun;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.OperationRecord.Status;
 import ha.model.snapshot.Standing;
@@ -218,8 +219,11 @@ final class Leadership {
       case Change.Remarked c -> remarked(from, c.remark(), step);
       case Change.AttributeSet c when c.attribute().equals(WatchdogReport.ATTRIBUTE) ->
           attributes.watchdog(view.record(), from, c.value(), step);
-      case Change.AttributeSet c ->
-          attributes.record(view.record(), from, c.attribute(), c.value(), step);
+      case Change.AttributeSet c -> {
+        attributes.record(view.record(), from, c.attribute(), c.value(), step);
+        // The probe's result follows at once, and must not release a start on that node.
+        dirty |= CannotRun.isAttribute(c.attribute());
+      }
       case Change.AttributeOrdered c when members.containsKey(c.node()) || isKnown(c, view) ->
           attributes.record(view.record(), c.node(), c.attribute(), c.value(), step);
       case Change.AttributeOrdered c ->

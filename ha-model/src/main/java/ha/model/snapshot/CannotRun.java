@@ -20,10 +20,15 @@ public record CannotRun(String resource, NodeName node, String why) {
     return PREFIX + resource.base();
   }
 
+  /** Whether an attribute is such a report. */
+  public static boolean isAttribute(String name) {
+    return name.startsWith(PREFIX);
+  }
+
   /** The reports among a node's attributes. */
   public static List<CannotRun> in(NodeName node, SortedMap<String, String> attributes) {
     return attributes.entrySet().stream()
-        .filter(e -> e.getKey().startsWith(PREFIX))
+        .filter(e -> isAttribute(e.getKey()))
         .map(e -> new CannotRun(e.getKey().substring(PREFIX.length()), node, e.getValue()))
         .toList();
   }
