@@ -140,12 +140,12 @@ final class UnmetNeeds {
     Set<ResourceId> failing = new TreeSet<>();
     Set<String> failures = new LinkedHashSet<>(plan.failures());
     for (Step step : plan.steps()) {
-      Optional<NodeName> vain =
-          step.to().filter(prevented.getOrDefault(resource(step).base(), Set.of())::contains);
-      vain.ifPresent(node -> {
+      Set<NodeName> unable = prevented.getOrDefault(resource(step).base(), Set.of());
+      Optional<NodeName> vain = step.to().filter(unable::contains);
+      if (vain.isPresent()) {
         failing.add(resource(step));
-        failures.add(resource(step).base() + " cannot run on " + node);
-      });
+        failures.add(resource(step).base() + " cannot run on " + Phrases.all(unable));
+      }
       String reason = vain.map(node -> "will fail: it cannot run on " + node).orElse(step.reason());
       steps.add(new Step(step.action(), step.subject(), step.from(), step.to(), reason));
     }

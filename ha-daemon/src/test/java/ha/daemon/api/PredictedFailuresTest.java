@@ -57,7 +57,8 @@ class PredictedFailuresTest extends HandlerScene {
 
   @Test
   void withoutASuitableNodeAFailureIsPredicted() {
-    assertThat(preview(ALICE, BOB, CAROL).failures()).containsExactly("app cannot run on bob");
+    assertThat(preview(ALICE, BOB, CAROL).failures())
+        .containsExactly("app cannot run on alice and bob and carol");
   }
 
   @Test
