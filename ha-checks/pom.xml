@@ -11,6 +11,9 @@
   <description>Style that is executable: module table, formatting, tidiness</description>
 
   <properties>
+    <!-- This module is built last, and would leave a processor idle. -->
+    <test.classes>concurrent</test.classes>
+    <test.threads>2</test.threads>
     <!-- google-java-format reaches into the compiler. -->
     <formatter.jvm.args>
       --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED

@@ -17,10 +17,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class BrokenVariantTest {
   private static final int MOST = 60;
 
+  /** Larger clusters take many times longer. */
+  private static final int NODES = 2;
+
   private static Run caught(String name, long first, Predicate<Run> wanted) {
     Variant variant = Variant.named(name).orElseThrow();
     for (long seed = first; seed < first + MOST; seed++) {
-      Run run = SimulationTest.run(seed, 0, variant);
+      Run run = SimulationTest.run(seed, NODES, variant);
       if (run.violation().isPresent() && wanted.test(run)) {
         return run;
       }
@@ -36,7 +39,7 @@ final class BrokenVariantTest {
   })
   void isNoticed(String name, long first) {
     long seed = caught(name, first, _ -> true).seed();
-    assertThat(SimulationTest.run(seed, 0, Variant.SOUND).violation())
+    assertThat(SimulationTest.run(seed, NODES, Variant.SOUND).violation())
         .as("what seed %d finds is due to the variant", seed)
         .isEmpty();
   }
@@ -46,7 +49,7 @@ final class BrokenVariantTest {
     Run run = caught("FENCE_IS_NOT_WAITED_FOR", 1, failed -> !failed.faults().isEmpty());
     Variant variant = Variant.named("FENCE_IS_NOT_WAITED_FOR").orElseThrow();
     Simulation.Order order =
-        new Simulation.Order(run.seed(), 0, false, variant, false, Optional.empty());
+        new Simulation.Order(run.seed(), NODES, false, variant, false, Optional.empty());
     List<Fault> fewer = Shrinker.shrink(order, run, 20);
     assertThat(fewer).hasSizeLessThan(run.faults().size());
     assertThat(new Simulation(order.with(fewer)).run().violation().orElseThrow().rule())
