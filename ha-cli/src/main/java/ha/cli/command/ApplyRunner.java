@@ -23,9 +23,11 @@ import ha.model.ledger.Revision;
 import ha.model.yaml.Finding;
 import ha.model.yaml.YamlReader;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -99,7 +101,7 @@ final class ApplyRunner {
   /** Resources that are already down or failing, and that the file does not affect. */
   private SortedSet<ResourceId> unrelatedFailures(DefinitionsFile file, PlanSummary plan) {
     ClusterStatus status = runner.session().status();
-    SortedSet<ResourceId> failing = StatusLookup.down(status);
+    NavigableSet<ResourceId> failing = new TreeSet<>(StatusLookup.down(status));
     status.allResources().stream()
         .filter(r -> !r.failures().isEmpty())
         .forEach(r -> failing.add(r.id()));

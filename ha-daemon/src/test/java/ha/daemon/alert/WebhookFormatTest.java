@@ -44,14 +44,10 @@ class WebhookFormatTest {
 
   static AlertDefinition.ByWebhook read(String recipient) {
     String yaml =
-        "cluster: {name: a, fencing: false}\nnodes: {alice: {links: [127.0.0.1]}}\nalerts: {a: %s}";
+        "cluster: {name: a, fencing: false}\nnodes: {alice: {links: [127.0.0.1]}}\nalerts: {a: %s}"
+            .formatted(recipient);
     AlertDefinition alert =
-        new YamlReader()
-            .read("test", yaml.formatted(recipient))
-            .definitions()
-            .orElseThrow()
-            .alerts()
-            .get("a");
+        new YamlReader().read("test", yaml).definitions().orElseThrow().alerts().get("a");
     return (AlertDefinition.ByWebhook) Objects.requireNonNull(alert).channel();
   }
 

@@ -51,8 +51,9 @@ class PrerequisitesTest {
         resources:
           app: {agent: process, with: {command: %s}}
           files: {agent: filesystem, with: {device: /dev/drbd0, directory: /srv}}
-        """;
-    return YamlReader.definitionsIn("test", yaml.formatted(program)).orElseThrow();
+        """
+            .formatted(program);
+    return YamlReader.definitionsIn("test", yaml).orElseThrow();
   }
 
   private Operation probe(String program) {
