@@ -37,7 +37,8 @@ final class GlobalOptions {
           .initialValue(Output.TEXT.toString())
           .paramLabel("FORMAT")
           .completionCandidates(() -> Stream.of(Output.values()).map(Output::toString).iterator())
-          .description("text, wide (text with more columns) or json; of import the file to write.")
+          .description(
+              "text, wide (text with more columns) or json. For import: the file to write.")
           .scopeType(ScopeType.INHERIT)
           .build();
 
