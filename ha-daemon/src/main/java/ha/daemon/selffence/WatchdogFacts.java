@@ -26,11 +26,13 @@ public record WatchdogFacts(
     if (message.isPresent()) {
       return message.map(why -> "this node is fenced: " + why);
     }
-    if (promise == WatchdogPromise.NOTHING || !mayHold) {
-      return Optional.empty();
-    }
-    if (fenceOrdered.isPresent()) {
+    // Also if nothing runs here: the fencing node's wait stays valid for this incarnation, so it
+    // must not live on and start resources later.
+    if (promise != WatchdogPromise.NOTHING && fenceOrdered.isPresent()) {
       return fenceOrdered.map(why -> "this node is to be fenced: " + why);
+    }
+    if (!mayHold) {
+      return Optional.empty();
     }
     boolean lost =
         switch (promise) {

@@ -53,6 +53,8 @@ final class WatchdogFactsTest {
         .contains("stop of web");
     assertThat(ordered.resetReason(WatchdogPromise.DISK, true)).isPresent();
     assertThat(ordered.resetReason(WatchdogPromise.NOTHING, true)).isEmpty();
-    assertThat(ordered.resetReason(WatchdogPromise.AUTHORITY, false)).isEmpty();
+    assertThat(ordered.resetReason(WatchdogPromise.AUTHORITY, false))
+        .as("an idle node could start resources after the wait for its reset has passed")
+        .isPresent();
   }
 }
