@@ -24,7 +24,9 @@ import ha.simulation.world.World;
 import ha.simulation.world.WorldObserver;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -40,7 +42,7 @@ public final class Oracle implements WorldObserver {
   private final Holders holders = new Holders();
   private final Records records = new Records();
   private final TreeMap<Term, String> leaders = new TreeMap<>();
-  private final TreeMap<Term, SortedMap<NodeName, Incarnation>> members = new TreeMap<>();
+  private final Map<Seat, SortedMap<NodeName, Incarnation>> members = new HashMap<>();
   private final TreeSet<String> known = new TreeSet<>();
   private final TreeSet<String> suspended = new TreeSet<>();
   private final Maintenances maintenances = new Maintenances();
@@ -193,8 +195,11 @@ public final class Oracle implements WorldObserver {
     }
   }
 
+  /** After a false fence confirmation, two nodes can each open a term with the same number. */
+  private record Seat(Term term, NodeName member) {}
+
   private void probed(SimulatedDaemon daemon, Term term, String base) {
-    SortedMap<NodeName, Incarnation> all = members.get(term);
+    SortedMap<NodeName, Incarnation> all = members.get(new Seat(term, daemon.machine().name()));
     if (all == null) {
       report(
           "S3",
@@ -340,7 +345,7 @@ public final class Oracle implements WorldObserver {
       report("S5", leaders.get(term) + " and " + who + " both lead term " + term);
     }
     world.counters().count("terms");
-    members.put(term, view.members());
+    view.members().keySet().forEach(node -> members.put(new Seat(term, node), view.members()));
     if (!verdict.mayFork()) {
       records
           .lacks(daemon.core().controller().record())
