@@ -63,7 +63,7 @@ public record ClusterSettings(
                   "detection", Duration.ofDays(1),
                   "detection-least", Duration.ofDays(1),
                   "detection-most", Duration.ofDays(1),
-                  "fence-delay", Duration.ofDays(1))));
+                  "fence-delay", Duration.ofDays(365))));
 
   private static final Duration FENCE_DELAY_IN_FORMAT_4 = Duration.ofSeconds(1);
   private static final int MIN_HEARTBEATS_PER_FENCE_DELAY = 15;
