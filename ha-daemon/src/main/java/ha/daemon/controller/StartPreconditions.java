@@ -39,7 +39,9 @@ final class StartPreconditions {
   Optional<HeldBack> objection(PlannedAction.Operation action) {
     // A stop only waits for a live migration, which a cleanup would not end.
     String remedy =
-        action.operation().equals("stop") ? "hactl status" : "hactl cleanup " + action.base().base();
+        action.operation().equals("stop")
+            ? "hactl status"
+            : "hactl cleanup " + action.base().base();
     return why(action)
         .map(why -> new HeldBack(action, why, remedy))
         .or(() -> removed.objection(action));

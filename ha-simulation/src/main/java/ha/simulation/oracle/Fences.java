@@ -1,20 +1,20 @@
 package ha.simulation.oracle;
-import ha.model.snapshot.Standing;
-import java.util.HashSet;
-import java.util.Set;
 
 import ha.membership.ledger.Electorate;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Turns;
 import ha.model.definition.ClusterSettings;
+import ha.model.snapshot.Standing;
 import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedDaemon;
 import ha.simulation.world.World;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Rule S8: fencing is bounded, and two nodes do not power each other off. */
