@@ -205,8 +205,10 @@ public final class NodeCore {
 
   /** One after the other: what a step wants is carried out before the next step is taken. */
   private void agreement(AgreementEvent event) {
-    boolean appends = event instanceof AgreementEvent.Append;
-    forAgreement.add(appends ? EntryLimits.FIELDS.clamp(event) : event);
+    forAgreement.add(
+        event instanceof AgreementEvent.Append(long token, List<LedgerEntry> entries)
+            ? new AgreementEvent.Append(token, EntryLimits.FIELDS.clamp(entries))
+            : event);
     if (carryingOut) {
       return;
     }
