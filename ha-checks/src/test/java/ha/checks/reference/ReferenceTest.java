@@ -84,7 +84,7 @@ class ReferenceTest {
 
   @Test
   void firstExampleIsSound() throws IOException {
-    String text = Files.readString(DOCS.resolve("DEFINITIONS.md"));
+    String text = Files.readString(DOCS.resolve("CONFIGURATION.md"));
     int start = text.indexOf("```yaml\n") + "```yaml\n".length();
 
     assertThat(

@@ -181,7 +181,7 @@ final class Fields {
           "unknown key '" + entry.key() + "' in " + owner,
           keys.names().size() <= MOST_LISTED || owner.equals(WHOLE_FILE)
               ? "one of " + String.join(", ", keys.names())
-              : "a key that docs/DEFINITIONS.md lists for it",
+              : "a key that docs/CONFIGURATION.md lists for it",
           fix(entry));
     }
     return this;

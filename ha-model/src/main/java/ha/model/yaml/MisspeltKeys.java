@@ -38,7 +38,7 @@ record MisspeltKeys(Keys keys, Findings findings) {
         findings.error(
             entry.position(),
             "unknown key '" + entry.key() + "' in resource '" + resource.key() + "'",
-            "a key that docs/DEFINITIONS.md lists for it",
+            "a key that docs/CONFIGURATION.md lists for it",
             "write " + key));
     return new Yaml.Entry(meant.orElse(entry.key()), entry.position(), entry.value());
   }

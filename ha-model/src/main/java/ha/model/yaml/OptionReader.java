@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Reads options, parameters and the like: plain values, or sets with priorities and rules. */
 final class OptionReader {
-  /** What Pacemaker has and this cluster does not act on, as docs/DEFINITIONS.md says. */
+  /** What Pacemaker has and this cluster does not act on, as docs/CONFIGURATION.md says. */
   private static final Set<String> IDLE =
       Set.of(
           OptionNames.Cluster.SHUTDOWN_LOCK,
@@ -167,7 +167,7 @@ final class OptionReader {
         context.findings.error(
             entry.position(),
             "unknown option '" + entry.key() + "'",
-            "an option that docs/DEFINITIONS.md lists, or one of your own that begins with x-",
+            "an option that docs/CONFIGURATION.md lists, or one of your own that begins with x-",
             Spelling.meant(entry.key(), options.names()));
       }
       return option.flatMap(known -> value(context, known, entry));
