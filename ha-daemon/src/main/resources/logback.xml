@@ -2,7 +2,7 @@
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
     <encoder class="ch.qos.logback.core.encoder.LayoutWrappingEncoder">
-      <layout class="ha.daemon.runtime.LogLayout"/>
+      <layout class="ha.daemon.runtime.logging.LogLayout"/>
     </encoder>
   </appender>
   <logger name="org.jgroups" level="ERROR"/>

@@ -2,9 +2,9 @@ package ha.agents;
 
 import ha.model.definition.AgentRef;
 import ha.model.definition.FenceDeviceDefinition;
-import ha.model.yaml.AgentCatalog;
-import ha.model.yaml.AgentSchema;
-import ha.model.yaml.AgentSchema.WrongValue;
+import ha.model.yaml.read.AgentCatalog;
+import ha.model.yaml.read.AgentSchema;
+import ha.model.yaml.read.AgentSchema.WrongValue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package ha.agents;
 
-import ha.model.system.ProgramFiles;
+import ha.posix.ProgramFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package ha.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.definition.AgentRef;
-import ha.model.yaml.AgentSchema;
+import ha.model.yaml.read.AgentSchema;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,6 +1,6 @@
 package ha.api;
 
-import ha.model.yaml.Finding;
+import ha.model.yaml.syntax.Finding;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

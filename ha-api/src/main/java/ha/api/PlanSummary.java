@@ -2,7 +2,7 @@ package ha.api;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.yaml.Finding;
+import ha.model.yaml.syntax.Finding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

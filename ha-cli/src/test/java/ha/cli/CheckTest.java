@@ -3,7 +3,7 @@ package ha.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.json.Json;
-import ha.model.yaml.Finding;
+import ha.model.yaml.syntax.Finding;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

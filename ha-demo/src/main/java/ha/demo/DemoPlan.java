@@ -14,7 +14,7 @@ import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
-import ha.model.yaml.YamlWriter;
+import ha.model.yaml.write.YamlWriter;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

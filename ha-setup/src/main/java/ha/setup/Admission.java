@@ -21,11 +21,11 @@ import ha.setup.JoinMessage.SendOnLinks;
 import ha.setup.JoinMessage.StartDaemon;
 import ha.setup.JoinMessage.TimeTold;
 import ha.setup.JoinMessage.TryBmc;
-import ha.setup.survey.Concern;
-import ha.setup.survey.LinkTrial;
-import ha.setup.survey.LinkVerdict;
-import ha.setup.survey.MachineFacts;
-import ha.setup.survey.MachinePair;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.LinkTrial;
+import ha.setup.preflight.LinkVerdict;
+import ha.setup.preflight.HostFacts;
+import ha.setup.preflight.HostPair;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -44,10 +44,10 @@ public final class Admission {
 
   private final SetupQuestions questions;
   private final FutureNode machine;
-  private MachineFacts here;
+  private HostFacts here;
   private final ClusterYaml cluster;
   private final InstantSource clock;
-  private final MachineFacts there;
+  private final HostFacts there;
   private final JoinConnection connection;
   private final BothTerminals terminals;
 
@@ -55,10 +55,10 @@ public final class Admission {
   public Admission(
       SetupQuestions questions,
       FutureNode machine,
-      MachineFacts here,
+      HostFacts here,
       ClusterYaml cluster,
       InstantSource clock,
-      Applicant applicant) {
+      JoinRequest applicant) {
     this.questions = questions;
     this.machine = machine;
     this.here = here;
@@ -73,7 +73,7 @@ public final class Admission {
    * Asks whether it may come in. It is greeted before, so that both sides can be answered at once.
    */
   public boolean welcome(String from) throws SetupFailure {
-    Optional<Concern> against = against();
+    Optional<PreflightIssue> against = against();
     if (against.isPresent()) {
       questions.dialogue().concern(against.get());
       connection.say(new Refused(against.get().cause(), against.get().remedy()));
@@ -103,24 +103,24 @@ public final class Admission {
   }
 
   /** What nobody needs to answer a question for. */
-  private Optional<Concern> against() throws SetupFailure {
+  private Optional<PreflightIssue> against() throws SetupFailure {
     return there.name().equals(here.name()) && there.addresses().equals(here.addresses())
         ? Optional.of(
-            Concern.refuses(
+            PreflightIssue.refuses(
                 "this is the server that made the code", "type the line on the other one"))
-        : Concern.refusal(cluster.against(there.name()));
+        : PreflightIssue.refusal(cluster.against(there.name()));
   }
 
   /** Makes a node of it; the daemons run on both when this returns. */
   public void admit() throws SetupFailure {
     // This server may have been corrected since the previous attempt.
     here = machine.survey().facts();
-    List<Concern> compared = MachinePair.compare(here, there);
+    List<PreflightIssue> compared = HostPair.compare(here, there);
     terminals.requireNoRefusal(compared);
     terminals.check(
         "Names, versions and networks fit",
         () -> {
-          List<Concern> all = new ArrayList<>(compared);
+          List<PreflightIssue> all = new ArrayList<>(compared);
           all.addAll(cluster.against(there.name()));
           return all;
         });
@@ -135,7 +135,7 @@ public final class Admission {
     terminals.check(
         "Nothing else manages what the cluster will",
         () -> {
-          List<Concern> all = new ArrayList<>(machine.managers(definitions));
+          List<PreflightIssue> all = new ArrayList<>(machine.managers(definitions));
           all.addAll(done(new LookForManagers(text)));
           return all;
         });
@@ -155,10 +155,10 @@ public final class Admission {
                 "hactl check /etc/had/" + FirstServer.DEFINITIONS));
   }
 
-  private List<Concern> clocks() throws SetupFailure {
+  private List<PreflightIssue> clocks() throws SetupFailure {
     Instant asked = clock.instant();
     Instant theirs = connection.ask(new AskTime(), TimeTold.class, WORK).time();
-    return MachinePair.clocks(there.name(), asked, theirs, clock.instant());
+    return HostPair.clocks(there.name(), asked, theirs, clock.instant());
   }
 
   /** The applicant's addresses, in the order of this node's links. */
@@ -168,13 +168,13 @@ public final class Admission {
     if (known != null && known.links().size() == ownLinks(definitions).size()) {
       return known.links();
     }
-    List<MachinePair.CommonNetwork> common = MachinePair.links(here, there);
+    List<HostPair.CommonNetwork> common = HostPair.links(here, there);
     List<String> links = new ArrayList<>();
     for (String own : ownLinks(definitions)) {
       links.add(
           common.stream()
               .filter(network -> network.here().equals(own))
-              .map(MachinePair.CommonNetwork::there)
+              .map(HostPair.CommonNetwork::there)
               .findFirst()
               .orElseThrow(() ->
                   new SetupFailure(
@@ -202,14 +202,14 @@ public final class Admission {
     return own.links();
   }
 
-  private Concern linksUntried() {
-    return Concern.unseen(
+  private PreflightIssue linksUntried() {
+    return PreflightIssue.unseen(
         "whether each link carries full packets is not tried: had uses their port on "
             + here.name(),
         "once " + there.name() + " has joined, look at its links: hactl status");
   }
 
-  private List<Concern> tryLinks(List<String> theirs) throws SetupFailure {
+  private List<PreflightIssue> tryLinks(List<String> theirs) throws SetupFailure {
     Definitions definitions = definitions();
     List<String> own = ownLinks(definitions);
     int port = definitions.cluster().port();
@@ -227,12 +227,12 @@ public final class Admission {
     String secret = FirstServer.secretOf(there.name());
     BmcAccess theirs = connection.ask(new AskBmc(""), BmcTold.class, PERSON).bmc();
     while (true) {
-      List<Concern> concerns = tryTheirs(theirs, secret);
-      if (Concern.refusal(concerns).isEmpty()) {
+      List<PreflightIssue> concerns = tryTheirs(theirs, secret);
+      if (PreflightIssue.refusal(concerns).isEmpty()) {
         terminals.check(here.name() + " can switch " + there.name() + " off", () -> concerns);
         break;
       }
-      Concern refusal = Concern.refusal(concerns).get();
+      PreflightIssue refusal = PreflightIssue.refusal(concerns).get();
       String complaint = refusal.cause();
       questions.dialogue().concern(refusal);
       questions.dialogue().say(there.name() + " asks for it again");
@@ -242,8 +242,8 @@ public final class Admission {
     return theirs;
   }
 
-  private List<Concern> tryTheirs(BmcAccess theirs, String secret) throws SetupFailure {
-    Optional<Concern> taken =
+  private List<PreflightIssue> tryTheirs(BmcAccess theirs, String secret) throws SetupFailure {
+    Optional<PreflightIssue> taken =
         NodeYaml.taken(definitions(), there.name(), theirs.address(), cluster.inForce());
     if (taken.isPresent()) {
       return List.of(taken.get());
@@ -259,15 +259,15 @@ public final class Admission {
     BmcQuestions again = BmcQuestions.of(questions, machine, here, own.account());
     while (true) {
       done(new Keep(List.of(new SetupFile(secret, machine.read(secret).orElse("")))));
-      List<Concern> concerns =
+      List<PreflightIssue> concerns =
           own.address().equalsIgnoreCase(theirs.address())
               ? List.of(NodeYaml.shared(own.address(), there.name(), here.name(), false))
               : done(new TryBmc(own.address(), own.account(), secret, here, List.of(there)));
-      if (Concern.refusal(concerns).isEmpty() || questions.prepared() || cluster.inForce()) {
+      if (PreflightIssue.refusal(concerns).isEmpty() || questions.prepared() || cluster.inForce()) {
         terminals.check(there.name() + " can switch " + here.name() + " off", () -> concerns);
         return;
       }
-      questions.dialogue().concern(Concern.refusal(concerns).get());
+      questions.dialogue().concern(PreflightIssue.refusal(concerns).get());
       own = again.ask();
       machine.keep(new SetupFile(secret, own.password() + "\n"));
       cluster.write(
@@ -302,7 +302,7 @@ public final class Admission {
     connection.say(new JoinMessage.Farewell());
   }
 
-  private List<Concern> done(JoinMessage order) throws SetupFailure {
+  private List<PreflightIssue> done(JoinMessage order) throws SetupFailure {
     return connection.ask(order, Done.class, WORK).concerns();
   }
 }

@@ -2,7 +2,7 @@ package ha.setup;
 
 import ha.model.system.SecretFile;
 import ha.model.yaml.YamlReader;
-import ha.setup.survey.MachineFacts;
+import ha.setup.preflight.HostFacts;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -23,7 +23,7 @@ final class BmcQuestions {
    * @param account to propose if they say nothing
    */
   static BmcQuestions of(
-      SetupQuestions questions, FutureNode machine, MachineFacts here, String account)
+      SetupQuestions questions, FutureNode machine, HostFacts here, String account)
       throws SetupFailure {
     Optional<BmcAccess> former =
         machine
@@ -32,7 +32,7 @@ final class BmcQuestions {
             .map(definitions -> NodeYaml.device(definitions, here.name()))
             .filter(bmc -> !bmc.address().isEmpty());
     if (former.isEmpty()) {
-      String found = here.bmc().flatMap(MachineFacts.OwnBmc::address).orElse("");
+      String found = here.bmc().flatMap(HostFacts.OwnBmc::address).orElse("");
       return new BmcQuestions(questions, new BmcAccess(found, account, ""));
     }
     String password = machine.read(FirstServer.secretOf(here.name())).orElse("").strip();

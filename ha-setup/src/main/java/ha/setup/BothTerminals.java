@@ -1,7 +1,7 @@
 package ha.setup;
 
 import ha.setup.JoinMessage.Show;
-import ha.setup.survey.Concern;
+import ha.setup.preflight.PreflightIssue;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,7 +9,7 @@ import java.util.Optional;
 record BothTerminals(SetupQuestions questions, JoinConnection connection) {
   /** Something that is looked at. */
   interface Check {
-    List<Concern> now() throws SetupFailure;
+    List<PreflightIssue> now() throws SetupFailure;
   }
 
   void well(String text) throws SetupFailure {
@@ -17,7 +17,7 @@ record BothTerminals(SetupQuestions questions, JoinConnection connection) {
     connection.say(new Show(text, Optional.empty()));
   }
 
-  private void concern(Concern concern) throws SetupFailure {
+  private void concern(PreflightIssue concern) throws SetupFailure {
     questions.dialogue().concern(concern);
     connection.say(new Show("", Optional.of(concern)));
   }
@@ -26,8 +26,8 @@ record BothTerminals(SetupQuestions questions, JoinConnection connection) {
    * Ends the attempt if a concern refuses it. For facts that the joining server sends only once:
    * checking them again would repeat the same result.
    */
-  void requireNoRefusal(List<Concern> concerns) throws SetupFailure {
-    Optional<Concern> refusal = Concern.refusal(concerns);
+  void requireNoRefusal(List<PreflightIssue> concerns) throws SetupFailure {
+    Optional<PreflightIssue> refusal = PreflightIssue.refusal(concerns);
     if (refusal.isPresent()) {
       String remedy = refusal.get().remedy() + "; then run hactl join again";
       connection.say(new JoinMessage.Refused(refusal.get().cause(), remedy));
@@ -43,14 +43,14 @@ record BothTerminals(SetupQuestions questions, JoinConnection connection) {
    */
   void check(String well, Check check) throws SetupFailure {
     while (true) {
-      List<Concern> concerns = check.now();
-      for (Concern concern : concerns) {
+      List<PreflightIssue> concerns = check.now();
+      for (PreflightIssue concern : concerns) {
         concern(concern);
       }
       if (concerns.isEmpty()) {
         well(well);
       }
-      Optional<Concern> refusal = Concern.refusal(concerns);
+      Optional<PreflightIssue> refusal = PreflightIssue.refusal(concerns);
       if (refusal.isEmpty()) {
         return;
       }

@@ -1,7 +1,7 @@
 package ha.setup;
 
 import ha.model.NodeName;
-import ha.setup.survey.Concern;
+import ha.setup.preflight.PreflightIssue;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,7 +15,7 @@ public interface ClusterYaml {
   void write(String text, String why) throws SetupFailure;
 
   /** What speaks against making a server of that name a node. */
-  List<Concern> against(String node) throws SetupFailure;
+  List<PreflightIssue> against(String node) throws SetupFailure;
 
   /** Whether a daemon holds them already, and so has the links' port. */
   boolean inForce();

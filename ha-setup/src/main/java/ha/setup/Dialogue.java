@@ -1,6 +1,6 @@
 package ha.setup;
 
-import ha.setup.survey.Concern;
+import ha.setup.preflight.PreflightIssue;
 
 /** Whoever sits at the terminal, or nobody. */
 public interface Dialogue {
@@ -11,7 +11,7 @@ public interface Dialogue {
   void well(String text);
 
   /** Says what is not. */
-  void concern(Concern concern);
+  void concern(PreflightIssue concern);
 
   /** A line to be typed as it is, by a person or a script. */
   void command(String line);

@@ -6,11 +6,11 @@ import ha.membership.links.LinksConfig;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.yaml.ReadResult;
-import ha.model.yaml.YamlEdit;
+import ha.model.yaml.syntax.YamlEdit;
 import ha.model.yaml.YamlReader;
-import ha.setup.survey.Concern;
-import ha.setup.survey.MachineFacts;
-import ha.setup.survey.MachineFacts.OwnAddress;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.HostFacts;
+import ha.setup.preflight.HostFacts.OwnAddress;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,7 +20,7 @@ import java.util.Optional;
 /**
  * Makes the first server of a cluster ready for the second: its key, its files, the definitions.
  */
-public record FirstServer(SetupQuestions questions, FutureNode machine, MachineFacts here) {
+public record FirstServer(SetupQuestions questions, FutureNode machine, HostFacts here) {
   /** Holds the definitions to begin with, beside {@code had.yaml}. */
   public static final String DEFINITIONS = "cluster.yaml";
 
@@ -124,7 +124,7 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, MachineF
   /** A script may make the address's network, or install the unit, afterwards. */
   private String typed(String objection) {
     if (questions.prepared()) {
-      questions.dialogue().concern(Concern.warns(objection, ""));
+      questions.dialogue().concern(PreflightIssue.warns(objection, ""));
       return "";
     }
     return objection;

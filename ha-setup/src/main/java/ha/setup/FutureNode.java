@@ -4,9 +4,9 @@ import ha.membership.links.KnownKeys;
 import ha.membership.links.NodeKey;
 import ha.model.definition.Definitions;
 import ha.setup.JoinMessage.TryBmc;
-import ha.setup.survey.Concern;
-import ha.setup.survey.LinkTrial;
-import ha.setup.survey.MachineSurvey;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.LinkTrial;
+import ha.setup.preflight.HostPreflight;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.Optional;
 /** The machine that is to become a node. */
 public interface FutureNode {
   /** As it is. */
-  MachineSurvey survey();
+  HostPreflight survey();
 
   /** The content of a file beside {@code had.yaml}, if it is there. */
   Optional<String> read(String name) throws SetupFailure;
@@ -35,10 +35,10 @@ public interface FutureNode {
   Links listen(String node, List<String> own, int port, String token);
 
   /** Whether it could fence another machine; the password lies in a file beside the others. */
-  List<Concern> tryBmc(TryBmc trial);
+  List<PreflightIssue> tryBmc(TryBmc trial);
 
   /** Who else manages here what the cluster is to manage. */
-  List<Concern> managers(Definitions definitions);
+  List<PreflightIssue> managers(Definitions definitions);
 
   /** Whether systemd knows such a unit here; also if it cannot be asked. */
   boolean hasUnit(String unit);

@@ -2,7 +2,7 @@ package ha.setup;
 
 import ha.setup.JoinMessage.Knock;
 import ha.setup.JoinMessage.Known;
-import ha.setup.survey.MachineFacts;
+import ha.setup.preflight.HostFacts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,7 +33,7 @@ record JoinClient(Known host, JoinConnection connection) {
    *
    * @throws IllegalArgumentException if the code is none; the message is for people
    */
-  static JoinClient knock(String code, MachineFacts facts) throws SetupFailure {
+  static JoinClient knock(String code, HostFacts facts) throws SetupFailure {
     JoinCode known = JoinCode.parse(code);
     JoinConnection connection = connect(known);
     try {

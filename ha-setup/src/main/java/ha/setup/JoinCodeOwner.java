@@ -11,7 +11,7 @@ public final class JoinCodeOwner {
   private Optional<String> owner = Optional.empty();
 
   /** Reserves the code for this applicant's name and address. */
-  public void bindTo(Applicant applicant) {
+  public void bindTo(JoinRequest applicant) {
     owner = Optional.of(identity(applicant));
   }
 
@@ -20,7 +20,7 @@ public final class JoinCodeOwner {
    *
    * @throws SetupFailure after the applicant has been informed
    */
-  public void require(Applicant applicant) throws SetupFailure {
+  public void require(JoinRequest applicant) throws SetupFailure {
     if (owner.isPresent() && !owner.get().equals(identity(applicant))) {
       String remedy = "to add another server, restart hactl init and use the new code";
       applicant.connection().say(new Refused("another server has already used this code", remedy));
@@ -29,7 +29,7 @@ public final class JoinCodeOwner {
     }
   }
 
-  private static String identity(Applicant applicant) {
+  private static String identity(JoinRequest applicant) {
     return applicant.facts().name() + " at " + applicant.from();
   }
 }

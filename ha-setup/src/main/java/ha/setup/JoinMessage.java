@@ -1,9 +1,9 @@
 package ha.setup;
 
 import ha.membership.links.KnownKeys;
-import ha.setup.survey.Concern;
-import ha.setup.survey.LinkTrial;
-import ha.setup.survey.MachineFacts;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.LinkTrial;
+import ha.setup.preflight.HostFacts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public sealed interface JoinMessage {
   /** Applicant: who it is, and the secret, which it says only to the right certificate. */
-  record Knock(String secret, MachineFacts facts) implements JoinMessage {
+  record Knock(String secret, HostFacts facts) implements JoinMessage {
     @Override
     public String toString() {
       return "Knock[" + facts.name() + "]";
@@ -26,7 +26,7 @@ public sealed interface JoinMessage {
    *
    * @param account on the host's BMC
    */
-  record Known(String cluster, MachineFacts facts, String account) implements JoinMessage {}
+  record Known(String cluster, HostFacts facts, String account) implements JoinMessage {}
 
   /** Either: no, and why. */
   record Refused(String why, String remedy) implements JoinMessage {}
@@ -68,8 +68,8 @@ public sealed interface JoinMessage {
       String address,
       String account,
       String passwordFile,
-      MachineFacts owner,
-      List<MachineFacts> others)
+      HostFacts owner,
+      List<HostFacts> others)
       implements JoinMessage {}
 
   /** Host: who else manages what these definitions name? */
@@ -85,14 +85,14 @@ public sealed interface JoinMessage {
   record StartDaemon() implements JoinMessage {}
 
   /** Applicant: done, and this is what I have found. */
-  record Done(List<Concern> concerns) implements JoinMessage {}
+  record Done(List<PreflightIssue> concerns) implements JoinMessage {}
 
   /**
    * Host: show this to whoever sits at your side.
    *
    * @param well what is well; empty if there is a concern
    */
-  record Show(String well, Optional<Concern> concern) implements JoinMessage {}
+  record Show(String well, Optional<PreflightIssue> concern) implements JoinMessage {}
 
   /** Host: that was all. */
   record Farewell() implements JoinMessage {}

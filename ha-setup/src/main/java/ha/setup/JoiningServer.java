@@ -18,8 +18,8 @@ import ha.setup.JoinMessage.Show;
 import ha.setup.JoinMessage.StartDaemon;
 import ha.setup.JoinMessage.TimeTold;
 import ha.setup.JoinMessage.TryBmc;
-import ha.setup.survey.Concern;
-import ha.setup.survey.MachineFacts;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.HostFacts;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -34,12 +34,12 @@ public final class JoiningServer {
   private final SetupQuestions questions;
   private final Dialogue dialogue;
   private final FutureNode machine;
-  private final MachineFacts here;
+  private final HostFacts here;
   private final InstantSource clock;
 
   /** Of {@code machine}, which is as {@code here} says. */
   public JoiningServer(
-      SetupQuestions questions, FutureNode machine, MachineFacts here, InstantSource clock) {
+      SetupQuestions questions, FutureNode machine, HostFacts here, InstantSource clock) {
     this.questions = questions;
     this.dialogue = questions.dialogue();
     this.machine = machine;
@@ -84,7 +84,7 @@ public final class JoiningServer {
       connection.say(new Refused(complaint, "correct the answers on " + here.name()));
       throw new SetupFailure(complaint, "correct the answers, and repeat the command");
     }
-    dialogue.concern(Concern.refuses(host + " says: " + complaint, ""));
+    dialogue.concern(PreflightIssue.refuses(host + " says: " + complaint, ""));
     return bmc.ask();
   }
 

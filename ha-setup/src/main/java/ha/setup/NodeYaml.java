@@ -4,8 +4,8 @@ import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
-import ha.model.yaml.YamlEdit;
-import ha.setup.survey.Concern;
+import ha.model.yaml.syntax.YamlEdit;
+import ha.setup.preflight.PreflightIssue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,7 @@ final class NodeYaml {
   }
 
   /** That another node is switched off by the controller at that address; empty if none is. */
-  static Optional<Concern> taken(
+  static Optional<PreflightIssue> taken(
       Definitions definitions, String node, String address, boolean running) {
     return definitions.fenceDevices().values().stream()
         .filter(device -> !device.id().value().equals(node + "-bmc"))
@@ -39,8 +39,8 @@ final class NodeYaml {
   }
 
   /** Whoever fences one of two through the controller of the other switches off the wrong one. */
-  static Concern shared(String address, String owner, String node, boolean running) {
-    return Concern.refuses(
+  static PreflightIssue shared(String address, String owner, String node, boolean running) {
+    return PreflightIssue.refuses(
         address + " is given as the BMC of " + owner + " already; " + node + " has its own",
         "if it is that of "
             + node

@@ -1,6 +1,6 @@
 package ha.setup;
 
-import ha.setup.survey.Concern;
+import ha.setup.preflight.PreflightIssue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +40,7 @@ final class ReceivedFiles implements AutoCloseable {
       try {
         machine.revert(file.getKey(), file.getValue());
       } catch (SetupFailure e) {
-        dialogue.concern(Concern.refuses(String.valueOf(e.getMessage()), e.remedy()));
+        dialogue.concern(PreflightIssue.refuses(String.valueOf(e.getMessage()), e.remedy()));
         complete = false;
       }
     }

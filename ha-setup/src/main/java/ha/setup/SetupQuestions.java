@@ -2,10 +2,10 @@ package ha.setup;
 
 import ha.model.key.Key;
 import ha.model.key.Keys;
-import ha.model.yaml.DuplicateKeys;
-import ha.model.yaml.Finding;
+import ha.model.yaml.syntax.DuplicateKeys;
+import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.PlainFile;
-import ha.setup.survey.Concern;
+import ha.setup.preflight.PreflightIssue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +133,7 @@ public final class SetupQuestions {
         }
         return answer;
       }
-      dialogue.concern(Concern.refuses(wrong, ""));
+      dialogue.concern(PreflightIssue.refuses(wrong, ""));
     }
   }
 

@@ -9,7 +9,7 @@ import ha.model.definition.NodeDefinition;
 import ha.model.yaml.YamlReader;
 import ha.setup.Doubles.FakeMachine;
 import ha.setup.Doubles.FakePerson;
-import ha.setup.survey.Concern;
+import ha.setup.preflight.PreflightIssue;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -36,7 +36,7 @@ class ConversationTest {
   private final FakePerson atBob =
       new FakePerson().answers("this server's BMC", "10.0.9.2").answers("Password", "right");
 
-  private List<Concern> against = List.of();
+  private List<PreflightIssue> against = List.of();
   private boolean bobIsAway;
   private final JoinCodeOwner codeOwner = new JoinCodeOwner();
   private final SortedMap<NodeName, String> keys = new ConcurrentSkipListMap<>();
@@ -53,7 +53,7 @@ class ConversationTest {
         }
 
         @Override
-        public List<Concern> against(String node) {
+        public List<PreflightIssue> against(String node) {
           return against;
         }
 
@@ -86,8 +86,8 @@ class ConversationTest {
     new FirstServer(questions(), alice, alice.facts()).prepare();
   }
 
-  private static Door door() throws Exception {
-    return Door.open(List.of(InetAddress.getLoopbackAddress()), 0, Duration.ofMinutes(5));
+  private static JoinListener door() throws Exception {
+    return JoinListener.open(List.of(InetAddress.getLoopbackAddress()), 0, Duration.ofMinutes(5));
   }
 
   private CompletableFuture<Void> comes(String code) {
@@ -110,7 +110,7 @@ class ConversationTest {
     });
   }
 
-  private boolean admits(Applicant guest) throws SetupFailure {
+  private boolean admits(JoinRequest guest) throws SetupFailure {
     try (guest) {
       Admission admission =
           new Admission(questions(), alice, alice.facts(), text, InstantSource.system(), guest);
@@ -128,7 +128,7 @@ class ConversationTest {
   void whereNodesAreKnownByTheirKeysBothSidesLearnThem() throws Exception {
     prepare();
     keys.put(new NodeName("alice"), alice.key().text());
-    try (Door door = door()) {
+    try (JoinListener door = door()) {
       CompletableFuture<Void> joined = comes(door.code().toString());
       assertThat(admits(door.next().orElseThrow())).isTrue();
       joined.join();
@@ -138,7 +138,7 @@ class ConversationTest {
   }
 
   private void bobJoins() throws Exception {
-    try (Door door = door()) {
+    try (JoinListener door = door()) {
       CompletableFuture<Void> joining = comes(door.code());
       assertThat(admits(door.next().orElseThrow())).isTrue();
       joining.join();
@@ -167,7 +167,7 @@ class ConversationTest {
   @Test
   void twoServersBecomeOneCluster() throws Exception {
     prepare();
-    try (Door door = door()) {
+    try (JoinListener door = door()) {
       CompletableFuture<Void> joining = comes(door.code());
       assertThat(admits(door.next().orElseThrow())).isTrue();
       joining.join();
@@ -204,7 +204,7 @@ class ConversationTest {
     atBob.answers("Password", "wrong", "right");
     atAlice.answers("Password", "wrong", "right");
     prepare();
-    try (Door door = door()) {
+    try (JoinListener door = door()) {
       CompletableFuture<Void> joining = comes(door.code());
       assertThat(admits(door.next().orElseThrow())).isTrue();
       joining.join();
@@ -219,7 +219,7 @@ class ConversationTest {
   void twoServersDoNotShareAController() throws Exception {
     atBob.answers("this server's BMC", "10.0.9.1", "10.0.9.2");
     prepare();
-    try (Door door = door()) {
+    try (JoinListener door = door()) {
       CompletableFuture<Void> joining = comes(door.code());
       assertThat(admits(door.next().orElseThrow())).isTrue();
       joining.join();
@@ -235,7 +235,7 @@ class ConversationTest {
     prepare();
     atAlice.asked.clear();
     FakePerson mistaken = new FakePerson();
-    try (Door door = door()) {
+    try (JoinListener door = door()) {
       CompletableFuture<Void> joining = comes(door.code(), alice, mistaken);
       assertThat(admits(door.next().orElseThrow())).isFalse();
       assertThatThrownBy(joining::join)
@@ -248,8 +248,8 @@ class ConversationTest {
   @Test
   void aMemberIsToldSoBeforeAnyQuestion() throws Exception {
     prepare();
-    against = List.of(new Concern(Concern.Gravity.REFUSES, "bob is a member already", ""));
-    try (Door door = door()) {
+    against = List.of(new PreflightIssue(PreflightIssue.Gravity.REFUSES, "bob is a member already", ""));
+    try (JoinListener door = door()) {
       CompletableFuture<Void> joining = comes(door.code());
       assertThat(admits(door.next().orElseThrow())).isFalse();
       assertThatThrownBy(joining::join).hasMessageContaining("bob is a member already");
@@ -261,7 +261,7 @@ class ConversationTest {
   void nothingCrossesBeforeSomebodySaysYes() throws Exception {
     atAlice.answers("to join?", "n");
     prepare();
-    try (Door door = door()) {
+    try (JoinListener door = door()) {
       CompletableFuture<Void> joining = comes(door.code());
       assertThat(admits(door.next().orElseThrow())).isFalse();
       assertThatThrownBy(joining::join).hasMessageContaining("alice did not let this server in");
@@ -273,10 +273,10 @@ class ConversationTest {
   @Test
   void whatWasBrokenOffGoesOnWithTheSameCode() throws Exception {
     prepare();
-    try (Door door = door()) {
+    try (JoinListener door = door()) {
       bob.loses = true;
       CompletableFuture<Void> broken = comes(door.code());
-      Applicant first = door.next().orElseThrow();
+      JoinRequest first = door.next().orElseThrow();
       assertThatThrownBy(() -> admits(first)).hasMessageContaining("lost");
       assertThatThrownBy(broken::join).hasMessageContaining("the power went");
 
@@ -346,12 +346,12 @@ class ConversationTest {
   }
 
   /** Bob receives the BMC password of alice, and then fails to log in with it. */
-  private void bobFailsHalfway(Door door) throws Exception {
+  private void bobFailsHalfway(JoinListener door) throws Exception {
     bob.rightPassword = "other";
     atAlice.answers("Look again?", "n");
     bobIsAway = true;
     CompletableFuture<Void> broken = comes(door.code());
-    Applicant applicant = door.next().orElseThrow();
+    JoinRequest applicant = door.next().orElseThrow();
     assertThatThrownBy(() -> admits(applicant)).isInstanceOf(SetupFailure.class);
     assertThatThrownBy(broken::join).hasCauseInstanceOf(SetupFailure.class);
     assertThat(bob.tried).isNotEmpty();
@@ -360,7 +360,7 @@ class ConversationTest {
   @Test
   void aFailedJoinLeavesNoSecretBehind() throws Exception {
     prepare();
-    try (Door door = door()) {
+    try (JoinListener door = door()) {
       bobFailsHalfway(door);
     }
     assertThat(bob.files).isEmpty();
@@ -371,10 +371,10 @@ class ConversationTest {
   void afterAFailedJoinTheCodeAdmitsNoOtherServer() throws Exception {
     prepare();
     FakeMachine carol = new FakeMachine("carol", 3);
-    try (Door door = door()) {
+    try (JoinListener door = door()) {
       bobFailsHalfway(door);
       CompletableFuture<Void> other = comes(door.code(), carol, new FakePerson());
-      Applicant applicant = door.next().orElseThrow();
+      JoinRequest applicant = door.next().orElseThrow();
 
       assertThatThrownBy(() -> admits(applicant)).hasMessageContaining("reserved for bob at");
       assertThatThrownBy(other::join).hasMessageContaining("already used this code");

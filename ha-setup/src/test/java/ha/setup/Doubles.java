@@ -4,11 +4,11 @@ import ha.membership.links.KnownKeys;
 import ha.membership.links.NodeKey;
 import ha.model.definition.Definitions;
 import ha.setup.JoinMessage.TryBmc;
-import ha.setup.survey.Concern;
-import ha.setup.survey.LinkTrial;
-import ha.setup.survey.MachineFacts;
-import ha.setup.survey.MachineSurvey;
-import ha.setup.survey.Machines;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.LinkTrial;
+import ha.setup.preflight.HostFacts;
+import ha.setup.preflight.HostPreflight;
+import ha.setup.preflight.Machines;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ final class Doubles {
       this.number = number;
     }
 
-    MachineFacts facts() {
+    HostFacts facts() {
       return Machines.of(
           name,
           Machines.at("eth0", "10.0.0." + number, 24, 1500),
@@ -57,8 +57,8 @@ final class Doubles {
     }
 
     @Override
-    public MachineSurvey survey() {
-      return new MachineSurvey(facts(), List.of());
+    public HostPreflight survey() {
+      return new HostPreflight(facts(), List.of());
     }
 
     @Override
@@ -103,15 +103,15 @@ final class Doubles {
     }
 
     @Override
-    public List<Concern> tryBmc(TryBmc trial) {
+    public List<PreflightIssue> tryBmc(TryBmc trial) {
       tried.add(trial.owner().name() + " at " + trial.account() + "@" + trial.address());
       return files.getOrDefault(trial.passwordFile(), "").equals(rightPassword + "\n")
           ? List.of()
-          : List.of(new Concern(Concern.Gravity.REFUSES, "the password is wrong", "type it again"));
+          : List.of(new PreflightIssue(PreflightIssue.Gravity.REFUSES, "the password is wrong", "type it again"));
     }
 
     @Override
-    public List<Concern> managers(Definitions definitions) {
+    public List<PreflightIssue> managers(Definitions definitions) {
       return List.of();
     }
 
@@ -148,7 +148,7 @@ final class Doubles {
     }
 
     @Override
-    public void concern(Concern concern) {
+    public void concern(PreflightIssue concern) {
       heard.add(concern.gravity() + ": " + concern.cause());
     }
 

@@ -1,7 +1,7 @@
 package ha.agents.command;
 
 import ha.model.system.OptionalFiles;
-import ha.model.system.Spawn;
+import ha.posix.Spawn;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
-import ha.model.system.SystemCall;
+import ha.posix.SystemCall;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;

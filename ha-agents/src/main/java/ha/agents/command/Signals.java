@@ -1,6 +1,6 @@
 package ha.agents.command;
 
-import ha.model.system.SystemCall;
+import ha.posix.SystemCall;
 import java.lang.foreign.ValueLayout;
 import java.util.Locale;
 import java.util.Map;

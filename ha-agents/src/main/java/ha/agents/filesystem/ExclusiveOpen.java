@@ -1,7 +1,7 @@
 package ha.agents.filesystem;
 
 import ha.model.system.OptionalFiles;
-import ha.model.system.SystemCall;
+import ha.posix.SystemCall;
 import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package ha.agents.ip;
 
-import ha.model.system.SystemCall;
+import ha.posix.SystemCall;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;

@@ -4,7 +4,7 @@ import ha.agents.AgentCall;
 import ha.agents.AgentSettings;
 import ha.agents.ClusterView;
 import ha.model.system.PrivateFiles;
-import ha.model.system.ProgramFiles;
+import ha.posix.ProgramFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

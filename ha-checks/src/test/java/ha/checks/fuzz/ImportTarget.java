@@ -3,7 +3,7 @@ package ha.checks.fuzz;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import ha.model.system.TextFile;
-import ha.model.yaml.YamlWriter;
+import ha.model.yaml.write.YamlWriter;
 import ha.pacemaker.cib.CibDocument;
 import ha.pacemaker.cib.CorosyncConf;
 import ha.pacemaker.cib.FileFormat;

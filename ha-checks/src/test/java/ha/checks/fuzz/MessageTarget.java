@@ -15,7 +15,7 @@ final class MessageTarget implements FuzzTarget {
           + "626f620103312e300304010d00010103626f62";
 
   private final HiddenMethod read =
-      HiddenMethod.of("ha.daemon.runtime.MessageEdge", "read", byte[].class);
+      HiddenMethod.of("ha.daemon.runtime.messaging.MessageAdapter", "read", byte[].class);
 
   MessageTarget() throws ReflectiveOperationException {}
 

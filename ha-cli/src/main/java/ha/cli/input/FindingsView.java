@@ -4,8 +4,8 @@ import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Tone;
 import ha.model.Phrases;
-import ha.model.yaml.Finding;
-import ha.model.yaml.Finding.Severity;
+import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.syntax.Finding.Severity;
 import java.util.List;
 
 /** Findings in a file, each with the line it is about and a mark under the column. */

@@ -1,9 +1,9 @@
 package ha.cli.input;
 
 import ha.model.definition.Definitions;
-import ha.model.yaml.AgentCatalog;
-import ha.model.yaml.Finding;
-import ha.model.yaml.MachineName;
+import ha.model.yaml.read.AgentCatalog;
+import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.HostName;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.NodeConfigReader;
 import ha.model.yaml.ReadResult;
@@ -42,9 +42,9 @@ public record OfflineCheck(List<Finding> findings, Optional<Definitions> definit
   }
 
   /** A node's file that lies elsewhere may well be meant for another machine. */
-  private static Optional<MachineName> machine(DefinitionsFile file) {
+  private static Optional<HostName> machine(DefinitionsFile file) {
     boolean own = Path.of(file.label()).toAbsolutePath().normalize().equals(OWN);
-    return own ? MachineName.read() : Optional.empty();
+    return own ? HostName.read() : Optional.empty();
   }
 
   /** Where names of files in the definitions start from. */

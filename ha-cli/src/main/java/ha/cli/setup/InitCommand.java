@@ -7,17 +7,17 @@ import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.yaml.YamlReader;
 import ha.setup.Admission;
-import ha.setup.Applicant;
+import ha.setup.JoinRequest;
 import ha.setup.ClusterYaml;
-import ha.setup.Door;
+import ha.setup.JoinListener;
 import ha.setup.FirstServer;
 import ha.setup.FutureNode;
 import ha.setup.JoinCodeOwner;
 import ha.setup.SetupFailure;
 import ha.setup.SetupFile;
 import ha.setup.SetupQuestions;
-import ha.setup.survey.Concern;
-import ha.setup.survey.MachineFacts;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.HostFacts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -56,7 +56,7 @@ public final class InitCommand implements Callable<Integer> {
     FutureNode machine = options.machine();
     SetupQuestions questions = options.questions("hactl init", dialogue);
     Optional<ClusterYaml> running = RunningCluster.here(context);
-    MachineFacts here = SetupOptions.look(machine, dialogue);
+    HostFacts here = SetupOptions.look(machine, dialogue);
     ClusterYaml cluster = running.isPresent() ? running.get() : clusterText(machine, here);
     if (cluster.inForce()) {
       Session session = new Session(context);
@@ -78,7 +78,7 @@ public final class InitCommand implements Callable<Integer> {
     return check.of(here.name(), joined.get());
   }
 
-  private ClusterYaml clusterText(FutureNode machine, MachineFacts here) throws SetupFailure {
+  private ClusterYaml clusterText(FutureNode machine, HostFacts here) throws SetupFailure {
     if (here.former().ledger()) {
       throw new SetupFailure(
           here.name() + " is a node already, and its had does not run", "systemctl start had");
@@ -95,7 +95,7 @@ public final class InitCommand implements Callable<Integer> {
       }
 
       @Override
-      public List<Concern> against(String node) {
+      public List<PreflightIssue> against(String node) {
         return List.of();
       }
 
@@ -108,13 +108,13 @@ public final class InitCommand implements Callable<Integer> {
 
   /** Waits at the door until a server has become a node; says which. */
   private Optional<String> letIn(
-      SetupQuestions questions, FutureNode machine, MachineFacts here, ClusterYaml cluster)
+      SetupQuestions questions, FutureNode machine, HostFacts here, ClusterYaml cluster)
       throws SetupFailure {
-    try (Door door = open(questions, here, cluster)) {
+    try (JoinListener door = open(questions, here, cluster)) {
       dialogue.say("Type this on the other server, within " + OPEN.toMinutes() + " minutes:");
       dialogue.command("hactl join " + door.code());
       dialogue.say("If that server has other users, omit the code and paste it at the prompt.");
-      Optional<Applicant> applicant = door.next();
+      Optional<JoinRequest> applicant = door.next();
       while (applicant.isPresent()) {
         if (letIn(questions, machine, here, cluster, applicant.get())) {
           return Optional.of(applicant.get().facts().name());
@@ -134,9 +134,9 @@ public final class InitCommand implements Callable<Integer> {
   private boolean letIn(
       SetupQuestions questions,
       FutureNode machine,
-      MachineFacts here,
+      HostFacts here,
       ClusterYaml cluster,
-      Applicant applicant) {
+      JoinRequest applicant) {
     try (applicant) {
       Admission admission =
           new Admission(
@@ -149,12 +149,12 @@ public final class InitCommand implements Callable<Integer> {
       admission.admit();
       return true;
     } catch (SetupFailure e) {
-      dialogue.concern(Concern.refuses(String.valueOf(e.getMessage()), e.remedy()));
+      dialogue.concern(PreflightIssue.refuses(String.valueOf(e.getMessage()), e.remedy()));
       return false;
     }
   }
 
-  private Door open(SetupQuestions questions, MachineFacts here, ClusterYaml cluster)
+  private JoinListener open(SetupQuestions questions, HostFacts here, ClusterYaml cluster)
       throws SetupFailure {
     Definitions definitions =
         YamlReader.definitionsIn("cluster.yaml", cluster.read())
@@ -167,7 +167,7 @@ public final class InitCommand implements Callable<Integer> {
     int port =
         questions.written("join-port").map(Integer::parseInt).orElse(definitions.cluster().port());
     try {
-      return Door.open(addresses, port, OPEN);
+      return JoinListener.open(addresses, port, OPEN);
     } catch (IOException e) {
       throw new SetupFailure(
           "no server can be let in at TCP port " + port + ": " + e.getMessage(),

@@ -6,7 +6,7 @@ import ha.setup.FutureNode;
 import ha.setup.JoiningServer;
 import ha.setup.SetupFailure;
 import ha.setup.SetupQuestions;
-import ha.setup.survey.MachineFacts;
+import ha.setup.preflight.HostFacts;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
@@ -45,7 +45,7 @@ public final class JoinCommand implements Callable<Integer> {
     TerminalDialogue dialogue = new TerminalDialogue(context);
     FutureNode machine = options.machine();
     boolean runs = RunningCluster.here(context).isPresent();
-    MachineFacts here = SetupOptions.look(machine, dialogue);
+    HostFacts here = SetupOptions.look(machine, dialogue);
     if (runs || here.former().ledger()) {
       throw new SetupFailure(
           here.name()

@@ -17,7 +17,7 @@ import ha.model.Phrases;
 import ha.model.ledger.Revision;
 import ha.setup.ClusterYaml;
 import ha.setup.SetupFailure;
-import ha.setup.survey.Concern;
+import ha.setup.preflight.PreflightIssue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,23 +111,23 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
 
   /** One that is lost may still run something, and the new server would be switched off for it. */
   @Override
-  public List<Concern> against(String node) {
+  public List<PreflightIssue> against(String node) {
     return session.status().nodes().stream()
         .filter(known -> known.name().value().equals(node))
         .flatMap(known ->
             switch (known.standing()) {
               case MEMBER, JOINING, LEAVING ->
                   Stream.of(
-                      Concern.refuses(
+                      PreflightIssue.refuses(
                           node + " is a member already",
                           "type the line on the server that is to be added; if this is it, give it"
                               + " a name of its own: hostnamectl set-hostname NAME"));
               case LOST ->
                   Stream.of(
-                      Concern.refuses(
+                      PreflightIssue.refuses(
                           "the former " + node + " is lost and not known to be off",
                           "make sure that it is off; then: hactl fence confirm " + node));
-              case LEFT, FENCED, UNSEEN -> Stream.<Concern>empty();
+              case LEFT, FENCED, UNSEEN -> Stream.<PreflightIssue>empty();
             })
         .toList();
   }

@@ -6,10 +6,10 @@ import ha.setup.Dialogue;
 import ha.setup.FutureNode;
 import ha.setup.SetupFailure;
 import ha.setup.SetupQuestions;
-import ha.setup.ThisMachine;
-import ha.setup.survey.Concern;
-import ha.setup.survey.MachineFacts;
-import ha.setup.survey.MachineSurvey;
+import ha.setup.LocalHost;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.HostFacts;
+import ha.setup.preflight.HostPreflight;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -31,7 +31,7 @@ final class SetupOptions {
   private Path config = Path.of(NodeConfig.USUAL_FILE);
 
   FutureNode machine() throws SetupFailure {
-    return ThisMachine.of(config);
+    return LocalHost.of(config);
   }
 
   SetupQuestions questions(String table, Dialogue dialogue) throws SetupFailure {
@@ -49,10 +49,10 @@ final class SetupOptions {
   }
 
   /** What this machine is; says what speaks against it. */
-  static MachineFacts look(FutureNode machine, Dialogue dialogue) throws SetupFailure {
-    MachineSurvey survey = machine.survey();
+  static HostFacts look(FutureNode machine, Dialogue dialogue) throws SetupFailure {
+    HostPreflight survey = machine.survey();
     survey.concerns().forEach(dialogue::concern);
-    Optional<Concern> refusal = Concern.refusal(survey.concerns());
+    Optional<PreflightIssue> refusal = PreflightIssue.refusal(survey.concerns());
     if (refusal.isPresent()) {
       throw new SetupFailure(refusal.get().cause(), refusal.get().remedy());
     }

@@ -4,7 +4,7 @@ import ha.cli.Context;
 import ha.cli.text.Line;
 import ha.cli.text.Tone;
 import ha.setup.Dialogue;
-import ha.setup.survey.Concern;
+import ha.setup.preflight.PreflightIssue;
 import java.util.Optional;
 
 /** The dialogue on the terminal that the command was typed on. */
@@ -20,7 +20,7 @@ record TerminalDialogue(Context context) implements Dialogue {
   }
 
   @Override
-  public void concern(Concern concern) {
+  public void concern(PreflightIssue concern) {
     Line mark =
         switch (concern.gravity()) {
           case REFUSES -> Line.BAD;

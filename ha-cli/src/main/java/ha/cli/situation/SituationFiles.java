@@ -12,7 +12,7 @@ import ha.model.Shell;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.snapshot.Snapshot;
-import ha.model.yaml.Finding;
+import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
 import ha.pacemaker.cib.Cib;

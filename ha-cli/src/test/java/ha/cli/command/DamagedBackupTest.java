@@ -1,4 +1,5 @@
 package ha.cli.command;
+import ha.cli.command.backup.Backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;

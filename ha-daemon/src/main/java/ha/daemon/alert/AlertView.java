@@ -1,8 +1,9 @@
 package ha.daemon.alert;
+import ha.daemon.api.status.StatusBuilder;
 
 import ha.api.StatusProblem;
-import ha.daemon.api.AlertFailures;
-import ha.daemon.api.ApiView;
+import ha.daemon.api.status.AlertFailures;
+import ha.daemon.api.view.ApiView;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Term;
@@ -49,7 +50,7 @@ record AlertView(
         api.isSettled(),
         heard.stream().filter(node -> !node.equals(api.self())).toList(),
         heard.getFirst().equals(api.self()),
-        follows ? List.of() : api.problems());
+        follows ? List.of() : new StatusBuilder(api).problems());
   }
 
   /** Of a daemon that has left since. */

@@ -1,7 +1,7 @@
 package ha.daemon.alert;
 
 import ha.agents.Tools;
-import ha.model.system.ProgramFiles;
+import ha.posix.ProgramFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

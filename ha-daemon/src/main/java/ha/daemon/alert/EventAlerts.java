@@ -1,7 +1,7 @@
 package ha.daemon.alert;
 
 import ha.api.Alert;
-import ha.daemon.controller.CoreEffect;
+import ha.daemon.controller.event.CoreEffect;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.OperationKey;

@@ -1,4 +1,6 @@
 package ha.daemon.api;
+import ha.daemon.api.config.ApplyHandler;
+import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -15,7 +17,7 @@ import ha.daemon.call.ApiEffect;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.Considered;
 import ha.daemon.call.Lane;
-import ha.daemon.controller.Decider;
+import ha.daemon.controller.plan.Decider;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
@@ -72,11 +74,11 @@ public final class ApiHandler {
   private final CallQueue queue = new CallQueue();
   private final TreeMap<Long, Waiting> waiting = new TreeMap<>();
   private final Map<Long, Recording> recording = new TreeMap<>();
-  private final Answers answers;
+  private final RequestDispatcher answers;
   private long tokens;
 
   public ApiHandler(Decider decider, ApplyHandler applyHandler) {
-    this.answers = new Answers(decider, applyHandler);
+    this.answers = new RequestDispatcher(decider, applyHandler);
   }
 
   /** A call for progress that waits. */
@@ -198,7 +200,7 @@ public final class ApiHandler {
 
   private void consider(Queued queued, ApiView s, List<ApiEffect> out) {
     List<ProgressEvent> lately = feed.all();
-    queue.begun(queued, Ground.of(s));
+    queue.begun(queued, Precondition.of(s));
     out.add(
         new ApiEffect.Consider(
             queued.number(),
@@ -208,7 +210,7 @@ public final class ApiHandler {
 
   /** What came of {@link ApiEffect.Consider}. */
   public List<ApiEffect> considered(
-      long number, Considered what, Ground ground, Supplier<ApiView> situation, MonoTime now) {
+      long number, Considered what, Precondition ground, Supplier<ApiView> situation, MonoTime now) {
     List<ApiEffect> out = new ArrayList<>();
     Running running = queue.ended(number).orElse(null);
     if (running == null) { // An answer that was only to be written.

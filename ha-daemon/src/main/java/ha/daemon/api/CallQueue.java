@@ -47,7 +47,7 @@ final class CallQueue {
   }
 
   /** A call that is being considered on that ground. */
-  record Running(Queued queued, Ground ground) {}
+  record Running(Queued queued, Precondition ground) {}
 
   /** Somebody's browser is another than their shell. */
   private record Asker(String author, boolean inBrowser) {}
@@ -88,7 +88,7 @@ final class CallQueue {
   }
 
   /** It is being considered, and nothing else of its lane is until it has ended. */
-  void begun(Queued queued, Ground ground) {
+  void begun(Queued queued, Precondition ground) {
     running.put(queued.lane(), new Running(queued, ground));
   }
 

@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -8,9 +9,9 @@ import ha.api.ProgressPage;
 import ha.api.ProgressPage.ProgressEvent;
 import ha.api.Queries;
 import ha.api.Refusal;
-import ha.daemon.controller.DaemonAbsence;
-import ha.daemon.controller.Decider;
-import ha.daemon.controller.PlanInputs;
+import ha.daemon.controller.state.DaemonAbsence;
+import ha.daemon.controller.plan.Decider;
+import ha.daemon.controller.plan.PlanInputs;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;

@@ -1,4 +1,7 @@
 package ha.daemon.api;
+import ha.daemon.api.replica.PeerFencing;
+import ha.daemon.api.status.FenceView;
+import ha.daemon.api.view.ApiView;
 
 import ha.api.FenceChecks;
 import ha.api.NodeStatus;

@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
@@ -6,8 +7,8 @@ import ha.api.WhatIfAnswer;
 import ha.api.WhatIfAnswer.Fate;
 import ha.api.WhatIfAnswer.ResourceFate;
 import ha.api.WhatIfRequest;
-import ha.daemon.controller.Decider;
-import ha.daemon.controller.PlanInputs;
+import ha.daemon.controller.plan.Decider;
+import ha.daemon.controller.plan.PlanInputs;
 import ha.membership.ledger.Electorate;
 import ha.model.NodeName;
 import ha.model.Phrases;
@@ -62,7 +63,7 @@ final class WhatIfHandler {
     Electorate electorate = Electorate.of(definitions);
     for (NodeName node : request.lost()) {
       if (!electorate.nodes().containsKey(node)) {
-        throw Answers.noNode(node);
+        throw RequestDispatcher.noNode(node);
       }
     }
     SurvivingNodes survivors = SurvivingNodes.of(s, definitions, request.lost());

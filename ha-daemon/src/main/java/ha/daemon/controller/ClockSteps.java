@@ -1,4 +1,5 @@
 package ha.daemon.controller;
+import ha.daemon.controller.state.Now;
 
 import java.time.Duration;
 import java.util.Optional;

@@ -1,4 +1,28 @@
 package ha.daemon.controller;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.member.StopWithoutLeader;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.leader.StartupHold;
+import ha.daemon.controller.leader.RedefinedFailures;
+import ha.daemon.controller.event.PendingPlans;
+import ha.daemon.controller.leader.OverrideExpiry;
+import ha.daemon.controller.state.Now;
+import ha.daemon.controller.state.NodeReport;
+import ha.daemon.controller.leader.MemberState;
+import ha.daemon.controller.member.LocalNode;
+import ha.daemon.controller.leader.Leadership;
+import ha.daemon.controller.state.IndexedDefinitions;
+import ha.daemon.controller.state.NodeActivity;
+import ha.daemon.controller.state.FenceCheckResult;
+import ha.daemon.controller.member.UncleanExit;
+import ha.daemon.controller.member.EarlyMessages;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.ControllerMessage;
+import ha.daemon.controller.event.ControllerEvent;
+import ha.daemon.controller.event.ControllerEffect;
+import ha.daemon.controller.member.FencingPriority;
+import ha.daemon.controller.state.LeaderView;
 
 import ha.membership.agreement.AgreementEffect;
 import ha.model.Durations;
@@ -35,18 +59,18 @@ public final class Controller {
   private final PendingPlans pendingPlans = new PendingPlans();
   private final Function<String, Optional<Definitions>> reader;
   private final LocalNode local;
-  private final Claim claim = new Claim();
+  private final FencingPriority claim = new FencingPriority();
   private final StartupHold hold;
   private final StopWithoutLeader withoutLeader = new StopWithoutLeader();
-  private final ExitUnclean exitUnclean = new ExitUnclean();
-  private final OverrideLifter overrideLifter = new OverrideLifter();
+  private final UncleanExit exitUnclean = new UncleanExit();
+  private final OverrideExpiry overrideLifter = new OverrideExpiry();
   private final RecheckTimer recheck = new RecheckTimer();
   private final ClockSteps clockSteps = new ClockSteps();
   private final EarlyMessages early = new EarlyMessages();
-  private View view;
+  private ControllerView view;
 
   /** Present until this daemon joins its first term. */
-  private Optional<View> viewOnDisk = Optional.empty();
+  private Optional<ControllerView> viewOnDisk = Optional.empty();
 
   /** Whom this node has switched on, or why not, while nobody led who could record it. */
   private final SortedMap<NodeName, Optional<String>> power = new TreeMap<>();
@@ -81,14 +105,14 @@ public final class Controller {
     viewOnDisk = Optional.of(read(onDisk));
   }
 
-  private View read(ClusterRecord record) {
-    return new View(
+  private ControllerView read(ClusterRecord record) {
+    return new ControllerView(
         record,
         record.revision().flatMap(r -> reader.apply(r.yaml())).map(IndexedDefinitions::new));
   }
 
-  private View view(ClusterRecord record) {
-    View next = read(record);
+  private ControllerView view(ClusterRecord record) {
+    ControllerView next = read(record);
     recheck.defined(next.defined());
     return next;
   }
@@ -141,7 +165,7 @@ public final class Controller {
   }
 
   /** What may run on this node. */
-  public Holding holding() {
+  public NodeActivity holding() {
     return local.holding(view.indexed());
   }
 
@@ -308,7 +332,7 @@ public final class Controller {
 
   private void committed(Position position, LedgerEntry entry, Step step) {
     ClusterRecord was = view.record();
-    view = new View(was.apply(position, entry), view.indexed());
+    view = new ControllerView(was.apply(position, entry), view.indexed());
     withAlerts().ifPresent(d -> step.add(new CoreEffect.TellEntry(entry, was, view.record(), d)));
     switch (entry) {
       case LedgerEntry.DefinitionsApplied ignored -> {
@@ -416,18 +440,4 @@ public final class Controller {
       }
     }
   }
-
-  /**
-   * What only the leader can show.
-   *
-   * @param settled nothing is to be done and nothing is under way
-   * @param waitingFor nodes given time to appear before anything is decided
-   */
-  public record LeaderView(
-      Term term,
-      Plan plan,
-      SortedMap<NodeName, NodeReport> members,
-      boolean settled,
-      Set<NodeName> waitingFor,
-      List<HeldBack> heldBack) {}
 }

@@ -1,4 +1,7 @@
 package ha.daemon.controller;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.event.CoreEffect;
 
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
@@ -33,7 +36,7 @@ final class RecheckTimer {
     seen = Optional.empty();
   }
 
-  void set(View view, Step step) {
+  void set(ControllerView view, Step step) {
     Optional<Position> position = Optional.of(view.record().position());
     if (seen.equals(position)) {
       return;

@@ -1,8 +1,8 @@
 package ha.daemon.core;
 
-import ha.daemon.controller.ControllerEvent.FenceProgress;
-import ha.daemon.controller.CoreEffect;
-import ha.daemon.controller.CoreEvent;
+import ha.daemon.controller.event.ControllerEvent.FenceProgress;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
 import ha.fencing.device.Target;
 import ha.model.Incarnation;
 import ha.model.NodeName;

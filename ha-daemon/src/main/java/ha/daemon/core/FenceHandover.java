@@ -1,7 +1,7 @@
 package ha.daemon.core;
 
 import ha.daemon.controller.Controller;
-import ha.daemon.controller.FenceCheckResult;
+import ha.daemon.controller.state.FenceCheckResult;
 import ha.fencing.FenceTopology;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.DeviceId;

@@ -1,11 +1,11 @@
 package ha.daemon.core;
 
-import ha.daemon.api.PeerFencing;
-import ha.daemon.controller.ControllerEvent;
-import ha.daemon.controller.ControllerEvent.FenceProgress;
-import ha.daemon.controller.ControllerEvent.FenceProgress.OnEnded;
-import ha.daemon.controller.CoreEffect;
-import ha.daemon.controller.CoreEvent;
+import ha.daemon.api.replica.PeerFencing;
+import ha.daemon.controller.event.ControllerEvent;
+import ha.daemon.controller.event.ControllerEvent.FenceProgress;
+import ha.daemon.controller.event.ControllerEvent.FenceProgress.OnEnded;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
 import ha.fencing.device.Target;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;

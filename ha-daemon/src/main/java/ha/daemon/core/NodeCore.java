@@ -3,25 +3,25 @@ package ha.daemon.core;
 import ha.api.ApiError;
 import ha.api.NodeStatus.LinkStatus;
 import ha.daemon.api.ApiHandler;
-import ha.daemon.api.ApiView;
-import ha.daemon.api.Ground;
-import ha.daemon.api.LinkDiagnosis;
-import ha.daemon.api.PeerFencing;
-import ha.daemon.api.Rights;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.Precondition;
+import ha.daemon.api.view.LinkDiagnosis;
+import ha.daemon.api.replica.PeerFencing;
+import ha.daemon.api.AccessControl;
 import ha.daemon.blackbox.Note;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.Lane;
 import ha.daemon.controller.Controller;
-import ha.daemon.controller.ControllerEffect;
-import ha.daemon.controller.ControllerEvent;
-import ha.daemon.controller.ControllerEvent.FenceProgress;
-import ha.daemon.controller.CoreEffect;
-import ha.daemon.controller.CoreEvent;
-import ha.daemon.controller.Decider;
-import ha.daemon.controller.Holding;
-import ha.daemon.controller.Now;
+import ha.daemon.controller.event.ControllerEffect;
+import ha.daemon.controller.event.ControllerEvent;
+import ha.daemon.controller.event.ControllerEvent.FenceProgress;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.plan.Decider;
+import ha.daemon.controller.state.NodeActivity;
+import ha.daemon.controller.state.Now;
 import ha.membership.agreement.Agreement;
 import ha.membership.agreement.AgreementConfig;
 import ha.membership.agreement.AgreementEffect;
@@ -131,7 +131,7 @@ public final class NodeCore {
   }
 
   /** What may run on this node. */
-  public Holding holding() {
+  public NodeActivity holding() {
     return controller.holding();
   }
 
@@ -191,7 +191,7 @@ public final class NodeCore {
       case CoreEvent.ForController e -> controller(e);
       case CoreEvent.Called e -> called(Calls.Origin.here(e.number()), e.call());
       case CoreEvent.CallConsidered e -> {
-        Ground ground = new Ground(controller.term(), controller.leader(), controller.record());
+        Precondition ground = new Precondition(controller.term(), controller.leader(), controller.record());
         handler(handler.considered(e.number(), e.what(), ground, this::situation, now));
       }
       case CoreEvent.FactsGathered e -> calls.answer(e.number(), e.reply(), out);
@@ -409,7 +409,7 @@ public final class NodeCore {
             .or(() -> origin.falsehood(call))
             .or(() ->
                 witness ? WitnessRights.refusal(call, cameIn, origin.isHere()) : Optional.empty())
-            .or(() -> Rights.refusal(call, controller.definitions()));
+            .or(() -> AccessControl.refusal(call, controller.definitions()));
     if (refusal.isPresent()) {
       calls.answer(calls.take(origin), ApiReply.failed(refusal.get()), out);
       return;
@@ -458,7 +458,7 @@ public final class NodeCore {
   }
 
   private void confirmOff(ApiEffect.VouchOff e) {
-    Incarnation off = QuorumWords.newestLife(e.node(), agreement.view(), controller.record());
+    Incarnation off = QuorumText.newestLife(e.node(), agreement.view(), controller.record());
     confirmations.add(
         new LedgerEntry.FenceConfirmed(wall, e.node(), off, "", e.author(), e.reason()));
     agreement(new AgreementEvent.FenceConfirmed(e.node(), off, "", e.author(), e.reason()));
@@ -477,10 +477,10 @@ public final class NodeCore {
         controller.leader(),
         controller.leaderView(moment()),
         controller.report(),
-        QuorumWords.of(
+        QuorumText.of(
             agreement.view(), suspendedSince, now.since(began), new LinkDiagnosis(links)),
         links,
-        QuorumWords.programs(agreement.view()),
+        QuorumText.programs(agreement.view()),
         agreement.format(),
         counters.counts());
   }

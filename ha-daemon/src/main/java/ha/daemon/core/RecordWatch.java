@@ -1,9 +1,9 @@
 package ha.daemon.core;
 
-import ha.daemon.api.FenceTestRequest;
+import ha.daemon.api.request.FenceTestRequest;
 import ha.daemon.blackbox.Note;
-import ha.daemon.controller.CoreEffect;
-import ha.daemon.controller.CoreEffect.Watched;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEffect.Watched;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;

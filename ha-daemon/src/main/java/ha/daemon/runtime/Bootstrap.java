@@ -1,4 +1,5 @@
 package ha.daemon.runtime;
+import ha.daemon.runtime.config.ConfigLoader;
 
 import ha.api.Product;
 import ha.daemon.api.ApiHandler;
@@ -13,7 +14,7 @@ import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.system.TextFile;
 import ha.model.system.TextFile.NotText;
-import ha.model.yaml.Finding;
+import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.ReadResult;
 import ha.policy.Scheduler;
@@ -30,7 +31,7 @@ import java.util.stream.Collectors;
  * @param yaml text of the definitions
  * @param fromFile they are not in the ledger yet
  */
-record Bootstrap(String yaml, Definitions definitions, boolean fromFile) {
+public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) {
   /** System property: newest format that this daemon is to use, so that an older one can follow. */
   private static final String FORMAT = "ha.format";
 
@@ -60,11 +61,11 @@ record Bootstrap(String yaml, Definitions definitions, boolean fromFile) {
 
   private static Bootstrap of(String yaml, String label, boolean fromFile)
       throws Daemon.CannotStart {
-    ReadResult read = fromFile ? Definers.read(label, yaml) : Definers.readRecorded(label, yaml);
+    ReadResult read = fromFile ? ConfigLoader.read(label, yaml) : ConfigLoader.readRecorded(label, yaml);
     if (read.definitions().isEmpty()) {
       throw erroneous(read.findings());
     }
-    Definers.prepare(yaml);
+    ConfigLoader.prepare(yaml);
     return new Bootstrap(yaml, read.definitions().get(), fromFile);
   }
 
@@ -75,13 +76,13 @@ record Bootstrap(String yaml, Definitions definitions, boolean fromFile) {
   }
 
   /** What a node's agreement begins with, as long as the ledger says nothing else. */
-  static AgreementConfig agreement(NodeName node, Definitions definitions) {
+  public static AgreementConfig agreement(NodeName node, Definitions definitions) {
     return AgreementConfig.of(
         node,
         Build.of(Product.version()).heldAt(Integer.getInteger(FORMAT, Build.NEWEST)),
         definitions.cluster(),
         Electorate.of(definitions),
-        Definers::electorate);
+        ConfigLoader::electorate);
   }
 
   /** The core of a node that begins with these definitions, and with what its store holds. */
@@ -91,7 +92,7 @@ record Bootstrap(String yaml, Definitions definitions, boolean fromFile) {
         store.incarnation(),
         store.durable(),
         Scheduler::decide,
-        Definers::recorded,
+        ConfigLoader::recorded,
         api,
         new NodeCore.Seed(fromFile ? yaml : "", "root@" + node),
         now,

@@ -1,16 +1,31 @@
 package ha.daemon.runtime;
+import ha.daemon.runtime.host.StateDiskCheck;
+import ha.daemon.runtime.host.ServiceNotifier;
+import ha.daemon.runtime.host.DaemonJars;
+import ha.daemon.runtime.metrics.MetricServer;
+import ha.daemon.runtime.messaging.MessageAdapter;
+import ha.daemon.runtime.loop.Loop;
+import ha.daemon.runtime.config.LinkOverrides;
+import ha.daemon.runtime.config.LinkCorrection;
+import ha.daemon.runtime.loop.WorkerThreads;
+import ha.daemon.runtime.messaging.KeysAdapter;
+import ha.daemon.runtime.host.HostMonitor;
+import ha.daemon.runtime.fence.FenceAdapter;
+import ha.daemon.runtime.config.ConfigLoader;
+import ha.daemon.runtime.agent.AgentAdapter;
+import ha.daemon.runtime.config.Addresses;
 
 import ha.api.ExitReasonFile;
 import ha.daemon.api.ApiHandler;
-import ha.daemon.api.ApplyHandler;
+import ha.daemon.api.config.ApplyHandler;
 import ha.daemon.blackbox.BlackBox;
 import ha.daemon.blackbox.FormerEnd;
 import ha.daemon.blackbox.Note;
-import ha.daemon.controller.CoreEffect;
-import ha.daemon.controller.CoreEvent;
-import ha.daemon.controller.WatchdogReport;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.WatchdogReport;
 import ha.daemon.core.NodeCore;
-import ha.daemon.door.Doors;
+import ha.daemon.http.Listeners;
 import ha.daemon.secret.OwnKeys;
 import ha.daemon.secret.SecretCalls;
 import ha.daemon.selffence.FenceDisks;
@@ -31,7 +46,7 @@ import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.definition.Definitions;
 import ha.model.system.PrivateFiles;
-import ha.model.yaml.MachineName;
+import ha.model.yaml.HostName;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
 import java.time.Duration;
@@ -60,17 +75,17 @@ public final class Daemon implements AutoCloseable {
   private final FenceDisks disks;
   private final BlackBox blackBox;
   private final Loop loop;
-  private final AgentEdge agents;
-  private final FenceEdge fences;
-  private final FactsEdge facts;
-  private final AlertEdge alerts;
-  private final DiskEdge disk;
-  private final HostWatch host;
-  private final LaneThreads lanes;
-  private final KeysEdge nodeKeys;
-  private final MessageEdge messages;
+  private final AgentAdapter agents;
+  private final FenceAdapter fences;
+  private final NodeFactsAdapter facts;
+  private final AlertAdapter alerts;
+  private final DiskAdapter disk;
+  private final HostMonitor host;
+  private final WorkerThreads lanes;
+  private final KeysAdapter nodeKeys;
+  private final MessageAdapter messages;
   private final LinkCorrection linkCorrection;
-  private final Doors doors;
+  private final Listeners doors;
   private final Optional<MetricServer> metrics;
   private final QuartzClock quartz;
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -122,27 +137,27 @@ public final class Daemon implements AutoCloseable {
     if (marker.isCurrent()) {
       loop.post(new CoreEvent.ForAgreement(new AgreementEvent.LastManIsCurrent()));
     }
-    host = new HostWatch(new StateDiskCheck(config.stateDirectory()), loop::post);
-    disk = new DiskEdge(store, marker, host, loop::post, this::failed);
+    host = new HostMonitor(new StateDiskCheck(config.stateDirectory()), loop::post);
+    disk = new DiskAdapter(store, marker, host, loop::post, this::failed);
     linkCorrection = new LinkCorrection(config, overrides, loop::call, Thread::startVirtualThread);
-    lanes = new LaneThreads(loop::post, this::failed);
-    agents = new AgentEdge(config, loop, this::failed);
+    lanes = new WorkerThreads(loop::post, this::failed);
+    agents = new AgentAdapter(config, loop, this::failed);
     agents.use(definitions);
-    fences = new FenceEdge(config.directory(), config.node(), store.incarnation(), loop::post);
+    fences = new FenceAdapter(config.directory(), config.node(), store.incarnation(), loop::post);
     OwnKeys keys = OwnKeys.read(config, this::rekey);
-    nodeKeys = new KeysEdge(config.node(), config.stateDirectory());
+    nodeKeys = new KeysAdapter(config.node(), config.stateDirectory());
     nodeKeys.keys().witnesses(definitions.witnesses());
     LinksConfig links = linksConfig(definitions, keys.ring());
     SecretCalls secrets = new SecretCalls(config.node(), keys, nodeKeys.keys(), fences, loop::call);
-    alerts = new AlertEdge(config, definitions, loop);
-    facts = new FactsEdge(config, blackBox, agents::lacks, secrets, alerts, loop);
+    alerts = new AlertAdapter(config, definitions, loop);
+    facts = new NodeFactsAdapter(config, blackBox, agents::lacks, secrets, alerts, loop);
     fences.persistIn(config.stateDirectory(), blackBox);
     fences.use(definitions);
-    doors = new Doors(config, definitions, loop::call);
+    doors = new Listeners(config, definitions, loop::call);
     metrics = config.metrics().map(at -> MetricServer.start(at, config.node(), loop::call));
     WarmUp.beforeLinksOpen(watchdog.isPresent());
     // Last of all: from here on the others hear this node, and count on it.
-    messages = new MessageEdge(links, nodeKeys, loop::post, this::duplicate, this::failed);
+    messages = new MessageAdapter(links, nodeKeys, loop::post, this::duplicate, this::failed);
     fences.hearBy(messages.links()::speaks);
   }
 
@@ -221,7 +236,7 @@ public final class Daemon implements AutoCloseable {
   private NodeCore core() {
     ApplyHandler apply =
         new ApplyHandler(
-            (label, yaml) -> Definers.read(label, yaml, agents.catalog()), Definers::prepare);
+            (label, yaml) -> ConfigLoader.read(label, yaml, agents.catalog()), ConfigLoader::prepare);
     ApiHandler api = new ApiHandler(agents::lookAhead, apply);
     return bootstrap.core(
         config.node(), store, api, new MonoTime(System.nanoTime()), Instant.now());
@@ -265,10 +280,10 @@ public final class Daemon implements AutoCloseable {
    */
   public int serve(Runnable flushLog) throws InterruptedException {
     LOG.info("had of node {} begins", config.node());
-    OwnJars.open();
+    DaemonJars.open();
     host.start();
     blackBox.formerEnd().ifPresent(this::tellFormerEnd);
-    FenceEdge.warmUp();
+    FenceAdapter.warmUp();
     // Ready means that orders are taken; agreement may have to wait for a peer that is off.
     systemd.ready("waiting for the cluster");
     Thread stop = Thread.ofPlatform().unstarted(this::asked);
@@ -361,7 +376,7 @@ public final class Daemon implements AutoCloseable {
   private static String takenName(NodeName node) {
     String taken =
         "had.yaml says node: " + node + ", and the cluster has a living " + node + " already";
-    return MachineName.read()
+    return HostName.read()
         .filter(machine -> !machine.isOf(node.value()))
         .map(machine ->
             taken + "; this machine is called " + machine.value() + ": " + machine.ifCopied())
@@ -392,7 +407,7 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.Fence e -> fences.fence(e);
       case CoreEffect.CancelFence e -> fences.cancel(e);
       case CoreEffect.BreakOffFence e -> fences.breakOff(e);
-      case CoreEffect.GatherFacts e when Doors.takes(e.call()) ->
+      case CoreEffect.GatherFacts e when Listeners.takes(e.call()) ->
           doors.answer(
               e.call(), reply -> loop.post(new CoreEvent.FactsGathered(e.number(), reply)));
       case CoreEffect.ToTell e -> alerts.tell(e);

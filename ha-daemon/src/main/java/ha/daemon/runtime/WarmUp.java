@@ -1,16 +1,20 @@
 package ha.daemon.runtime;
+import ha.daemon.runtime.messaging.MessageAdapter;
+import ha.daemon.runtime.config.ConfigLoader;
+import ha.daemon.runtime.messaging.DaemonMessage;
+import ha.daemon.runtime.messaging.CompactHeartbeat;
 
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.daemon.api.ApiHandler;
-import ha.daemon.api.ApplyHandler;
+import ha.daemon.api.config.ApplyHandler;
 import ha.daemon.call.ApiCall;
-import ha.daemon.controller.CoreEffect;
-import ha.daemon.controller.CoreEvent;
-import ha.daemon.controller.Holding;
-import ha.daemon.controller.NodeReport;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.NodeActivity;
+import ha.daemon.controller.state.NodeReport;
 import ha.daemon.core.NodeCore;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
@@ -78,7 +82,7 @@ final class WarmUp {
         - together: [web, images]
       """;
 
-  private final Definitions definitions = Definers.recorded(DEFINITIONS).orElseThrow();
+  private final Definitions definitions = ConfigLoader.recorded(DEFINITIONS).orElseThrow();
   private final TreeMap<NodeName, Actor> actors = new TreeMap<>();
   private final long endNanos;
   private final Deque<Runnable> waiting = new ArrayDeque<>();
@@ -174,7 +178,7 @@ final class WarmUp {
         .anyMatch(core ->
             core.controller().isSettled()
                 && core.situation().leading().isPresent()
-                && Objects.requireNonNull(actors.get(STAYS)).core().holding() == Holding.SOMETHING);
+                && Objects.requireNonNull(actors.get(STAYS)).core().holding() == NodeActivity.SOMETHING);
   }
 
   private boolean passUntil(BooleanSupplier over) {
@@ -223,7 +227,7 @@ final class WarmUp {
             if (e.message().echoes().isEmpty()) {
               send(name, to, new DaemonMessage.Peer(e.life(), e.message()));
             } else {
-              send(name, to, CompactBeat.write(e.life(), e.message()));
+              send(name, to, CompactHeartbeat.write(e.life(), e.message()));
             }
           }
         }
@@ -267,13 +271,13 @@ final class WarmUp {
   }
 
   private void send(NodeName from, NodeName to, byte[] payload) {
-    later(to, MessageEdge.event(from, MessageEdge.read(payload)));
+    later(to, MessageAdapter.event(from, MessageAdapter.read(payload)));
   }
 
   /** Where there are more nodes, they read what the one that stays writes, and it their reports. */
   private static void asIfToAThird(Actor actor, List<LogEntry> entries) {
     PeerMessage append = new PeerMessage.Append(Term.NONE, Position.START, entries, 0);
-    MessageEdge.read(Json.bytes(new DaemonMessage.Peer(actor.core().life(), append)));
+    MessageAdapter.read(Json.bytes(new DaemonMessage.Peer(actor.core().life(), append)));
     NodeReport.of(JsonText.of(actor.core().controller().report()));
   }
 

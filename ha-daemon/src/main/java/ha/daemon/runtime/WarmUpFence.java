@@ -1,8 +1,8 @@
 package ha.daemon.runtime;
 
-import ha.daemon.controller.ControllerEvent.FenceProgress;
-import ha.daemon.controller.CoreEffect;
-import ha.daemon.controller.FenceOutcomes;
+import ha.daemon.controller.event.ControllerEvent.FenceProgress;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.FenceOutcomes;
 import ha.fencing.FenceAttempt;
 import ha.fencing.FenceEffect;
 import ha.fencing.FenceEvent;

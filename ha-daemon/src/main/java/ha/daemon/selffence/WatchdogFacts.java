@@ -1,6 +1,6 @@
 package ha.daemon.selffence;
 
-import ha.daemon.controller.Holding;
+import ha.daemon.controller.state.NodeActivity;
 import java.util.Optional;
 
 /**
@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record WatchdogFacts(
     boolean mayAct,
-    Holding holding,
+    NodeActivity holding,
     boolean disksReadable,
     Optional<String> fenceOrdered,
     Optional<String> message) {

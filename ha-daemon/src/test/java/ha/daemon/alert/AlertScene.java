@@ -6,7 +6,7 @@ import ha.api.QueryString;
 import ha.api.StatusProblem;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
-import ha.daemon.controller.CoreEffect;
+import ha.daemon.controller.event.CoreEffect;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;

@@ -11,7 +11,7 @@ import ha.api.AlertMessage;
 import ha.api.Product;
 import ha.model.definition.AlertDefinition;
 import ha.model.json.Json;
-import ha.model.system.ProgramFiles;
+import ha.posix.ProgramFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

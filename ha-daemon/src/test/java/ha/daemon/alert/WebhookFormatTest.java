@@ -9,7 +9,7 @@ import ha.model.definition.AlertDefinition;
 import ha.model.definition.WebhookFormat;
 import ha.model.key.Spelling;
 import ha.model.plan.Problem;
-import ha.model.system.ProgramFiles;
+import ha.posix.ProgramFiles;
 import ha.model.yaml.YamlReader;
 import java.io.IOException;
 import java.net.URLDecoder;

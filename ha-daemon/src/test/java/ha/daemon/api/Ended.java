@@ -9,18 +9,18 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Operations of history. */
-final class Ended {
+public final class Ended {
   private static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
 
   private Ended() {}
 
   /** One that ended with {@code exitCode}, as was expected. */
-  static OperationRecord well(
+  public static OperationRecord well(
       String resource, String agent, String operation, int call, int exitCode) {
     return with(resource, agent, operation, Duration.ZERO, call, exitCode, exitCode);
   }
 
-  static OperationRecord with(
+  public static OperationRecord with(
       String resource,
       String agent,
       String operation,
@@ -32,7 +32,7 @@ final class Ended {
     return as(done, resource, agent, operation, interval, call, exitCode, expected);
   }
 
-  static OperationRecord as(
+  public static OperationRecord as(
       OperationRecord.Status status,
       String resource,
       String agent,

@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import ha.daemon.api.status.PlanProblems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,7 @@
 package ha.daemon.api;
+import ha.daemon.api.config.ApplyHandler;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.controller.state.LeaderView;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -11,9 +14,8 @@ import ha.api.MetricFacts;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.ApiReply;
-import ha.daemon.controller.Controller.LeaderView;
-import ha.daemon.controller.NodeReport;
-import ha.daemon.door.ApiServer;
+import ha.daemon.controller.state.NodeReport;
+import ha.daemon.http.ApiServer;
 import ha.membership.agreement.Build;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
@@ -27,7 +29,7 @@ import ha.model.ledger.Position;
 import ha.model.plan.Plan;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
-import ha.model.system.ProgramFiles;
+import ha.posix.ProgramFiles;
 import ha.model.yaml.YamlReader;
 import ha.policy.Scheduler;
 import java.io.IOException;
@@ -92,7 +94,7 @@ final class FencePeerHandlerTest {
             handler.considered(
                 consider.number(),
                 consider.work().get(),
-                Ground.of(situation()),
+                Precondition.of(situation()),
                 this::situation,
                 new MonoTime(0)),
             reply);

@@ -1,4 +1,7 @@
 package ha.daemon.api;
+import ha.daemon.api.replica.ReplicaHandler;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.controller.state.LeaderView;
 
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.Endpoints;
@@ -8,8 +11,7 @@ import ha.api.MetricFacts;
 import ha.api.Refusal;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.Considered;
-import ha.daemon.controller.Controller.LeaderView;
-import ha.daemon.controller.NodeReport;
+import ha.daemon.controller.state.NodeReport;
 import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.Term;
@@ -28,7 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Something on two nodes has lost its peer, and asks whether it may go on; alice leads. */
-abstract class FencePeerScene {
+public abstract class FencePeerScene {
   static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
   static final NodeName ALICE = new NodeName("alice");
   static final NodeName BOB = new NodeName("bob");
@@ -44,7 +46,7 @@ abstract class FencePeerScene {
         web: {agent: dummy}
       """;
 
-  final TreeMap<NodeName, NodeReport> reports = new TreeMap<>();
+  public final TreeMap<NodeName, NodeReport> reports = new TreeMap<>();
   ClusterRecord record = ClusterRecord.EMPTY;
   private final String agent;
   private final String yaml;
@@ -54,26 +56,26 @@ abstract class FencePeerScene {
    * @param agent of what asks
    * @param resource its definition, in YAML
    */
-  FencePeerScene(String agent, String resource) {
+  public FencePeerScene(String agent, String resource) {
     this.agent = agent;
     this.yaml = YAML + "  " + resource + "\n";
   }
 
-  void reports(NodeName node, OperationRecord... history) {
+  public void reports(NodeName node, OperationRecord... history) {
     reports.put(
         node, new NodeReport(1, List.of(history), List.of(), new TreeMap<>(), false, List.of()));
   }
 
   /** An operation that ended as expected. */
-  OperationRecord done(String resource, String operation, int exitCode) {
+  public OperationRecord done(String resource, String operation, int exitCode) {
     return Ended.well(resource, agent, operation, ++calls, exitCode);
   }
 
-  void commit(LedgerEntry entry) {
+  public void commit(LedgerEntry entry) {
     record = record.apply(new Position(new Term(1), record.position().index() + 1), entry);
   }
 
-  String yaml() {
+  public String yaml() {
     return yaml;
   }
 
@@ -99,7 +101,7 @@ abstract class FencePeerScene {
   }
 
   /** What is said at once, or once it is on record. */
-  static FencePeerAnswer answer(Considered considered) {
+  public static FencePeerAnswer answer(Considered considered) {
     return switch (considered) {
       case Considered.Answered a -> Json.read(a.reply().body(), FencePeerAnswer.class);
       case Considered.ToRecord r -> (FencePeerAnswer) r.answer().apply("0.0", ClusterRecord.EMPTY);
@@ -108,7 +110,7 @@ abstract class FencePeerScene {
   }
 
   /** What is said to a question that is asked on a node. */
-  Considered ask(NodeName node, FencePeerRequest request, Instant now) {
+  public Considered ask(NodeName node, FencePeerRequest request, Instant now) {
     ApiCall call = new ApiCall("POST", Endpoints.FENCE_PEER.path(), "", "", "root@" + node);
     try {
       return new ReplicaHandler(situation(now), definitions(), call).take(request);

@@ -1,4 +1,7 @@
 package ha.daemon.api;
+import ha.daemon.api.config.ApplyHandler;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.controller.state.LeaderView;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,9 +18,8 @@ import ha.daemon.call.ApiEffect;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.Considered;
 import ha.daemon.call.Lane;
-import ha.daemon.controller.Controller.LeaderView;
-import ha.daemon.controller.InFlight;
-import ha.daemon.controller.NodeReport;
+import ha.daemon.controller.state.InFlight;
+import ha.daemon.controller.state.NodeReport;
 import ha.membership.agreement.Build;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
@@ -44,7 +46,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 
 /** A handler, and situations made for it. */
-abstract class HandlerScene {
+public abstract class HandlerScene {
   static final NodeName ALICE = new NodeName("alice");
   static final NodeName BOB = new NodeName("bob");
   static final NodeName CAROL = new NodeName("carol");
@@ -82,7 +84,7 @@ abstract class HandlerScene {
     commit(new LedgerEntry.DefinitionsApplied(AT, YAML, "root@alice", "first"));
   }
 
-  void commit(LedgerEntry entry) {
+  public void commit(LedgerEntry entry) {
     record = record.apply(new Position(new Term(1), record.position().index() + 1), entry);
   }
 
@@ -156,7 +158,7 @@ abstract class HandlerScene {
       if (effect instanceof ApiEffect.Consider(long number, Lane _, Supplier<Considered> work)) {
         all.addAll(
             considered(
-                handler, handler.considered(number, work.get(), Ground.of(s), () -> s, NOW), s));
+                handler, handler.considered(number, work.get(), Precondition.of(s), () -> s, NOW), s));
       } else {
         all.add(effect);
       }

@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import ha.daemon.api.config.NodeChanges;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,6 @@
 package ha.daemon.api;
+import ha.daemon.api.config.MissingPrerequisites;
+import ha.daemon.api.view.ApiView;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +22,7 @@ import ha.daemon.call.Considered;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.json.Json;
-import ha.model.yaml.Finding;
+import ha.model.yaml.syntax.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -180,7 +182,7 @@ class NodeLacksTest extends HandlerScene {
             List.of());
 
     PlanSummary plan =
-        new UnmetNeeds(definitions().orElseThrow(), new TreeMap<>(), answers).in(hoped, Map.of());
+        new MissingPrerequisites(definitions().orElseThrow(), new TreeMap<>(), answers).in(hoped, Map.of());
 
     assertThat(plan.steps())
         .extracting(Step::reason)

@@ -1,4 +1,7 @@
 package ha.daemon.api;
+import ha.daemon.api.config.MissingPrerequisites;
+import ha.daemon.api.status.RedundancyWarnings;
+import ha.daemon.api.view.PlanSummaries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +10,7 @@ import ha.api.NodeLacks.Lack;
 import ha.api.PlanSummary;
 import ha.api.PlanSummary.Step;
 import ha.api.StatusProblem;
-import ha.daemon.controller.Decider;
+import ha.daemon.controller.plan.Decider;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
@@ -41,7 +44,7 @@ class PredictedFailuresTest extends HandlerScene {
         Stream.of(lacking)
             .map(node -> new NodeLacks(node, List.of(new Lack(APP, true, "no unit"))))
             .toList();
-    UnmetNeeds unmet = new UnmetNeeds(next, new TreeMap<>(), answers);
+    MissingPrerequisites unmet = new MissingPrerequisites(next, new TreeMap<>(), answers);
     PlanSummary first = planned(next, Scheduler::decide);
     return unmet.in(
         unmet.replanned(first, leading(), Scheduler::decide, d -> planned(next, d)), Map.of());

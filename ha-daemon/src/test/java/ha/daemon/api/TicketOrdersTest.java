@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import ha.daemon.api.request.OperatorRequestHandler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +7,7 @@ import ha.api.Order;
 import ha.api.Order.TicketOrder.State;
 import ha.api.Refusal;
 import ha.daemon.call.Considered;
-import ha.daemon.controller.PlanInputs;
+import ha.daemon.controller.plan.PlanInputs;
 import ha.model.definition.Definitions;
 import ha.model.ledger.LedgerEntry;
 import ha.model.plan.Decision;
@@ -33,7 +34,7 @@ final class TicketOrdersTest extends HandlerScene {
 
   private Considered take(String ticket, State state, Optional<Instant> until) {
     try {
-      return new OrderHandler(leading(), definitions, "root@alice")
+      return new OperatorRequestHandler(leading(), definitions, "root@alice")
           .take(new Order.TicketOrder(ticket, state, until, "test"));
     } catch (Refusal e) {
       return new Considered.Refused(e.error());

@@ -1,4 +1,9 @@
 package ha.daemon.controller;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.ControllerMessage;
+import ha.daemon.controller.event.ControllerEvent;
+import ha.daemon.controller.event.ControllerEffect;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
@@ -6,9 +11,9 @@ import static ha.daemon.controller.Samples.CAROL;
 import static ha.daemon.controller.Samples.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.controller.ControllerEvent.FenceProgress;
-import ha.daemon.controller.CoreEffect.Fence;
-import ha.daemon.controller.CoreEvent.FenceProgressed;
+import ha.daemon.controller.event.ControllerEvent.FenceProgress;
+import ha.daemon.controller.event.CoreEffect.Fence;
+import ha.daemon.controller.event.CoreEvent.FenceProgressed;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.Incarnation;
 import ha.model.ResourceId;

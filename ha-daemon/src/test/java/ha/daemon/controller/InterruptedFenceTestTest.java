@@ -1,4 +1,5 @@
 package ha.daemon.controller;
+import ha.daemon.controller.state.FenceRequests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,7 +40,7 @@ final class InterruptedFenceTestTest {
   private boolean isInterrupted(String reason) {
     FenceWanted wanted =
         new FenceWanted(BOB, Optional.of(FIRST), FenceMode.REBOOT, Optional.empty());
-    return OverrideLifter.isInterruptedTest(
+    return FenceRequests.isInterruptedTest(
         record, new OverrideFact(wanted, ORDERED, "root", reason), LATER);
   }
 

@@ -1,4 +1,7 @@
 package ha.daemon.controller;
+import ha.daemon.controller.state.NodeHistory;
+import ha.daemon.controller.state.IndexedDefinitions;
+import ha.daemon.controller.state.FailureRules;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.EPOCH;

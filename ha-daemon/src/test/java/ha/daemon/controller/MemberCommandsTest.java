@@ -1,4 +1,9 @@
 package ha.daemon.controller;
+import ha.daemon.controller.state.OperationNote;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.event.ControllerMessage;
+import ha.daemon.controller.event.ControllerEffect;
+import ha.daemon.controller.state.IncomingMigration;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
@@ -7,11 +12,11 @@ import static ha.daemon.controller.Samples.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.executor.OperationRequest;
-import ha.daemon.controller.ControllerMessage.Change;
-import ha.daemon.controller.ControllerMessage.CommandAccepted;
-import ha.daemon.controller.ControllerMessage.Forget;
-import ha.daemon.controller.ControllerMessage.Report;
-import ha.daemon.controller.ControllerMessage.RunOperation;
+import ha.daemon.controller.event.ControllerMessage.Change;
+import ha.daemon.controller.event.ControllerMessage.CommandAccepted;
+import ha.daemon.controller.event.ControllerMessage.Forget;
+import ha.daemon.controller.event.ControllerMessage.Report;
+import ha.daemon.controller.event.ControllerMessage.RunOperation;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -55,7 +60,7 @@ final class MemberCommandsTest {
             new Change.OperationEnded(version, id, Samples.result(START_ON_BOB, exitCode, EPOCH))));
   }
 
-  private Report remarked(long version, OperationRemark remark) {
+  private Report remarked(long version, OperationNote remark) {
     return new Report(
         alice.term(), new Incarnation(1), List.of(new Change.Remarked(version, remark)));
   }
@@ -147,7 +152,7 @@ final class MemberCommandsTest {
   void whatAStopTookIsRemembered() {
     ordered();
 
-    alice.hear(BOB, remarked(1, new OperationRemark.Unusual(WEB, "stop", "it took force")));
+    alice.hear(BOB, remarked(1, new OperationNote.Unusual(WEB, "stop", "it took force")));
 
     assertThat(alice.controller().record().history().getLast().text())
         .isEqualTo("stop of web on bob: it took force");
@@ -302,7 +307,7 @@ final class MemberCommandsTest {
             e ->
                 assertThat(e.arrival())
                     .isEqualTo(
-                        new Arrival(
+                        new IncomingMigration(
                             WEB,
                             ALICE,
                             new Incarnation(1),
@@ -320,7 +325,7 @@ final class MemberCommandsTest {
     alice.step(
         new CoreEvent.OperationEnded(
             Optional.of("1.1"), Samples.result(START_ON_ALICE, OcfExitCode.NOT_RUNNING, EPOCH)));
-    Arrival arrival = new Arrival(WEB, BOB, new Incarnation(1), Optional.empty());
+    IncomingMigration arrival = new IncomingMigration(WEB, BOB, new Incarnation(1), Optional.empty());
 
     alice.hear(BOB, new ControllerMessage.ExpectArrival(alice.term(), "1.2", arrival));
 
@@ -348,7 +353,7 @@ final class MemberCommandsTest {
   @Test
   void cancelledArrivalIsHeldUntilItIsProbed() {
     alice.follow(BOB);
-    Arrival arrival = new Arrival(WEB, BOB, new Incarnation(1), Optional.empty());
+    IncomingMigration arrival = new IncomingMigration(WEB, BOB, new Incarnation(1), Optional.empty());
     alice.hear(BOB, new ControllerMessage.ExpectArrival(alice.term(), "1.1", arrival));
 
     alice.hear(BOB, new ControllerMessage.Forget(alice.term(), "1.2", WEB));

@@ -1,4 +1,8 @@
 package ha.daemon.controller;
+import ha.daemon.controller.state.ResultText;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.event.ControllerMessage;
+import ha.daemon.controller.event.ControllerEffect;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
@@ -53,7 +57,7 @@ final class MuchToSayTest {
   @Test
   void aPlanIsToldByItsFirstTwentyThings() {
     List<String> names = IntStream.range(0, 1000).mapToObj(i -> "d" + i).toList();
-    assertThat(ResultWords.few(names, ", ")).endsWith("d18, d19 and 980 more");
-    assertThat(ResultWords.few(List.of("d0", "d1"), ", ")).isEqualTo("d0, d1");
+    assertThat(ResultText.few(names, ", ")).endsWith("d18, d19 and 980 more");
+    assertThat(ResultText.few(List.of("d0", "d1"), ", ")).isEqualTo("d0, d1");
   }
 }

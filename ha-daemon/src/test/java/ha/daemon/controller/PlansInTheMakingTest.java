@@ -1,4 +1,6 @@
 package ha.daemon.controller;
+import ha.daemon.controller.state.NodeReport;
+import ha.daemon.controller.event.ControllerMessage;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;

@@ -1,4 +1,5 @@
 package ha.daemon.controller;
+import ha.daemon.controller.state.NodeHistory;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.EPOCH;

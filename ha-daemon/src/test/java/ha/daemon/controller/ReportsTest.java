@@ -1,4 +1,7 @@
 package ha.daemon.controller;
+import ha.daemon.controller.state.OperationNote;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.event.ControllerEffect;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
@@ -7,10 +10,10 @@ import static ha.daemon.controller.Samples.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.executor.OperationRequest;
-import ha.daemon.controller.ControllerMessage.Change;
-import ha.daemon.controller.ControllerMessage.Report;
-import ha.daemon.controller.ControllerMessage.ReportReceived;
-import ha.daemon.controller.ControllerMessage.RunOperation;
+import ha.daemon.controller.event.ControllerMessage.Change;
+import ha.daemon.controller.event.ControllerMessage.Report;
+import ha.daemon.controller.event.ControllerMessage.ReportReceived;
+import ha.daemon.controller.event.ControllerMessage.RunOperation;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.Incarnation;
 import ha.model.ResourceId;
@@ -142,8 +145,8 @@ final class ReportsTest {
   void monitorThatIsAskedAgainIsCountedApartFromFailures() {
     ordered();
 
-    alice.hear(BOB, remarked(1, new OperationRemark.TimedOut(WEB, "pressed")));
-    alice.hear(BOB, remarked(2, new OperationRemark.TimedOut(WEB, "still pressed")));
+    alice.hear(BOB, remarked(1, new OperationNote.TimedOut(WEB, "pressed")));
+    alice.hear(BOB, remarked(2, new OperationNote.TimedOut(WEB, "still pressed")));
 
     assertThat(alice.controller().record().failures()).isEmpty();
     assertThat(alice.controller().record().timeouts())
@@ -187,7 +190,7 @@ final class ReportsTest {
         .containsExactly(new AgreementEvent.ClaimChanged(1));
   }
 
-  private Report remarked(long version, OperationRemark remark) {
+  private Report remarked(long version, OperationNote remark) {
     return new Report(
         alice.term(), new Incarnation(1), List.of(new Change.Remarked(version, remark)));
   }

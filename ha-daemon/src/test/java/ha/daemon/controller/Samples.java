@@ -20,17 +20,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Names, definitions, plans and results that tests speak of. */
-final class Samples {
-  static final NodeName ALICE = new NodeName("alice");
-  static final NodeName BOB = new NodeName("bob");
+public final class Samples {
+  public static final NodeName ALICE = new NodeName("alice");
+  public static final NodeName BOB = new NodeName("bob");
   static final NodeName CAROL = new NodeName("carol");
-  static final ResourceId WEB = new ResourceId("web");
-  static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
+  public static final ResourceId WEB = new ResourceId("web");
+  public static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
 
   private Samples() {}
 
   /** A cluster of these nodes with whatever follows, as YAML. */
-  static String yaml(List<NodeName> nodes, String rest) {
+  public static String yaml(List<NodeName> nodes, String rest) {
     String lines =
         nodes.stream()
             .map(n ->
@@ -46,7 +46,7 @@ final class Samples {
         + rest;
   }
 
-  static Optional<Definitions> read(String yaml) {
+  public static Optional<Definitions> read(String yaml) {
     var read = new YamlReader().read("test.yaml", yaml);
     if (read.definitions().isEmpty()) {
       throw new IllegalArgumentException(read.findings().toString());
@@ -54,7 +54,7 @@ final class Samples {
     return read.definitions();
   }
 
-  static PlannedAction.Operation operation(ResourceId resource, String operation, NodeName node) {
+  public static PlannedAction.Operation operation(ResourceId resource, String operation, NodeName node) {
     boolean probe = operation.equals("monitor");
     return new PlannedAction.Operation(
         resource,
@@ -111,7 +111,7 @@ final class Samples {
     return new Plan(List.of(), List.of(), List.of(actions), orders, List.of());
   }
 
-  static OperationRecord result(PlannedAction.Operation action, int exitCode, Instant at) {
+  public static OperationRecord result(PlannedAction.Operation action, int exitCode, Instant at) {
     return OperationRecord.of(
         action, Status.DONE, exitCode, "", Optional.of(at), Optional.of(Duration.ofMillis(10)));
   }

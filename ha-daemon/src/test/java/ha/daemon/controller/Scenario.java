@@ -1,6 +1,11 @@
 package ha.daemon.controller;
+import ha.daemon.controller.state.OrphanedResource;
+import ha.daemon.controller.state.InterruptedOperation;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.ControllerEvent;
 
-import ha.daemon.controller.ControllerEvent.FenceProgress;
+import ha.daemon.controller.event.ControllerEvent.FenceProgress;
 import ha.membership.agreement.AgreementEffect;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -143,16 +148,16 @@ final class Scenario {
   private void restart(String[] words) {
     NodeName node = new NodeName(words[1]);
     AgentRef agent = AgentRef.builtIn("dummy");
-    List<Interrupted> interrupted =
+    List<InterruptedOperation> interrupted =
         words.length > 2
-            ? List.of(new Interrupted(new ResourceId(words[4]), agent, words[3]))
+            ? List.of(new InterruptedOperation(new ResourceId(words[4]), agent, words[3]))
             : List.of();
     cluster.restart(node);
     step(
         words[1],
         new CoreEvent.Inherited(
             interrupted,
-            cluster.on(node).stream().map(id -> new LeftoverResource(id, agent)).toList()));
+            cluster.on(node).stream().map(id -> new OrphanedResource(id, agent)).toList()));
   }
 
   /** {@code reboot bob}: a new daemon, and nothing runs there. */

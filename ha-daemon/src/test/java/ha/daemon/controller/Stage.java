@@ -1,8 +1,16 @@
 package ha.daemon.controller;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.state.Now;
+import ha.daemon.controller.state.NodeReport;
+import ha.daemon.controller.plan.Decider;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.event.ControllerMessage;
+import ha.daemon.controller.event.ControllerEvent;
+import ha.daemon.controller.event.ControllerEffect;
 
 import ha.agents.executor.OperationRequest;
-import ha.daemon.controller.CoreEffect.RunAgent;
-import ha.daemon.controller.CoreEffect.SendController;
+import ha.daemon.controller.event.CoreEffect.RunAgent;
+import ha.daemon.controller.event.CoreEffect.SendController;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.AgreementEvent.Append;
@@ -25,11 +33,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One controller, driven by hand, with a plan that the test writes. */
-final class Stage {
+public final class Stage {
   final List<ControllerEffect> all = new ArrayList<>();
   final NodeName self;
-  Plan plan = Plan.EMPTY;
-  int decisions;
+  public Plan plan = Plan.EMPTY;
+  public int decisions;
   boolean mayAct = true;
   boolean commits = true;
   boolean withdraws = true;
@@ -45,12 +53,12 @@ final class Stage {
   private Term term = Term.NONE;
   private long index;
 
-  Stage(NodeName self, String yaml) {
+  public Stage(NodeName self, String yaml) {
     this(self, yaml, null);
   }
 
   /** With {@code decider}, or with the test's own {@link #plan} if there is none. */
-  Stage(NodeName self, String yaml, @Nullable Decider decider) {
+  public Stage(NodeName self, String yaml, @Nullable Decider decider) {
     this.self = self;
     this.decider =
         (definitions, snapshot, at) -> {
@@ -66,11 +74,11 @@ final class Stage {
     return new Now(mono, wall, mayAct, false);
   }
 
-  Controller controller() {
+  public Controller controller() {
     return controller;
   }
 
-  Term term() {
+  public Term term() {
     return term;
   }
 
@@ -78,7 +86,7 @@ final class Stage {
    * Takes an event; a plan is there at once, and appends are committed unless the test holds them
    * back.
    */
-  List<ControllerEffect> step(ControllerEvent event) {
+  public List<ControllerEffect> step(ControllerEvent event) {
     List<ControllerEffect> effects = new ArrayList<>(controller.step(event, now()));
     all.addAll(effects);
     for (ControllerEffect effect : List.copyOf(effects)) {
@@ -95,7 +103,7 @@ final class Stage {
     return effects;
   }
 
-  List<ControllerEffect> step(AgreementEffect.News news) {
+  public List<ControllerEffect> step(AgreementEffect.News news) {
     return step(new ControllerEvent.Agreed(news));
   }
 
@@ -106,12 +114,12 @@ final class Stage {
     return effects;
   }
 
-  List<ControllerEffect> commit(LedgerEntry entry) {
+  public List<ControllerEffect> commit(LedgerEntry entry) {
     return step(new AgreementEffect.Committed(++index, term, entry));
   }
 
   /** This node leads a new term of these, which have nothing to report. */
-  List<ControllerEffect> lead(NodeName... members) {
+  public List<ControllerEffect> lead(NodeName... members) {
     term = term.next();
     TreeMap<NodeName, AgreementEffect.Member> all = new TreeMap<>();
     TreeMap<NodeName, Incarnation> lives = new TreeMap<>();
@@ -130,7 +138,7 @@ final class Stage {
     return step(new AgreementEffect.Following(term, leader, Collections.emptySortedMap()));
   }
 
-  List<ControllerEffect> hear(NodeName from, ControllerMessage message) {
+  public List<ControllerEffect> hear(NodeName from, ControllerMessage message) {
     return step(new CoreEvent.ControllerSaid(from, message));
   }
 
@@ -176,7 +184,7 @@ final class Stage {
         .toList();
   }
 
-  static List<OperationRequest> runs(List<ControllerEffect> effects) {
+  public static List<OperationRequest> runs(List<ControllerEffect> effects) {
     return of(RunAgent.class, effects).stream().map(RunAgent::request).toList();
   }
 

@@ -1,4 +1,5 @@
 package ha.daemon.controller;
+import ha.daemon.controller.event.CoreEvent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,11 @@
 package ha.daemon.controller;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.state.Now;
+import ha.daemon.controller.state.DeferredAction;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.ControllerEvent;
+import ha.daemon.controller.event.ControllerEffect;
 
 import ha.agents.executor.OperationRequest;
 import ha.membership.agreement.AgreementEffect;
@@ -36,7 +43,7 @@ import java.util.regex.Pattern;
 /**
  * Controllers that hear each other, with agents that do what they are told, and the real engine.
  */
-final class Together {
+public final class Together {
   /**
    * What was done or said.
    *
@@ -51,11 +58,11 @@ final class Together {
   final List<Happening> story = new ArrayList<>();
 
   /** Exit codes of what does not do as it is told, by {@code monitor web on alice}. */
-  final TreeMap<String, Integer> exits = new TreeMap<>();
+  public final TreeMap<String, Integer> exits = new TreeMap<>();
 
   final List<ControllerEffect> effects = new ArrayList<>();
   final TreeMap<NodeName, Duration> ahead = new TreeMap<>();
-  final TreeMap<String, Runnable> during = new TreeMap<>();
+  public final TreeMap<String, Runnable> during = new TreeMap<>();
   boolean pledged;
   int format = Build.NEWEST;
   private final TreeMap<NodeName, Controller> nodes = new TreeMap<>();
@@ -69,7 +76,7 @@ final class Together {
   private Term term = Term.NONE;
   private long index;
 
-  Together(String yaml, List<NodeName> names) {
+  public Together(String yaml, List<NodeName> names) {
     for (NodeName name : names) {
       running.put(name, new TreeSet<>());
       nodes.put(
@@ -83,7 +90,7 @@ final class Together {
     return new Now(mono, wall, true, pledged);
   }
 
-  Controller node(NodeName name) {
+  public Controller node(NodeName name) {
     return Objects.requireNonNull(nodes.get(name));
   }
 
@@ -92,7 +99,7 @@ final class Together {
     return nodes.values().stream()
         .flatMap(node -> node.leaderView(now()).stream())
         .flatMap(view -> view.heldBack().stream())
-        .map(HeldBack::toString)
+        .map(DeferredAction::toString)
         .toList();
   }
 
@@ -103,11 +110,11 @@ final class Together {
         .toList();
   }
 
-  Set<ResourceId> on(NodeName name) {
+  public Set<ResourceId> on(NodeName name) {
     return Objects.requireNonNull(running.get(name));
   }
 
-  ClusterRecord record() {
+  public ClusterRecord record() {
     return nodes.firstEntry().getValue().record();
   }
 
@@ -125,7 +132,7 @@ final class Together {
   }
 
   /** A term of these, led by the first. */
-  void lead(NodeName leader, NodeName... others) {
+  public void lead(NodeName leader, NodeName... others) {
     term = term.next();
     TreeMap<NodeName, AgreementEffect.Member> members = new TreeMap<>();
     TreeMap<NodeName, Incarnation> lives = new TreeMap<>();
@@ -145,26 +152,26 @@ final class Together {
     settle();
   }
 
-  void step(NodeName name, ControllerEvent event) {
+  public void step(NodeName name, ControllerEvent event) {
     node(name).step(event, now()).forEach(effect -> carryOut(name, effect));
   }
 
-  void step(NodeName name, AgreementEffect.News news) {
+  public void step(NodeName name, AgreementEffect.News news) {
     step(name, new ControllerEvent.Agreed(news));
   }
 
-  void commit(LedgerEntry entry) {
+  public void commit(LedgerEntry entry) {
     Position at = new Position(term, ++index);
     nodes
         .keySet()
         .forEach(n -> step(n, new AgreementEffect.Committed(at.index(), at.term(), entry)));
   }
 
-  Instant wall() {
+  public Instant wall() {
     return wall;
   }
 
-  long nanos() {
+  public long nanos() {
     return mono.nanos();
   }
 
@@ -178,7 +185,7 @@ final class Together {
   }
 
   /** Whatever is under way ends. */
-  void settle() {
+  public void settle() {
     while (!waiting.isEmpty()) {
       waiting.remove().run();
     }
@@ -191,7 +198,7 @@ final class Together {
     wakes.replaceAll((_, at) -> at.plus(by));
   }
 
-  void pass(Duration time) {
+  public void pass(Duration time) {
     long steps = Math.max(1, time.toMillis() / 100);
     for (long i = 0; i < steps; i++) {
       mono = mono.plus(Duration.ofMillis(100));

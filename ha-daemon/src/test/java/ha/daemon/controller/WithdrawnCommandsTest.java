@@ -1,15 +1,16 @@
 package ha.daemon.controller;
+import ha.daemon.controller.event.ControllerEffect;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
 import static ha.daemon.controller.Samples.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.controller.ControllerMessage.Change;
-import ha.daemon.controller.ControllerMessage.CommandAccepted;
-import ha.daemon.controller.ControllerMessage.Report;
-import ha.daemon.controller.ControllerMessage.RunOperation;
-import ha.daemon.controller.ControllerMessage.Withdraw;
+import ha.daemon.controller.event.ControllerMessage.Change;
+import ha.daemon.controller.event.ControllerMessage.CommandAccepted;
+import ha.daemon.controller.event.ControllerMessage.Report;
+import ha.daemon.controller.event.ControllerMessage.RunOperation;
+import ha.daemon.controller.event.ControllerMessage.Withdraw;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OperationRecord.Status;
 import java.util.List;

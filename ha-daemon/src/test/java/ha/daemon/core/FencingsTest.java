@@ -2,10 +2,10 @@ package ha.daemon.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.api.PeerFencing;
-import ha.daemon.controller.ControllerEvent.FenceProgress;
-import ha.daemon.controller.CoreEffect;
-import ha.daemon.controller.CoreEvent;
+import ha.daemon.api.replica.PeerFencing;
+import ha.daemon.controller.event.ControllerEvent.FenceProgress;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.Incarnation;

@@ -3,7 +3,7 @@ package ha.daemon.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import ha.daemon.controller.CoreEvent;
+import ha.daemon.controller.event.CoreEvent;
 import ha.membership.agreement.AgreementEvent;
 import java.lang.management.ManagementFactory;
 import java.util.LongSummaryStatistics;

@@ -8,7 +8,7 @@ import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.daemon.call.ApiReply;
-import ha.daemon.controller.CoreEvent;
+import ha.daemon.controller.event.CoreEvent;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.ledger.DiskWrite;
 import ha.membership.ledger.LedgerStore;

@@ -1,10 +1,12 @@
 package ha.daemon.runtime;
+import ha.daemon.runtime.loop.LoopTest;
+import ha.daemon.runtime.loop.Loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ha.daemon.controller.CoreEffect;
-import ha.daemon.controller.CoreEvent;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.core.NodeCore;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;

@@ -10,12 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** A bound Unix datagram socket, which the JDK does not have. */
-final class DatagramSocket implements AutoCloseable {
+public final class DatagramSocket implements AutoCloseable {
   private static final int MSG_DONTWAIT = 0x40;
   private final Arena arena = Arena.ofConfined();
   private final int fd;
 
-  DatagramSocket(Path path) throws Throwable {
+  public DatagramSocket(Path path) throws Throwable {
     byte[] name = path.toString().getBytes(StandardCharsets.UTF_8);
     MemorySegment address = arena.allocate(110);
     address.set(ValueLayout.JAVA_SHORT, 0, (short) 1);
@@ -53,7 +53,7 @@ final class DatagramSocket implements AutoCloseable {
   }
 
   /** The next datagram; empty if there is none. */
-  String receive() throws Throwable {
+  public String receive() throws Throwable {
     MemorySegment buffer = arena.allocate(4096);
     long got =
         (long)

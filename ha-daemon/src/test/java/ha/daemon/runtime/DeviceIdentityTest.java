@@ -1,4 +1,7 @@
 package ha.daemon.runtime;
+import ha.daemon.runtime.fence.FenceAdapter;
+import ha.daemon.runtime.config.ConfigLoader;
+import ha.daemon.runtime.fence.MemberRole;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,9 +9,9 @@ import static org.awaitility.Awaitility.await;
 
 import ha.api.FenceIdentity.Proof;
 import ha.daemon.blackbox.BlackBox;
-import ha.daemon.controller.ControllerEvent.FenceProgress;
-import ha.daemon.controller.CoreEffect;
-import ha.daemon.controller.CoreEvent;
+import ha.daemon.controller.event.ControllerEvent.FenceProgress;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.identity.DeviceFault.Kind;
 import ha.daemon.identity.LevelEvidence;
 import ha.daemon.identity.LevelEvidence.Trust;
@@ -108,7 +111,7 @@ class DeviceIdentityTest {
 
   /** The fencing part of one daemon. */
   private final class Member implements AutoCloseable {
-    final FenceEdge edge;
+    final FenceAdapter edge;
     final BlackBox box;
     final List<CoreEvent> told = new CopyOnWriteArrayList<>();
     final BlockingQueue<FenceProgress> progress = new LinkedBlockingQueue<>();
@@ -123,7 +126,7 @@ class DeviceIdentityTest {
       definitions = first;
       box = BlackBox.open(state, LIFE, InstantSource.system(), boot, AMPLE);
       box.beat(LIFE);
-      edge = new FenceEdge(root, name, LIFE, uuid, this::post);
+      edge = new FenceAdapter(root, name, LIFE, uuid, this::post);
       edge.persistIn(state, box);
       edge.hearBy(DeviceIdentityTest.this::isOnline);
       edge.use(first);
@@ -140,7 +143,7 @@ class DeviceIdentityTest {
 
     void tick() {
       edge.observe(
-          () -> new ClusterState(record, Optional.of(definitions), connected, leads, shares),
+          () -> new MemberRole(record, Optional.of(definitions), connected, leads, shares),
           () -> isOnline(BOB) ? Set.of(BOB) : Set.of(),
           new MonoTime(Duration.ofSeconds(++ticks).toNanos()));
     }
@@ -237,7 +240,7 @@ class DeviceIdentityTest {
           bob-bmc: {agent: ipmi, address: 127.0.0.1, port: %d, user: ha, password-file: password%s}
         """
             .formatted(ofAlice.bmc.port(), ofBob.bmc.port(), more);
-    return Definers.recorded(yaml).orElseThrow();
+    return ConfigLoader.recorded(yaml).orElseThrow();
   }
 
   private Member start(NodeName name, Definitions definitions) throws IOException {

@@ -2,7 +2,7 @@ package ha.daemon.selffence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.controller.Holding;
+import ha.daemon.controller.state.NodeActivity;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ final class FeedingTest {
   private final Feeding feeding = new Feeding(Duration.ofSeconds(10), BEGAN);
 
   private Feeding.Verdict feed(long millis, boolean mayAct, boolean holding) {
-    Holding held = holding ? Holding.SOMETHING : Holding.NOTHING;
+    NodeActivity held = holding ? NodeActivity.SOMETHING : NodeActivity.NOTHING;
     WatchdogFacts facts = new WatchdogFacts(mayAct, held, true, Optional.empty(), Optional.empty());
     return feeding.at(
         at(millis), facts.resetReason(WatchdogPromise.AUTHORITY, holding), facts.spared());

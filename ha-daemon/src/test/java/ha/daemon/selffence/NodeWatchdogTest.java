@@ -3,7 +3,7 @@ package ha.daemon.selffence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ha.daemon.controller.Holding;
+import ha.daemon.controller.state.NodeActivity;
 import ha.model.MonoTime;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,7 +49,7 @@ final class NodeWatchdogTest {
     return new MonoTime(Duration.ofSeconds(seconds).toNanos());
   }
 
-  private static WatchdogFacts facts(boolean mayAct, Holding holding) {
+  private static WatchdogFacts facts(boolean mayAct, NodeActivity holding) {
     return new WatchdogFacts(mayAct, holding, false, Optional.empty(), Optional.empty());
   }
 
@@ -83,7 +83,7 @@ final class NodeWatchdogTest {
     watchdog.relyOn(WatchdogPromise.AUTHORITY);
     await()
         .until(() -> {
-          watchdog.tick(at(0), facts(true, Holding.SOMETHING));
+          watchdog.tick(at(0), facts(true, NodeActivity.SOMETHING));
           return watchdog.resetWithin().isPresent();
         });
     return watchdog;
@@ -93,11 +93,11 @@ final class NodeWatchdogTest {
   void isFedWhileTheNodeMayActAndEndsWhenItLeaves() throws Exception {
     NodeWatchdog watchdog = first();
     expect(".");
-    watchdog.tick(at(1), facts(true, Holding.SOMETHING));
+    watchdog.tick(at(1), facts(true, NodeActivity.SOMETHING));
     expect("..");
-    watchdog.tick(at(2), facts(false, Holding.SOMETHING));
-    watchdog.tick(at(3), facts(false, Holding.SOMETHING));
-    watchdog.tick(at(4), facts(false, Holding.NOTHING));
+    watchdog.tick(at(2), facts(false, NodeActivity.SOMETHING));
+    watchdog.tick(at(3), facts(false, NodeActivity.SOMETHING));
+    watchdog.tick(at(4), facts(false, NodeActivity.NOTHING));
     expect("...");
     watchdog.leave(true);
     expect("...V");
@@ -107,10 +107,10 @@ final class NodeWatchdogTest {
   @Test
   void isNotFedWithoutALeaseWhileAMigrationMayArrive() throws Exception {
     NodeWatchdog watchdog = first();
-    watchdog.tick(at(2), facts(false, Holding.UNVERIFIED));
+    watchdog.tick(at(2), facts(false, NodeActivity.UNVERIFIED));
     watchdog.relyOn(WatchdogPromise.DISK);
-    watchdog.tick(at(4), facts(false, Holding.UNVERIFIED));
-    watchdog.tick(at(6), facts(false, Holding.NOTHING));
+    watchdog.tick(at(4), facts(false, NodeActivity.UNVERIFIED));
+    watchdog.tick(at(6), facts(false, NodeActivity.NOTHING));
     watchdog.leave(true);
 
     expect("..V");
@@ -119,7 +119,7 @@ final class NodeWatchdogTest {
   @Test
   void goesOnWhenTheDaemonEndsWithoutTheOthersKnowing() throws Exception {
     NodeWatchdog watchdog = first();
-    watchdog.tick(at(1), facts(true, Holding.SOMETHING));
+    watchdog.tick(at(1), facts(true, NodeActivity.SOMETHING));
     watchdog.leave(false);
     expect("..");
   }
@@ -129,8 +129,8 @@ final class NodeWatchdogTest {
     NodeWatchdog watchdog = first();
     watchdog.relyOn(WatchdogPromise.NOTHING);
     assertThat(watchdog.resetWithin()).isEmpty();
-    watchdog.tick(at(2), facts(false, Holding.SOMETHING));
-    watchdog.tick(at(4), facts(false, Holding.SOMETHING));
+    watchdog.tick(at(2), facts(false, NodeActivity.SOMETHING));
+    watchdog.tick(at(4), facts(false, NodeActivity.SOMETHING));
     expect("...");
   }
 
@@ -141,14 +141,14 @@ final class NodeWatchdogTest {
     expect(".");
     NodeWatchdog next = open();
     next.relyOn(WatchdogPromise.AUTHORITY);
-    next.tick(at(2), facts(false, Holding.UNKNOWN));
+    next.tick(at(2), facts(false, NodeActivity.UNKNOWN));
     assertThat(next.resetWithin()).isEmpty();
     expect(".");
 
-    next.tick(at(3), facts(true, Holding.UNKNOWN));
+    next.tick(at(3), facts(true, NodeActivity.UNKNOWN));
     assertThat(next.resetWithin()).contains(COUNTDOWN);
     expect("..");
-    next.tick(at(5), facts(false, Holding.UNKNOWN));
+    next.tick(at(5), facts(false, NodeActivity.UNKNOWN));
     expect("..");
   }
 }

@@ -2,7 +2,7 @@ package ha.daemon.selffence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.controller.Holding;
+import ha.daemon.controller.state.NodeActivity;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +13,7 @@ final class WatchdogFactsTest {
   }
 
   private static WatchdogFacts facts(boolean mayAct, boolean disks) {
-    return new WatchdogFacts(mayAct, Holding.SOMETHING, disks, Optional.empty(), Optional.empty());
+    return new WatchdogFacts(mayAct, NodeActivity.SOMETHING, disks, Optional.empty(), Optional.empty());
   }
 
   @Test
@@ -36,7 +36,7 @@ final class WatchdogFactsTest {
   void aMessageIsObeyedInAnyCase() {
     WatchdogFacts told =
         new WatchdogFacts(
-            true, Holding.NOTHING, true, Optional.empty(), Optional.of("bob wrote so"));
+            true, NodeActivity.NOTHING, true, Optional.empty(), Optional.of("bob wrote so"));
 
     assertThat(told.resetReason(WatchdogPromise.NOTHING, false).orElseThrow())
         .contains("bob wrote so");
@@ -47,7 +47,7 @@ final class WatchdogFactsTest {
   void aMemberThatIsToBeFencedIsResetThoughItMayAct() {
     WatchdogFacts ordered =
         new WatchdogFacts(
-            true, Holding.SOMETHING, true, Optional.of("stop of web failed"), Optional.empty());
+            true, NodeActivity.SOMETHING, true, Optional.of("stop of web failed"), Optional.empty());
 
     assertThat(ordered.resetReason(WatchdogPromise.AUTHORITY, true).orElseThrow())
         .contains("stop of web");

@@ -1,8 +1,8 @@
 package ha.fencing.agent;
 
 import ha.fencing.device.Deadline;
-import ha.model.system.Spawn;
-import ha.model.system.SystemCall;
+import ha.posix.Spawn;
+import ha.posix.SystemCall;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

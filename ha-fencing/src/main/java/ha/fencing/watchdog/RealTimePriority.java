@@ -1,7 +1,7 @@
 package ha.fencing.watchdog;
 
 import ha.model.system.OptionalFiles;
-import ha.model.system.SystemCall;
+import ha.posix.SystemCall;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;

@@ -16,7 +16,7 @@ import ha.fencing.ipmi.sim.BmcFaults;
 import ha.model.DeviceId;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.SourcePosition;
-import ha.model.system.ProgramFiles;
+import ha.posix.ProgramFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import ha.fencing.ipmi.sim.PowerSwitch;
 import ha.fencing.ipmi.wire.Frame;
-import ha.model.system.ProgramFiles;
+import ha.posix.ProgramFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,4 +1,7 @@
 package ha.model.yaml;
+import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.syntax.DuplicateKeys;
+import ha.model.yaml.read.DefinedNames;
 
 import static java.util.stream.Collectors.joining;
 
@@ -79,7 +82,7 @@ public final class NodeConfigReader {
    *
    * @param machine whose file it is, where that is known
    */
-  public static List<Finding> findings(String label, String text, Optional<MachineName> machine) {
+  public static List<Finding> findings(String label, String text, Optional<HostName> machine) {
     PlainFile file = checked(label, text, DuplicateKeys.AN_ERROR);
     Optional<String> node = file.value("node").filter(NodeConfigReader::isName);
     if (node.isPresent() && machine.isPresent() && !machine.get().isOf(node.get())) {

@@ -1,4 +1,12 @@
 package ha.model.yaml;
+import ha.model.yaml.syntax.YamlParser;
+import ha.model.yaml.read.ReadContext;
+import ha.model.yaml.syntax.Findings;
+import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.read.Fields;
+import ha.model.yaml.syntax.DuplicateKeys;
+import ha.model.yaml.read.DefinedNames;
+import ha.model.yaml.read.CronValidator;
 
 import ha.model.key.Keys;
 import java.util.List;

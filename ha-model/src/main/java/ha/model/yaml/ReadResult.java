@@ -1,4 +1,5 @@
 package ha.model.yaml;
+import ha.model.yaml.syntax.Finding;
 
 import ha.model.definition.Definitions;
 import java.util.List;

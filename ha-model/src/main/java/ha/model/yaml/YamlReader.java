@@ -1,4 +1,19 @@
 package ha.model.yaml;
+import ha.model.yaml.syntax.YamlParser;
+import ha.model.yaml.syntax.Yaml;
+import ha.model.yaml.read.ResourceReader;
+import ha.model.yaml.read.ReadContext;
+import ha.model.yaml.read.MisspeltKeys;
+import ha.model.yaml.syntax.Findings;
+import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.syntax.ExpandedSize;
+import ha.model.yaml.syntax.DuplicateKeys;
+import ha.model.yaml.read.DefinitionsReader;
+import ha.model.yaml.read.DefinedNames;
+import ha.model.yaml.read.CronValidator;
+import ha.model.yaml.read.ConstraintPairs;
+import ha.model.yaml.check.Checks;
+import ha.model.yaml.read.AgentCatalog;
 
 import ha.model.definition.Definitions;
 import ha.model.definition.SourcePosition;

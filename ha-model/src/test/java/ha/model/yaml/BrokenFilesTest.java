@@ -1,4 +1,7 @@
 package ha.model.yaml;
+import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.read.AgentSchema;
+import ha.model.yaml.read.AgentCatalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,5 @@
 package ha.model.yaml;
+import ha.model.yaml.syntax.Finding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

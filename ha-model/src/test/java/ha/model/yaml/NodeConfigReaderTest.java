@@ -1,4 +1,5 @@
 package ha.model.yaml;
+import ha.model.yaml.syntax.Finding;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
@@ -124,7 +125,7 @@ final class NodeConfigReaderTest {
 
   @Test
   void theNameOfAnotherMachineIsAWarning() {
-    Optional<MachineName> bob = Optional.of(new MachineName("bob.example.org"));
+    Optional<HostName> bob = Optional.of(new HostName("bob.example.org"));
     assertThat(NodeConfigReader.findings("had.yaml", "node: bob\n", bob)).isEmpty();
     assertThat(NodeConfigReader.findings("had.yaml", "node: alice\n", bob))
         .singleElement()

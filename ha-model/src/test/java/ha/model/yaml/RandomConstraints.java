@@ -1,4 +1,9 @@
 package ha.model.yaml;
+import ha.model.yaml.read.SetReader;
+import ha.model.yaml.write.ResourceWriter;
+import ha.model.yaml.read.ResourceReader;
+import ha.model.yaml.read.LocationReader;
+import ha.model.yaml.read.ConstraintReader;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;

@@ -1,4 +1,5 @@
 package ha.model.yaml;
+import ha.model.yaml.read.RuleReader;
 
 import ha.model.Role;
 import ha.model.definition.Rule;

@@ -1,4 +1,6 @@
 package ha.model.yaml;
+import ha.model.yaml.write.YamlWriter;
+import ha.model.yaml.syntax.Finding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ha.model.yaml.YamlWriter;
+import ha.model.yaml.write.YamlWriter;
 import ha.pacemaker.importing.Imported;
 import ha.pacemaker.importing.PacemakerImport;
 import java.time.Instant;

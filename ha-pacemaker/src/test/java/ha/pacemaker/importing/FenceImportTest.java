@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 import ha.model.DeviceId;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.yaml.YamlReader;
-import ha.model.yaml.YamlWriter;
+import ha.model.yaml.write.YamlWriter;
 import ha.pacemaker.cib.CibDocument;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import ha.model.definition.ResourceDefinition;
 import ha.model.snapshot.Snapshot;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
-import ha.model.yaml.YamlWriter;
+import ha.model.yaml.write.YamlWriter;
 import ha.pacemaker.cib.CibDocument;
 import ha.pacemaker.report.CorpusJson;
 import ha.policy.Scheduler;

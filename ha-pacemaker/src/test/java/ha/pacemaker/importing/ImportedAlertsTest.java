@@ -3,7 +3,7 @@ package ha.pacemaker.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.yaml.YamlReader;
-import ha.model.yaml.YamlWriter;
+import ha.model.yaml.write.YamlWriter;
 import ha.pacemaker.cib.CibDocument;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package ha.pacemaker.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.model.yaml.YamlWriter;
+import ha.model.yaml.write.YamlWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
-import ha.model.yaml.YamlWriter;
+import ha.model.yaml.write.YamlWriter;
 import ha.pacemaker.cib.CibDocument;
 import ha.pacemaker.cib.CorosyncConf;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package ha.policy.options;
 
-import ha.model.yaml.CronValidator;
+import ha.model.yaml.read.CronValidator;
 import java.text.ParseException;
 import java.util.Optional;
 import java.util.regex.Pattern;

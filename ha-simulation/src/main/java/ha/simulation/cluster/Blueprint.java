@@ -8,7 +8,7 @@ import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.definition.ResourceDefinition.Group;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.plan.PlannedAction;
-import ha.model.yaml.CronValidator;
+import ha.model.yaml.read.CronValidator;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
-import ha.daemon.controller.DaemonAbsence;
+import ha.daemon.controller.state.DaemonAbsence;
 import ha.membership.ledger.Electorate;
 import ha.model.Incarnation;
 import ha.model.NodeName;

@@ -1,6 +1,6 @@
 package ha.simulation.oracle;
 
-import ha.daemon.controller.Interrupted;
+import ha.daemon.controller.state.InterruptedOperation;
 import ha.membership.agreement.AgreementView;
 import ha.membership.ledger.CorruptLedgerException;
 import ha.model.Incarnation;
@@ -240,7 +240,7 @@ public final class Oracle implements WorldObserver {
             report.inFlight().stream().anyMatch(f -> f.resource().base().equals(base))
                 || report.history().stream()
                     .anyMatch(
-                        r -> r.resource().base().equals(base) && Interrupted.isRecordedBy(r)));
+                        r -> r.resource().base().equals(base) && InterruptedOperation.isRecordedBy(r)));
   }
 
   private static String knowledge(NodeName node, Incarnation life, String base) {

@@ -1,7 +1,7 @@
 package ha.simulation.world;
 
 import ha.daemon.api.ApiHandler;
-import ha.daemon.api.ApplyHandler;
+import ha.daemon.api.config.ApplyHandler;
 import ha.daemon.core.NodeCore;
 import ha.membership.agreement.AgreementConfig;
 import ha.membership.agreement.Build;

@@ -1,8 +1,8 @@
 package ha.simulation.world;
 
-import ha.daemon.controller.CoreEvent;
-import ha.daemon.controller.Interrupted;
-import ha.daemon.controller.LeftoverResource;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.InterruptedOperation;
+import ha.daemon.controller.state.OrphanedResource;
 import ha.membership.ledger.LastMan;
 import ha.model.ResourceId;
 import ha.model.history.OperationOutcome;
@@ -19,8 +19,8 @@ import java.util.TreeMap;
  * OperationJournal}, {@code StartParameters} and {@code LastManMarker}.
  */
 final class RunDirectory {
-  private final Map<ResourceId, Interrupted> unfinished = new TreeMap<>();
-  private final Map<ResourceId, LeftoverResource> started = new TreeMap<>();
+  private final Map<ResourceId, InterruptedOperation> unfinished = new TreeMap<>();
+  private final Map<ResourceId, OrphanedResource> started = new TreeMap<>();
 
   private Optional<LastMan> lastMan = Optional.empty();
 
@@ -49,9 +49,9 @@ final class RunDirectory {
 
   void beginning(PlannedAction.Operation action) {
     String operation = action.operation();
-    if (Interrupted.changesResource(operation)) {
+    if (InterruptedOperation.changesResource(operation)) {
       unfinished.put(
-          action.resource(), new Interrupted(action.resource(), action.agent(), operation));
+          action.resource(), new InterruptedOperation(action.resource(), action.agent(), operation));
     }
     if (operation.equals("start") || operation.equals("migrate_from")) {
       remember(action);
@@ -60,8 +60,8 @@ final class RunDirectory {
 
   void ended(PlannedAction.Operation action, Outcome outcome, OperationRecord result) {
     boolean known =
-        Interrupted.changesResource(result.operation())
-            ? !Interrupted.needsStop(result)
+        InterruptedOperation.changesResource(result.operation())
+            ? !InterruptedOperation.needsStop(result)
             : OperationOutcome.of(result) == OperationOutcome.AS_EXPECTED;
     if (known) {
       unfinished.remove(result.resource());
@@ -76,6 +76,6 @@ final class RunDirectory {
   }
 
   private void remember(PlannedAction.Operation action) {
-    started.put(action.base(), new LeftoverResource(action.base(), action.agent()));
+    started.put(action.base(), new OrphanedResource(action.base(), action.agent()));
   }
 }

@@ -2,9 +2,9 @@ package ha.simulation.world;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ha.daemon.controller.CoreEvent;
-import ha.daemon.controller.Holding;
-import ha.daemon.controller.WatchdogReport;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.NodeActivity;
+import ha.daemon.controller.state.WatchdogReport;
 import ha.daemon.core.NodeCore;
 import ha.daemon.selffence.NodeWatchdog;
 import ha.daemon.selffence.WatchdogFacts;
@@ -96,10 +96,10 @@ final class SelfFencing {
     }
   }
 
-  private Holding holding(NodeCore core) {
-    Holding holding = core.holding();
+  private NodeActivity holding(NodeCore core) {
+    NodeActivity holding = core.holding();
     boolean ignored = daemon.world().has(Weakness.WATCHDOG_IGNORES_ARRIVALS);
-    return ignored && holding == Holding.UNVERIFIED ? Holding.UNKNOWN : holding;
+    return ignored && holding == NodeActivity.UNVERIFIED ? NodeActivity.UNKNOWN : holding;
   }
 
   /** The daemon exits cleanly. */

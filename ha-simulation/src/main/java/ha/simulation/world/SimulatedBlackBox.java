@@ -2,8 +2,8 @@ package ha.simulation.world;
 
 import ha.daemon.blackbox.FormerEnd;
 import ha.daemon.blackbox.Note;
-import ha.daemon.controller.CoreEffect;
-import ha.daemon.controller.CoreEvent;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
 import ha.model.Incarnation;
 import java.time.Instant;
 import java.util.List;

@@ -1,0 +1,34 @@
+package ha.cli.command.agent;
+
+import ha.agents.command.Command;
+import ha.agents.command.CommandOutcome;
+import ha.agents.command.Commands;
+import ha.model.Durations;
+import ha.model.MonoTime;
+import java.io.PrintStream;
+
+/**
+ * Runs programs, and prints which, how each ended and what it wrote. Environments, in which secrets
+ * are passed, are not printed.
+ */
+record TracingCommands(Commands commands, PrintStream out) implements Commands {
+  @Override
+  public CommandOutcome run(Command command, MonoTime deadline) throws InterruptedException {
+    out.println("+ " + String.join(" ", command.arguments()));
+    CommandOutcome outcome = commands.run(command, deadline);
+    outcome.output().lines().forEach(line -> out.println("| " + line));
+    out.println("= " + ending(outcome));
+    return outcome;
+  }
+
+  private static String ending(CommandOutcome outcome) {
+    return switch (outcome) {
+      case CommandOutcome.Exited exited ->
+          "exit code " + exited.code() + " after " + Durations.rounded(exited.took());
+      case CommandOutcome.Signalled signalled -> "ended by signal " + signalled.signal();
+      case CommandOutcome.Expired expired ->
+          "killed at the deadline: " + String.join(", ", expired.running());
+      case CommandOutcome.NotStarted not -> "not started: " + not.reason();
+    };
+  }
+}

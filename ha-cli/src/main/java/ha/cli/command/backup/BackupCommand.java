@@ -1,0 +1,141 @@
+package ha.cli.command.backup;
+
+import ha.api.ApiError.Kind;
+import ha.api.ClusterStatus;
+import ha.api.ConfigRevisions;
+import ha.api.ConfigRevisions.ConfigRevision;
+import ha.api.Endpoints;
+import ha.api.Queries;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.cli.text.Line;
+import ha.model.json.Json;
+import ha.model.ledger.Revision;
+import ha.model.yaml.NodeConfig;
+import ha.model.yaml.NodeConfigReader;
+import ha.model.yaml.NodeConfigReader.InvalidNodeConfig;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hactl backup}. */
+@Command(
+    name = "backup",
+    description = {
+      "Writes into one file what this node needs to begin anew: its files in /etc/had with key and"
+          + " passwords, the definitions with all revisions, and the history.",
+      "It holds secrets. hactl restore puts it back."
+    },
+    footer = {"", "Example: hactl backup alice.zip"})
+public final class BackupCommand implements Callable<Integer> {
+  private final Context context;
+  private final NavigableSet<Path> own = new TreeSet<>();
+  private final SortedMap<String, byte[]> files = new TreeMap<>();
+
+  @Parameters(paramLabel = "FILE", description = "Where to; must not be there yet.")
+  private Path file = Path.of("backup.zip");
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "The node's configuration (default: " + NodeConfig.USUAL_FILE + ").")
+  private Path config = Path.of(NodeConfig.USUAL_FILE);
+
+  public BackupCommand(Context context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    Session session = new Session(context);
+    ClusterStatus status = session.status();
+    try {
+      NodeConfig node = NodeConfigReader.read(config, finding -> {});
+      ownFiles(node);
+      definitions(session);
+      record("status", session.status());
+      record("fence-history", session.ask(Endpoints.FENCE_HISTORY));
+      record("history", session.ask(Endpoints.HISTORY, Queries.OfHistory.WHOLE));
+      new Backup(
+              new Backup.About(
+                  status.cluster(),
+                  node.node(),
+                  context.now(),
+                  status.revision(),
+                  plain(node.clusterFile()).toString(),
+                  plain(node.stateDirectory().resolve("ledger")).toString()),
+              files)
+          .write(file);
+    } catch (InvalidNodeConfig e) {
+      throw new CommandFailure(Kind.USAGE, String.valueOf(e.getMessage()), "");
+    } catch (FileAlreadyExistsException e) {
+      throw new CommandFailure(Kind.USAGE, file + " is there already", "name another file");
+    } catch (IOException e) {
+      throw new CommandFailure(Kind.INTERNAL, "no backup: " + e.getMessage(), "are you root?");
+    }
+    context.show(
+        new Written(file.toString(), List.copyOf(files.keySet())),
+        page ->
+            page.add(Line.GOOD, file + ": " + files.size() + " files of this node")
+                .add(
+                    Line.WARNING,
+                    "it holds the cluster's key and passwords: keep it where only you can read"
+                        + " it"));
+    return ExitCode.OK;
+  }
+
+  /** What is printed with {@code -o json}. */
+  record Written(String file, List<String> files) {}
+
+  /** All that lies beside the configuration, and the key wherever it is. */
+  private void ownFiles(NodeConfig node) throws IOException {
+    List<Path> others = List.of(plain(node.stateDirectory()), plain(node.runDirectory()));
+    try (Stream<Path> all = Files.walk(plain(config).resolveSibling(".").normalize())) {
+      Stream.concat(all, Stream.of(plain(node.keyFile())))
+          .filter(Files::isRegularFile)
+          .filter(each -> others.stream().noneMatch(each::startsWith))
+          .forEach(own::add);
+    }
+    for (Path each : own) {
+      files.put(Backup.OWN + each, Files.readAllBytes(each));
+    }
+  }
+
+  private static Path plain(Path path) {
+    return path.toAbsolutePath().normalize();
+  }
+
+  private void definitions(Session session) {
+    Revision now = session.revision(Optional.empty());
+    files.put(Backup.DEFINITIONS, bytes(now.yaml()));
+    ConfigRevisions known = session.ask(Endpoints.CONFIG_REVISIONS);
+    files.put("revisions/revisions.json", bytes(Json.pretty(known)));
+    for (ConfigRevision each : known.revisions()) {
+      String yaml = session.revision(Optional.of(each.number())).yaml();
+      files.put("revisions/" + each.number() + ".yaml", bytes(yaml));
+    }
+  }
+
+  private void record(String name, Object answer) {
+    files.put("record/" + name + ".json", bytes(Json.pretty(answer)));
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,153 @@
+package ha.cli.command.backup;
+
+import ha.api.ApiError.Kind;
+import ha.cli.CommandFailure;
+import ha.cli.Consent;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.cli.text.Tone;
+import ha.model.Phrases;
+import ha.model.system.PrivateFiles;
+import ha.setup.StartAtBoot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hactl restore}. */
+@Command(
+    name = "restore",
+    description = {
+      "Puts a node's files back on a server whose whole cluster is gone. The definitions become the"
+          + " first ones of a new cluster.",
+      "Verifies the whole backup first, and enables had.service.",
+      "Where a record is left nothing is done: what the cluster has done since is worth more."
+    },
+    footer = {"", "Example: hactl restore alice.zip"})
+public final class RestoreCommand implements Callable<Integer> {
+  private final Context context;
+
+  @Parameters(paramLabel = "FILE", description = "What hactl backup has written.")
+  private Path file = Path.of("backup.zip");
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask.")
+  private boolean yes;
+
+  @Option(
+      names = "--allow-path",
+      paramLabel = "PATH",
+      description = "Also restore this file or directory outside /etc/had. May be repeated.")
+  private List<Path> allowed = new ArrayList<>();
+
+  public RestoreCommand(Context context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    Backup backup = read();
+    RestorePlan plan = new RestorePlan(backup);
+    try {
+      for (Path ledger : plan.ledgers()) {
+        refuseWhereARecordIs(ledger);
+      }
+      refuseUnexpectedPaths(plan);
+      tell(backup, plan.files(), plan.knownKeys());
+      new Consent(context, yes)
+          .ask(List.of(), "Is the whole cluster gone, and is this to be done?");
+      for (Map.Entry<Path, byte[]> each : plan.files().entrySet()) {
+        PrivateFiles.replaceForGood(each.getKey(), each.getValue());
+      }
+      Files.deleteIfExists(plan.knownKeys());
+    } catch (IOException | IllegalArgumentException e) {
+      throw new CommandFailure(Kind.INTERNAL, String.valueOf(e.getMessage()), "are you root?");
+    }
+    Page page = context.page().add(Line.GOOD, "the files are restored");
+    if (plan.isForTheService()) {
+      StartAtBoot.enable()
+          .ifPresentOrElse(
+              why -> page.add(Line.WARNING, "had will not start at boot yet: " + why),
+              () -> page.add(Line.GOOD, "had will start at boot"));
+    }
+    context.print(page.add("When all nodes are restored, run: systemctl enable --now had"));
+    return ExitCode.OK;
+  }
+
+  private void refuseUnexpectedPaths(RestorePlan plan) {
+    List<Path> unexpected = plan.unexpected(allowed);
+    if (!unexpected.isEmpty()) {
+      throw new CommandFailure(
+          Kind.REFUSED,
+          "nothing was changed, because the backup has paths outside /etc/had: "
+              + Phrases.list(unexpected),
+          "if they belong to this node, repeat the command with --allow-path PATH for each");
+    }
+  }
+
+  private Backup read() {
+    String remedy = "name a file that hactl backup has written";
+    if (Files.notExists(file)) {
+      throw new CommandFailure(Kind.INVALID, "the backup file " + file + " does not exist", remedy);
+    }
+    if (!Files.isReadable(file)) {
+      throw new CommandFailure(Kind.DENIED, "no permission to read " + file, "run this as root");
+    }
+    try {
+      return Backup.read(file);
+    } catch (IOException | IllegalArgumentException e) {
+      throw new CommandFailure(Kind.INVALID, String.valueOf(e.getMessage()), remedy);
+    }
+  }
+
+  private static void refuseWhereARecordIs(Path ledger) throws IOException {
+    if (!Files.isDirectory(ledger)) {
+      return;
+    }
+    try (Stream<Path> inside = Files.list(ledger)) {
+      if (inside.findAny().isPresent()) {
+        throw new CommandFailure(
+            Kind.REFUSED,
+            "this node has a record, in " + ledger + ": nothing was changed",
+            "start had, which goes on with it; former definitions: hactl config rollback");
+      }
+    }
+  }
+
+  private void tell(Backup backup, SortedMap<Path, byte[]> files, Path knownKeys) {
+    Backup.About about = backup.about();
+    Page page = context.page();
+    page.add(
+        Line.of("node ")
+            .plus(Tone.STRONG, about.node().value())
+            .plus(" of cluster " + about.cluster() + ", as it was at " + about.at())
+            .plus(", definitions of revision " + about.revision()));
+    files.forEach((to, content) -> page.add(Line.of("  " + change(to, content) + to)));
+    if (Files.exists(knownKeys)) {
+      page.add(Line.of("  deletes   " + knownKeys));
+    }
+    context.print(page);
+  }
+
+  private static String change(Path to, byte[] content) {
+    try {
+      return !Files.exists(to)
+          ? "writes    "
+          : Arrays.equals(Files.readAllBytes(to), content) ? "keeps     " : "replaces  ";
+    } catch (IOException e) {
+      return "replaces  ";
+    }
+  }
+}

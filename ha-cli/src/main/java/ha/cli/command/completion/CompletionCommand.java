@@ -1,0 +1,60 @@
+package ha.cli.command.completion;
+import ha.cli.command.support.SimilarNames;
+
+import ha.api.ApiError.Kind;
+import ha.api.ClusterStatus;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Hactl;
+import ha.cli.Session;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code hactl completion}. */
+@Command(
+    name = "completion",
+    description = {
+      "Prints a script that teaches a shell to complete hactl's commands and options, and the names"
+          + " of nodes and resources.",
+      "bash: source <(hactl completion bash); zsh the same;",
+      "fish: hactl completion fish | source."
+    })
+public final class CompletionCommand implements Callable<Integer> {
+  private final Context context;
+
+  @Parameters(
+      paramLabel = "bash|zsh|fish|names",
+      description = "Which shell; names: what the scripts ask the cluster for.")
+  private String what = "";
+
+  public CompletionCommand(Context context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    context
+        .out()
+        .print(
+            switch (what) {
+              case "bash", "zsh" -> BashCompletion.script(Hactl.commands());
+              case "fish" -> FishCompletion.script(Hactl.commands());
+              case "names" -> names(new Session(context).status());
+              default ->
+                  throw new CommandFailure(
+                      Kind.USAGE, "no completion for '" + what + "'", "say bash, zsh or fish");
+            });
+    return ExitCode.OK;
+  }
+
+  /** One a line, after the word that stands for it in the help of commands. */
+  private static String names(ClusterStatus status) {
+    StringBuilder lines = new StringBuilder();
+    SimilarNames.nodes(status).forEach(name -> lines.append("NODE ").append(name).append('\n'));
+    SimilarNames.resources(status)
+        .forEach(name -> lines.append("RESOURCE ").append(name).append('\n'));
+    return lines.toString();
+  }
+}

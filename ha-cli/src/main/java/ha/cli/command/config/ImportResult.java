@@ -1,0 +1,130 @@
+package ha.cli.command.config;
+
+import ha.api.ApiError.Kind;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.input.DefinitionsFile;
+import ha.cli.input.FindingsView;
+import ha.cli.input.OfflineCheck;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.cli.text.Tone;
+import ha.model.Phrases;
+import ha.model.json.Json;
+import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.write.YamlWriter;
+import ha.pacemaker.importing.ImportNote;
+import ha.pacemaker.importing.Imported;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Where an import goes: the definitions to a file or the output, and a report beside them.
+ *
+ * @param json whether the report is printed as JSON
+ */
+record ImportResult(Context context, boolean json) {
+  /**
+   * Imports, writes and reports.
+   *
+   * @param from the tool and file that the definitions are from
+   * @param importing throws an {@link IllegalArgumentException} that says where and why, if the
+   *     file cannot be read
+   */
+  int show(String from, Supplier<Imported> importing) {
+    Imported imported = imported(importing);
+    String yaml = heading(from) + YamlWriter.write(imported.definitions());
+    Optional<Path> to = context.outputFile();
+    String written = to.map(Path::toString).orElse("<output>");
+    to.ifPresentOrElse(file -> write(file, yaml), () -> context.out().print(yaml));
+    context.out().flush();
+    DefinitionsFile result = new DefinitionsFile(written, yaml);
+    Report report = new Report(imported.notes(), OfflineCheck.of(result).findings());
+    PrintStream out = to.isPresent() ? context.out() : context.err();
+    out.print(json ? Json.pretty(report) + "\n" : page(report, yaml, to).text());
+    out.flush();
+    return ExitCode.OK;
+  }
+
+  private static Imported imported(Supplier<Imported> importing) {
+    try {
+      return importing.get();
+    } catch (IllegalArgumentException e) {
+      throw new CommandFailure(Kind.INVALID, String.valueOf(e.getMessage()), "correct the file");
+    }
+  }
+
+  /** What {@code --json} prints. */
+  record Report(List<ImportNote> notes, List<Finding> findings) {}
+
+  private static String heading(String from) {
+    return "# Imported from "
+        + from
+        + ". What changed on the way is in the report of\n"
+        + "# hactl import; look at it before this is applied.\n\n";
+  }
+
+  private static void write(Path to, String yaml) {
+    try {
+      Files.writeString(to, yaml, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    } catch (FileAlreadyExistsException e) {
+      throw new CommandFailure(
+          Kind.REFUSED,
+          "the file is there already, and somebody may have worked on it",
+          to.toString(),
+          "",
+          "name another file, or move it away");
+    } catch (IOException e) {
+      throw new CommandFailure(
+          Kind.INTERNAL, to + " cannot be written: " + e.getMessage(), "name another file");
+    }
+  }
+
+  private Page page(Report report, String yaml, Optional<Path> to) {
+    Page page = context.page();
+    notes(page, report, ImportNote.Kind.TO_DO, "For you to do", Tone.BAD, "✖ ");
+    notes(page, report, ImportNote.Kind.LEFT_OUT, "Left out", Tone.WARNING, "▲ ");
+    notes(page, report, ImportNote.Kind.CHANGED, "Said in another way", Tone.FAINT, "· ");
+    if (!report.findings().isEmpty()) {
+      page.heading("What hactl check says of the result");
+      FindingsView.onto(page, report.findings(), yaml);
+    }
+    String counted =
+        count(report, ImportNote.Kind.TO_DO)
+            + " to do, "
+            + count(report, ImportNote.Kind.LEFT_OUT)
+            + " left out, "
+            + count(report, ImportNote.Kind.CHANGED)
+            + " changed, "
+            + Phrases.counted(report.findings().size(), "finding");
+    return page.gap().add(to.map(file -> file + " is written: ").orElse("") + counted);
+  }
+
+  private static int count(Report report, ImportNote.Kind kind) {
+    return (int) report.notes().stream().filter(note -> note.kind() == kind).count();
+  }
+
+  private static void notes(
+      Page page, Report report, ImportNote.Kind kind, String heading, Tone tone, String mark) {
+    List<ImportNote> notes = report.notes().stream().filter(note -> note.kind() == kind).toList();
+    if (notes.isEmpty()) {
+      return;
+    }
+    page.heading(heading);
+    for (ImportNote note : notes) {
+      String where = note.position().line() == 0 ? "" : note.position() + ": ";
+      page.add(Line.of("  ").plus(tone, mark), Line.of(Tone.STRONG, where).plus(note.text()));
+      if (!note.advice().isEmpty()) {
+        page.add(Line.of(Tone.FAINT, "    → "), note.advice());
+      }
+    }
+  }
+}

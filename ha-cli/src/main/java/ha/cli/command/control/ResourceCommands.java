@@ -1,0 +1,140 @@
+package ha.cli.command.control;
+import ha.cli.command.support.Verdict;
+import ha.cli.command.support.UntilOption;
+import ha.cli.command.support.RequestRunner;
+import ha.cli.command.support.RequestOptions;
+
+import ha.api.ClusterStatus;
+import ha.api.Order;
+import ha.api.ResourceStatus;
+import ha.api.ResourceStatus.Failure;
+import ha.cli.Context;
+import ha.cli.status.StatusLookup;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Role;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The orders that start and stop a resource, or let it be tried again. */
+public record ResourceCommands(Context context) {
+  /** {@code hactl start}. */
+  @Command(name = "start", description = "Lets a resource run that was stopped on purpose.")
+  public final class Start implements Callable<Integer> {
+    @Mixin private final RequestOptions options = new RequestOptions();
+
+    @Parameters(paramLabel = "RESOURCE", description = "What to start.")
+    private ResourceId resource = new ResourceId("none");
+
+    @Mixin private final UntilOption until = new UntilOption();
+
+    @Override
+    public Integer call() {
+      return new RequestRunner(context, options)
+          .run(
+              new Order.TargetRoleOrder(
+                  resource, Role.STARTED, until.moment(context), options.reason()),
+              Verdict.runs(resource));
+    }
+  }
+
+  /** {@code hactl stop}. */
+  @Command(
+      name = "stop",
+      description = "Stops a resource, and what depends on it, until it is started again.")
+  public final class Stop implements Callable<Integer> {
+    @Mixin private final RequestOptions options = new RequestOptions();
+
+    @Parameters(paramLabel = "RESOURCE", description = "What to stop.")
+    private ResourceId resource = new ResourceId("none");
+
+    @Mixin private final UntilOption until = new UntilOption();
+
+    @Override
+    public Integer call() {
+      return new RequestRunner(context, options)
+          .runDisruptive(
+              new Order.TargetRoleOrder(
+                  resource, Role.STOPPED, until.moment(context), options.reason()),
+              "Stop " + resource + "?",
+              Verdict.stopped(resource));
+    }
+  }
+
+  /** {@code hactl restart}. */
+  @Command(
+      name = "restart",
+      description = "Stops a resource, and what depends on it, and starts them again.")
+  public final class Restart implements Callable<Integer> {
+    @Mixin private final RequestOptions options = new RequestOptions();
+
+    @Parameters(paramLabel = "RESOURCE", description = "What to restart.")
+    private ResourceId resource = new ResourceId("none");
+
+    @Override
+    public Integer call() {
+      return new RequestRunner(context, options)
+          .runDisruptive(
+              new Order.RestartOrder(resource, options.reason()),
+              "Restart " + resource + "?",
+              Verdict.restarted(resource));
+    }
+  }
+
+  /** {@code hactl cleanup}. */
+  @Command(name = "cleanup", description = "Forgets failures, so that what failed is tried again.")
+  public final class Cleanup implements Callable<Integer> {
+    @Mixin private final RequestOptions options = new RequestOptions();
+
+    @Parameters(paramLabel = "RESOURCE", arity = "0..1", description = "Only of this resource.")
+    private @Nullable ResourceId resource;
+
+    @Option(names = "--node", paramLabel = "NODE", description = "Only on this node.")
+    private @Nullable NodeName node;
+
+    @Override
+    public Integer call() {
+      Optional<ResourceId> of = Optional.ofNullable(resource);
+      Optional<NodeName> on = Optional.ofNullable(node);
+      return new RequestRunner(context, options)
+          .run(new Order.CleanupOrder(of, on, options.reason()), status -> left(status, of, on));
+    }
+
+    private static Verdict left(
+        ClusterStatus status, Optional<ResourceId> of, Optional<NodeName> on) {
+      List<ResourceStatus> looked =
+          of.map(id ->
+                  StatusLookup.resource(status, id).stream()
+                      .flatMap(r -> r.all().stream())
+                      .toList())
+              .orElseGet(status::allResources);
+      // A removed resource is not listed, but its failed stop is a problem.
+      if (of.isPresent()
+          && looked.isEmpty()
+          && status.problems().stream().anyMatch(problem -> problem.resource().equals(of))) {
+        return new Verdict(false, of.get() + " is not stopped yet");
+      }
+      List<Failure> left =
+          looked.stream()
+              .flatMap(r -> r.failures().stream())
+              .filter(f -> on.isEmpty() || on.orElseThrow().equals(f.node()))
+              .toList();
+      return left.isEmpty()
+          ? new Verdict(true, "no failures are left")
+          : new Verdict(
+              false,
+              "failed again: "
+                  + left.getFirst().resource()
+                  + " "
+                  + left.getFirst().operation()
+                  + " on "
+                  + left.getFirst().node());
+    }
+  }
+}

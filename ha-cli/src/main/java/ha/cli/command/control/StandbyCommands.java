@@ -1,0 +1,67 @@
+package ha.cli.command.control;
+import ha.cli.command.support.Verdict;
+import ha.cli.command.support.UntilOption;
+import ha.cli.command.support.RequestRunner;
+import ha.cli.command.support.RequestOptions;
+
+import ha.api.ClusterStatus;
+import ha.api.NodeStatus;
+import ha.api.Order;
+import ha.cli.Context;
+import ha.model.NodeName;
+import ha.model.snapshot.Standing;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The orders that free a node, and let it take part again. */
+public record StandbyCommands(Context context) {
+  /** {@code hactl standby}. */
+  @Command(
+      name = "standby",
+      description = "Moves everything off a node and keeps it free, until unstandby or a time.")
+  public final class Standby implements Callable<Integer> {
+    @Mixin private final RequestOptions options = new RequestOptions();
+
+    @Parameters(paramLabel = "NODE", description = "Which node.")
+    private NodeName node = new NodeName("none");
+
+    @Mixin private final UntilOption until = new UntilOption();
+
+    @Override
+    public Integer call() {
+      return new RequestRunner(context, options)
+          .runDisruptive(
+              new Order.StandbyOrder(node, true, until.moment(context), options.reason()),
+              "Put " + node + " in standby?",
+              Verdict.emptied(node));
+    }
+  }
+
+  /** {@code hactl unstandby}. */
+  @Command(name = "unstandby", description = "Lets a node take part again.")
+  public final class Unstandby implements Callable<Integer> {
+    @Mixin private final RequestOptions options = new RequestOptions();
+
+    @Parameters(paramLabel = "NODE", description = "Which node.")
+    private NodeName node = new NodeName("none");
+
+    @Override
+    public Integer call() {
+      return new RequestRunner(context, options)
+          .run(new Order.StandbyOrder(node, false, Optional.empty(), options.reason()), this::back);
+    }
+
+    private Verdict back(ClusterStatus status) {
+      Optional<NodeStatus> found = status.node(node);
+      if (found.filter(NodeStatus::standby).isPresent()) {
+        return new Verdict(false, node + " is still on standby: the definitions say so");
+      }
+      return found.filter(n -> n.standing() == Standing.MEMBER).isPresent()
+          ? new Verdict(true, node + " takes part again")
+          : new Verdict(true, node + " takes part again as soon as it is a member");
+    }
+  }
+}

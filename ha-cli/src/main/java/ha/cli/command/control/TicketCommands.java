@@ -1,0 +1,137 @@
+package ha.cli.command.control;
+import ha.cli.command.support.Verdict;
+import ha.cli.command.support.UntilOption;
+import ha.cli.command.support.RequestRunner;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.command.support.CommandGroup;
+
+import ha.api.ApiError;
+import ha.api.ClusterStatus;
+import ha.api.Order.TicketOrder;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.status.StatusLookup;
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.Shell;
+import ha.model.definition.Constraint;
+import ha.model.definition.Constraint.ResourceSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code hactl ticket grant}, {@code standby} and {@code revoke}. */
+@Command
+public final class TicketCommands implements Callable<Integer> {
+  private final Context context;
+  private final TicketOrder.State state;
+
+  @Mixin private final RequestOptions options = new RequestOptions();
+
+  @Parameters(
+      paramLabel = "TICKET",
+      description = "Which ticket, as the constraints in the definitions name it.")
+  private String ticket = "";
+
+  @Mixin private final UntilOption until = new UntilOption();
+
+  private TicketCommands(Context context, TicketOrder.State state) {
+    this.context = context;
+    this.state = state;
+  }
+
+  /** {@code hactl ticket}, with one command for each state. */
+  public static CommandLine group(Context context) {
+    return CommandGroup.of(
+        "ticket",
+        "Whether this site may run what needs a ticket; status shows which it holds.",
+        "say grant, standby or revoke",
+        Stream.of(TicketOrder.State.values())
+            .map(state -> new TicketCommands(context, state).line())
+            .toArray());
+  }
+
+  private CommandLine line() {
+    CommandLine line = new CommandLine(this);
+    line.getCommandSpec()
+        .name(
+            switch (state) {
+              case GRANTED -> "grant";
+              case STANDBY -> "standby";
+              case REVOKED -> "revoke";
+            })
+        .usageMessage()
+        .description(
+            switch (state) {
+              case GRANTED ->
+                  "This site holds the ticket: what needs it may run. No other site may hold it.";
+              case STANDBY ->
+                  "The site keeps the ticket, but what needs it stops or is demoted in order.";
+              case REVOKED ->
+                  "This site holds the ticket no longer; the loss policy says what happens.";
+            });
+    return line;
+  }
+
+  @Override
+  public Integer call() {
+    if (state == TicketOrder.State.REVOKED && until.isGiven()) {
+      String word = Shell.word(ticket);
+      throw new CommandFailure(
+          ApiError.Kind.USAGE,
+          "--until says how long a ticket is held; what is revoked is not held",
+          "hactl ticket revoke " + word + ", or hactl ticket grant " + word + " --until TIME");
+    }
+    TicketOrder order = new TicketOrder(ticket, state, until.moment(context), options.reason());
+    RequestRunner runner = new RequestRunner(context, options);
+    String now = "ticket " + ticket + ": " + word();
+    if (state == TicketOrder.State.GRANTED) {
+      return runner.run(order, Verdict.settled(now));
+    }
+    List<ResourceSet> needing =
+        runner.session().definitions().constraints().stream()
+            .filter(c -> c instanceof Constraint.Ticket t && t.ticket().equals(ticket))
+            .flatMap(c -> ((Constraint.Ticket) c).resources().stream())
+            .toList();
+    return runner.runDisruptive(
+        order,
+        "Take the ticket " + ticket + " back?",
+        status -> {
+          List<String> left = needing.stream().flatMap(set -> active(status, set)).toList();
+          return left.isEmpty()
+              ? new Verdict(true, now)
+              : new Verdict(false, now + ", but this goes on: " + String.join(", ", left));
+        });
+  }
+
+  /** What the ticket should have ended: whoever grants it elsewhere next must know. */
+  private static Stream<String> active(ClusterStatus status, ResourceSet set) {
+    boolean promoted = set.role().equals(Optional.of(Role.PROMOTED));
+    return set.members().stream()
+        .filter(member ->
+            StatusLookup.resource(status, member)
+                .map(StatusLookup::instances)
+                .orElse(List.of())
+                .stream()
+                .anyMatch(i ->
+                    switch (i.state()) {
+                      case STOPPED -> false;
+                      case STARTED, UNPROMOTED -> !promoted;
+                      case PROMOTED, FAILED, UNKNOWN -> true;
+                    }))
+        .map(ResourceId::value);
+  }
+
+  private String word() {
+    return switch (state) {
+      case GRANTED -> "held by this site";
+      case STANDBY -> "on standby";
+      case REVOKED -> "not held by this site";
+    };
+  }
+}

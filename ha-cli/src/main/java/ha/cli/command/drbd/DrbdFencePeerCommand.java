@@ -1,0 +1,103 @@
+package ha.cli.command.drbd;
+
+import ha.api.ApiError;
+import ha.api.ApiError.Kind;
+import ha.api.Endpoints;
+import ha.api.FencePeerAnswer;
+import ha.api.FencePeerAnswer.Word;
+import ha.api.FencePeerRequest;
+import ha.api.Reply;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.model.NodeName;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code hactl drbd fence-peer}: what DRBD's handler asks, for people, and for machines on which
+ * the handler finds no smaller client. Asked while the device holds its writes back. Says {@code
+ * outdated} when the peer's replica cannot be promoted any more, {@code off} when its node is off;
+ * anything else is a failure, and the writes go on waiting. Without a device it asks for the lock
+ * manager of a cluster file system, which {@code unlocked} frees as well.
+ */
+@Command(
+    name = "fence-peer",
+    description = "For DRBD's and DLM's handlers: waits until the peer can do no harm.")
+public final class DrbdFencePeerCommand implements Callable<Integer> {
+  private static final Duration POLL = Duration.ofMillis(500);
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  private final Context context;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "DEVICE",
+      description = "DRBD's name of the resource, such as r0; without one the lock manager asks.")
+  private Optional<String> device = Optional.empty();
+
+  @Option(
+      names = "--peer",
+      required = true,
+      paramLabel = "NODE",
+      description = "The node that was lost.")
+  private NodeName peer = new NodeName("none");
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      description = "How long to try (default: 5min).")
+  private Duration timeout = Duration.ofMinutes(5);
+
+  public DrbdFencePeerCommand(Context context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    Session session = new Session(context);
+    Drbdadm drbdadm = new Drbdadm(context);
+    long began = System.nanoTime();
+    Optional<Long> epoch = Optional.empty();
+    String last;
+    do {
+      boolean declared = epoch.isPresent();
+      Duration asking = Duration.ofNanos(System.nanoTime() - began);
+      switch (session.attempt(
+          Endpoints.FENCE_PEER,
+          new FencePeerRequest(device, peer, epoch, Optional.of(asking)),
+          PATIENCE)) {
+        case Reply.Done<FencePeerAnswer>(FencePeerAnswer answer)
+            when answer.word() == Word.WAIT -> {
+          epoch = Optional.of(answer.epoch());
+          last = answer.text();
+        }
+        case Reply.Done<FencePeerAnswer>(FencePeerAnswer answer) -> {
+          context.out().println(answer.word().name().toLowerCase(Locale.ROOT));
+          return ExitCode.OK;
+        }
+        case Reply.Failed<FencePeerAnswer>(ApiError error) -> last = error.message();
+      }
+      if (declared || epoch.isEmpty()) {
+        Thread.sleep(POLL);
+      }
+      if (device.isPresent() && drbdadm.isConnected(device.get(), peer)) {
+        // To ask again could have a peer fenced that has come back.
+        throw new CommandFailure(
+            Kind.REFUSED,
+            device.get() + " is connected to " + peer + " again",
+            "hactl drbd status");
+      }
+    } while (System.nanoTime() - began < timeout.toNanos());
+    throw new CommandFailure(
+        Kind.REFUSED,
+        "the peer may still write: " + last,
+        "hactl status; hactl fence confirm " + peer + " if it is certainly off");
+  }
+}

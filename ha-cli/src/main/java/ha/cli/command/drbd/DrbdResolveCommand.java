@@ -1,0 +1,155 @@
+package ha.cli.command.drbd;
+import ha.cli.command.support.RequestRunner;
+import ha.cli.command.support.RequestOptions;
+
+import ha.api.ApiError.Kind;
+import ha.api.Endpoints;
+import ha.api.Order;
+import ha.api.Replica;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.cli.text.Line;
+import ha.cli.text.Tone;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code hactl drbd resolve}: a person's decision whose data counts. Run on each of the two nodes:
+ * each does its own half.
+ */
+@Command(
+    name = "resolve",
+    description =
+        "Ends a split brain: the data of one node counts, what was changed on this one is lost."
+            + " Run it on the node whose changes are given up, then on the other one. If one node"
+            + " is lost for good, run it only on the one that is left.")
+public final class DrbdResolveCommand implements Callable<Integer> {
+  private final Context context;
+
+  @Mixin private final RequestOptions options = new RequestOptions();
+
+  @Parameters(paramLabel = "RESOURCE", description = "The cluster's name of the resource.")
+  private ResourceId resource = new ResourceId("none");
+
+  @Option(
+      names = "--keep",
+      required = true,
+      paramLabel = "NODE",
+      description = "The node whose data counts.")
+  private NodeName keep = new NodeName("none");
+
+  public DrbdResolveCommand(Context context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    RequestRunner runner = new RequestRunner(context, options);
+    Session session = runner.session();
+    NodeName here = session.here();
+    List<Replica> sides =
+        Replica.all(session.ask(Endpoints.ATTRIBUTES)).getOrDefault(resource.value(), List.of());
+    Replica own = side(sides, here);
+    side(sides, keep);
+    if (here.equals(keep)) {
+      return keepOurs(runner, own, sides.size() == 1);
+    }
+    if (own.isPrimary()) {
+      throw refused(
+          "the replica here is promoted: stop what uses it first (hactl stop); a machine that moves"
+              + " away live would go on with the other data, and damage it",
+          "hactl standby %s, hactl unstandby %s: it comes back unpromoted; then resolve again"
+              .formatted(here, here));
+    }
+    String reason = runner.requiredReason("why the data of " + here + " is given up");
+    runner.confirm(
+        List.of(
+            "Everything that was changed on " + here + " since both sides parted is lost.",
+            "The data of " + keep + " is copied over it (" + reason + ")."),
+        "Give up the changes of " + here + "?");
+    Drbdadm drbdadm = new Drbdadm(context);
+    drbdadm.run("disconnect", own.device());
+    demand("connect", drbdadm.run("connect", "--discard-my-data", own.device()));
+    context.print(
+        context
+            .page()
+            .add(Line.GOOD, "this side takes over")
+            .add(
+                Line.of("  "),
+                Line.of("now on " + keep + ": ")
+                    .plus(Tone.COMMAND, "hactl drbd resolve " + resource + " --keep " + keep)));
+    return ExitCode.OK;
+  }
+
+  /**
+   * Goes on with the data of this node.
+   *
+   * @param alone no other node reports a replica, whose data might be the newer
+   */
+  private int keepOurs(RequestRunner runner, Replica own, boolean alone) throws InterruptedException {
+    boolean outdated = alone && own.isOutdated();
+    if (outdated) {
+      runner.confirm(
+          List.of("The data here is outdated: what was written elsewhere after it is lost."),
+          "Go on with the data of " + keep + "?");
+    }
+    String device = own.device();
+    Session session = runner.session();
+    session.order(new Order.ReplicaCurrentOrder(resource, keep, options.reason()));
+    Drbdadm drbdadm = new Drbdadm(context);
+    connect(drbdadm, device);
+    if (outdated) {
+      // To DRBD it is the older one, hence by force. The cluster wants it promoted from now on, so
+      // it is not demoted again: that would happen under the file system.
+      demand("primary", drbdadm.run("primary", "--force", device));
+    }
+    context.print(
+        context.page().add(Line.GOOD, "the data here counts, and this side connects again"));
+    return ExitCode.OK;
+  }
+
+  /** Where this side had not given up, the other half has connected both, or will. */
+  private static void connect(Drbdadm drbdadm, String device) throws InterruptedException {
+    if (hasGivenUp(drbdadm, device)) {
+      int code = drbdadm.run("connect", device);
+      if (hasGivenUp(drbdadm, device)) {
+        demand("connect", code);
+      }
+    }
+  }
+
+  private static boolean hasGivenUp(Drbdadm drbdadm, String device) {
+    List<String> states = drbdadm.connections(device);
+    return states.isEmpty() || states.contains("StandAlone");
+  }
+
+  private Replica side(List<Replica> sides, NodeName node) {
+    return sides.stream()
+        .filter(s -> s.node().equals(node))
+        .findFirst()
+        .orElseThrow(() ->
+            new CommandFailure(
+                Kind.NOT_FOUND,
+                node + " reports no replica of '" + resource + "'",
+                "hactl drbd status"));
+  }
+
+  private static CommandFailure refused(String message, String remedy) {
+    return new CommandFailure(Kind.REFUSED, message, remedy);
+  }
+
+  private static void demand(String command, int code) {
+    if (code != 0) {
+      throw refused(
+          "drbdadm " + command + " ended with " + code, "see what it wrote, then resolve again");
+    }
+  }
+}

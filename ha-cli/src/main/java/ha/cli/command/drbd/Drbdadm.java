@@ -1,0 +1,74 @@
+package ha.cli.command.drbd;
+
+import ha.api.ApiError.Kind;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.model.NodeName;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** DRBD's tool {@code drbdadm}, on this node. */
+final class Drbdadm {
+  /** What DRBD calls a connection that stands; 8.4 has more words for it than 9. */
+  private static final Pattern CONNECTED =
+      Pattern.compile("Connected|.*Sync.*|WFBitMap.|Verify.|Ahead|Behind");
+
+  private final Map<String, String> environment;
+
+  Drbdadm(Context context) {
+    this.environment = context.environment();
+  }
+
+  /** Runs a command, with its output where ours goes; how it ended. */
+  int run(String... arguments) throws InterruptedException {
+    try {
+      return tool(List.of("env"), arguments).inheritIO().start().waitFor();
+    } catch (IOException e) {
+      throw new CommandFailure(
+          Kind.REFUSED, "drbdadm cannot be run: " + e.getMessage(), "hactl drbd status");
+    }
+  }
+
+  /**
+   * How each connection is; empty if that cannot be told.
+   *
+   * @param which a resource, or {@code RESOURCE:PEER} for one connection of DRBD 9
+   */
+  List<String> connections(String which) {
+    // DRBD may be holding writes back until this is answered.
+    ProcessBuilder tool =
+        tool(List.of("timeout", "5"), "cstate", which)
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    try {
+      return new String(tool.start().getInputStream().readAllBytes(), StandardCharsets.US_ASCII)
+          .lines()
+          .toList();
+    } catch (IOException e) {
+      return List.of();
+    }
+  }
+
+  /** Whether a resource is connected to a node, however its other connections are. */
+  boolean isConnected(String resource, NodeName peer) {
+    List<String> states = connections(resource + ":" + peer);
+    if (states.isEmpty()) {
+      // DRBD 8.4 has one connection only, and no name for it.
+      states = connections(resource);
+    }
+    return !states.isEmpty() && states.stream().allMatch(s -> CONNECTED.matcher(s).matches());
+  }
+
+  /** Begun by another program, which looks for it on the path that this command was given. */
+  private ProcessBuilder tool(List<String> by, String... arguments) {
+    List<String> command = new ArrayList<>(by);
+    command.add("drbdadm");
+    command.addAll(List.of(arguments));
+    ProcessBuilder tool = new ProcessBuilder(command);
+    tool.environment().putAll(environment);
+    return tool;
+  }
+}

@@ -1,0 +1,5 @@
+/** The {@code hactl drbd} commands. */
+@NullMarked
+package ha.cli.command.drbd;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,229 @@
+package ha.cli.command.fence;
+import ha.cli.command.support.Verdict;
+import ha.cli.command.support.RequestRunner;
+import ha.cli.command.support.RequestOutcome;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.command.support.CommandGroup;
+
+import ha.api.ClusterStatus;
+import ha.api.ClusterStatus.Waiting;
+import ha.api.Endpoints;
+import ha.api.FenceHistory;
+import ha.api.FenceHistory.FenceRecord;
+import ha.api.NodeStatus;
+import ha.api.Order;
+import ha.api.OrderAccepted;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.cli.text.Line;
+import ha.cli.text.Table;
+import ha.cli.text.Times;
+import ha.cli.text.Tone;
+import ha.model.Durations;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.plan.PlannedAction.FenceMode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hactl fence}; its longer commands have files of their own. */
+public record FenceCommands(Context context) {
+  public CommandLine group() {
+    return CommandGroup.of(
+        "fence",
+        "Fencing: what was done, and what only a person can do.",
+        "say history, test, confirm, now, clear, password or disk",
+        new History(),
+        new Confirm(),
+        new FenceTestCommand(context),
+        new Now(),
+        new Clear(),
+        new FencePasswordCommand(context),
+        new FenceDiskCommands(context).group());
+  }
+
+  /** {@code " in 1.8 s"}; empty while it is under way, and where only its end is on record. */
+  static String took(FenceRecord fencing) {
+    return fencing
+        .ended()
+        .filter(end -> end.isAfter(fencing.ordered()))
+        .map(end -> " in " + Times.precise(Duration.between(fencing.ordered(), end)))
+        .orElse("");
+  }
+
+  /** {@code hactl fence history}. */
+  @Command(name = "history", description = "Shows every fencing: when, why, by what, how it ended.")
+  private final class History implements Callable<Integer> {
+    @Override
+    public Integer call() {
+      FenceHistory history = new Session(context).ask(Endpoints.FENCE_HISTORY);
+      context.show(
+          history,
+          page -> {
+            if (history.fencings().isEmpty()) {
+              page.remark("No node was ever fenced.");
+            }
+            Table table = new Table(Table.KEEP, Table.KEEP, Table.KEEP, 1, Table.KEEP);
+            for (FenceRecord fencing : history.fencings()) {
+              table.row(
+                  Line.of(Tone.FAINT, Times.moment(fencing.ordered(), context.zone())),
+                  Line.of(Tone.STRONG, fencing.node().value()),
+                  outcome(fencing),
+                  Line.of(Tone.FAINT, "by " + fencing.author()),
+                  Line.of(fencing.reason()).plus(Tone.FAINT, detail(fencing)));
+            }
+            table.onto(page, 0);
+          });
+      return ExitCode.OK;
+    }
+
+    private static Line outcome(FenceRecord fencing) {
+      String by = fencing.by().isEmpty() ? "" : " by " + fencing.by();
+      return switch (fencing.outcome()) {
+        case UNDER_WAY -> Line.of(Tone.WARNING, "◐ under way" + by);
+        case CONFIRMED -> Line.GOOD.plus("off" + by + took(fencing));
+        case FAILED -> Line.of(Tone.BAD, "✖ failed" + by);
+      };
+    }
+
+    private static String detail(FenceRecord fencing) {
+      List<String> told = new ArrayList<>();
+      if (!fencing.detail().isEmpty() && !fencing.detail().equals(fencing.reason())) {
+        told.add(fencing.detail());
+      }
+      if (fencing.attempts() > 1) {
+        told.add(fencing.attempts() + " attempts");
+      }
+      return told.isEmpty() ? "" : " (" + String.join(", ", told) + ")";
+    }
+  }
+
+  /** {@code hactl fence confirm}. */
+  @Command(
+      name = "confirm",
+      description =
+          "Says that a lost node is off, when no device can. What it held is then started"
+              + " elsewhere.")
+  private final class Confirm implements Callable<Integer> {
+    private static final Duration TO_LEAD = Duration.ofSeconds(10);
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
+
+    @Mixin private final RequestOptions options = new RequestOptions();
+
+    @Parameters(paramLabel = "NODE", description = "The node that you have seen to be off.")
+    private NodeName node = new NodeName("none");
+
+    @Override
+    public Integer call() throws InterruptedException {
+      RequestRunner runner = new RequestRunner(context, options);
+      String reason = runner.requiredReason("how you made sure that " + node + " is off");
+      runner.confirm(
+          List.of(
+              "On your word, what " + node + " held is started elsewhere.",
+              "If " + node + " still runs, both sides write to the same disks and data is lost.",
+              "Make sure that its power is off, not only that it does not answer."),
+          "Is " + node + " certainly off?");
+      OrderAccepted accepted = runner.session().order(new Order.FenceConfirmOrder(node, reason));
+      String off = node + " counts as off";
+      if (options.waits()) {
+        ClusterStatus status = onceLed(runner.session());
+        if (status.leader().isEmpty()) {
+          String text = off + "; this node still waits: " + wayOut(status);
+          return runner.finish(
+              new RequestOutcome(true, false, text, accepted.cursor(), status.problems()),
+              Duration.ZERO);
+        }
+      }
+      return runner.follow(accepted.cursor(), accepted.text(), Verdict.settled(off));
+    }
+
+    /**
+     * The cluster as soon as it is led. The word may be all that a node waited for to lead; if it
+     * was not, nothing would ever settle, and the cluster is given as it is after a while.
+     */
+    private ClusterStatus onceLed(Session session) throws InterruptedException {
+      Duration patience = Durations.min(options.timeout(), TO_LEAD);
+      long began = System.nanoTime();
+      ClusterStatus status = session.status();
+      while (status.leader().isEmpty() && System.nanoTime() - began < patience.toNanos()) {
+        Thread.sleep(BETWEEN_LOOKS);
+        status = session.status();
+      }
+      return status;
+    }
+
+    private static String wayOut(ClusterStatus status) {
+      return status
+          .quorum()
+          .waiting()
+          .map(Waiting::wayOut)
+          .filter(way -> !way.isEmpty())
+          .orElse("hactl status");
+    }
+  }
+
+  /** {@code hactl fence clear}. */
+  @Command(
+      name = "clear",
+      description =
+          "Allows a node's fence devices again after they were suspected of controlling another"
+              + " server.")
+  private final class Clear implements Callable<Integer> {
+    @Mixin private final RequestOptions options = new RequestOptions();
+
+    @Parameters(paramLabel = "NODE", description = "The node whose devices you have verified.")
+    private NodeName node = new NodeName("none");
+
+    @Override
+    public Integer call() {
+      RequestRunner runner = new RequestRunner(context, options);
+      String reason = runner.requiredReason("how you verified the fence devices of " + node);
+      runner.confirm(
+          List.of("If a device controls another server, the next fence powers that server off."),
+          "Do these fence devices belong to " + node + "?");
+      OrderAccepted accepted = runner.session().order(new Order.FenceClearOrder(node, reason));
+      return runner.finish(
+          new RequestOutcome(true, true, accepted.text(), accepted.cursor(), List.of()),
+          Duration.ZERO);
+    }
+  }
+
+  /** {@code hactl fence now}. */
+  @Command(
+      name = "now",
+      description = "Switches a node off, and on again; what ran there is started elsewhere.")
+  private final class Now implements Callable<Integer> {
+    @Mixin private final RequestOptions options = new RequestOptions();
+
+    @Parameters(paramLabel = "NODE", description = "Which node.")
+    private NodeName node = new NodeName("none");
+
+    @Option(names = "--off", description = "Leave it off.")
+    private boolean off;
+
+    @Override
+    public Integer call() {
+      RequestRunner runner = new RequestRunner(context, options);
+      String reason = runner.requiredReason("fencing ends everything that runs on " + node);
+      Incarnation life =
+          runner
+              .session()
+              .status()
+              .node(node)
+              .map(NodeStatus::incarnation)
+              .orElse(Incarnation.UNKNOWN);
+      return runner.runDisruptive(
+          new Order.FenceOrder(node, off ? FenceMode.OFF : FenceMode.REBOOT, reason),
+          "Fence " + node + " now?",
+          Verdict.fenced(node, life));
+    }
+  }
+}

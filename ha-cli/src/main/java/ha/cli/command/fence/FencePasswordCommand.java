@@ -1,0 +1,122 @@
+package ha.cli.command.fence;
+import ha.cli.command.support.WithoutOption;
+
+import ha.api.ApiError.Kind;
+import ha.api.Endpoints;
+import ha.api.FencePasswordChange;
+import ha.api.FencePasswordChanged;
+import ha.api.FencePasswordChanged.OnNode;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.model.DeviceId;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import java.io.Console;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hactl fence password}. */
+@Command(
+    name = "password",
+    description = {
+      "Gives all nodes another password of a fence device, which they try before they forget the"
+          + " former one.",
+      "It is asked for, or read from standard input. Without quorum, only this node gets it."
+    })
+final class FencePasswordCommand implements Callable<Integer> {
+  private final Context context;
+
+  @Parameters(paramLabel = "DEVICE", description = "Which device, as in the definitions.")
+  private DeviceId device = new DeviceId("none");
+
+  @Option(
+      names = "--at-device",
+      description = "Set it at the device, too (agent ipmi; the account must be an administrator).")
+  private boolean atDevice;
+
+  @Mixin private final WithoutOption without = new WithoutOption();
+
+  FencePasswordCommand(Context context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    FencePasswordChanged changed =
+        new Session(context)
+            .ask(
+                Endpoints.FENCE_PASSWORD,
+                new FencePasswordChange(device, password(), atDevice, without.nodes()));
+    boolean everywhere = changed.nodes().stream().allMatch(OnNode::works);
+    context.show(changed, page -> show(page, changed));
+    return everywhere ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private void show(Page page, FencePasswordChanged changed) {
+    for (OnNode on : changed.nodes()) {
+      page.add(
+          on.works() ? Line.GOOD : Line.WARNING,
+          on.works()
+              ? Line.of(on.node() + " uses the new password: " + on.detail())
+              : Line.of(on.node() + " has not seen it work yet, and keeps the former one, too: ")
+                  .plus(on.detail()));
+    }
+    if (!changed.skipped().isEmpty()) {
+      page.add(
+          Line.WARNING,
+          "The cluster has no quorum, so the password was not changed on "
+              + Phrases.list(changed.skipped())
+              + ". Repeat this command when all nodes are back.");
+      return;
+    }
+    for (NodeName node : without.nodes()) {
+      page.add(Line.WARNING, node + " has the former password; when it is back, say this again");
+    }
+  }
+
+  private String password() {
+    return given(
+        Optional.ofNullable(System.console())
+            .filter(console -> context.surroundings().inputIsTerminal())
+            .map(this::typed)
+            .orElseGet(this::firstLine));
+  }
+
+  private String typed(Console console) {
+    char[] first = console.readPassword("New password of %s: ", device);
+    char[] second = console.readPassword("Once more: ");
+    if (first == null || !Arrays.equals(first, second)) {
+      throw new CommandFailure(Kind.USAGE, "these were two different passwords", "try again");
+    }
+    return new String(first);
+  }
+
+  private String firstLine() {
+    try {
+      String text = new String(context.in().readAllBytes(), StandardCharsets.UTF_8);
+      return text.lines().findFirst().orElse("");
+    } catch (IOException e) {
+      throw new CommandFailure(
+          Kind.USAGE, "the password cannot be read: " + e.getMessage(), "write it again");
+    }
+  }
+
+  private static String given(String password) {
+    if (password.isEmpty()) {
+      throw new CommandFailure(
+          Kind.USAGE, "no password was given", "type it, or write it to standard input");
+    }
+    return password;
+  }
+}

@@ -1,0 +1,190 @@
+package ha.cli.command.fence;
+import ha.cli.command.support.Verdict;
+import ha.cli.command.support.RequestRunner;
+import ha.cli.command.support.RequestOptions;
+
+import ha.api.ApiError.Kind;
+import ha.api.Endpoints;
+import ha.api.FenceChecks;
+import ha.api.FenceChecks.Check;
+import ha.api.FenceHistory;
+import ha.api.FenceHistory.FenceRecord;
+import ha.api.FenceIdentity.Proof;
+import ha.api.NodeStatus.CheckState;
+import ha.api.Order;
+import ha.api.Queries;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.text.Times;
+import ha.model.NodeName;
+import ha.model.ledger.OperatorOverride.FenceWanted;
+import ha.model.plan.PlannedAction.FenceMode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hactl fence test}. */
+@Command(
+    name = "test",
+    description = {
+      "Asks every fence device of a node, from every other member, whether it would fence the"
+          + " node.",
+      "Nothing is switched, unless --really: then the node is switched off and on again.",
+      "That proves that the devices belong to the node, and measures their power-off latency."
+    })
+final class FenceTestCommand implements Callable<Integer> {
+  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration TO_RECORD = Duration.ofSeconds(5);
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
+
+  private final Context context;
+
+  @Mixin private final RequestOptions options = new RequestOptions();
+
+  @Parameters(paramLabel = "NODE", description = "Which node.")
+  private NodeName node = new NodeName("none");
+
+  @Option(
+      names = "--really",
+      description = "Switch it off and on again, after showing what that does to what runs there.")
+  private boolean really;
+
+  FenceTestCommand(Context context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    RequestRunner runner = new RequestRunner(context, options);
+    FenceChecks checks = asked(runner);
+    List<NodeName> unable = checks.unableToFence();
+    boolean good = !checks.checks().isEmpty() && unable.isEmpty();
+    if (!really) {
+      show(checks);
+      return good ? ExitCode.OK : ExitCode.FAILED;
+    }
+    if (!context.json()) {
+      show(checks);
+    }
+    if (!good) {
+      throw new CommandFailure(
+          Kind.REFUSED,
+          node + " cannot be fenced by every other member: there is nothing to try out",
+          "mend what failed, then: hactl fence test " + node);
+    }
+    return switchOffAndOn(runner, checks);
+  }
+
+  /** Has the devices asked, and waits until all members have told what they found. */
+  private FenceChecks asked(RequestRunner runner) {
+    FenceChecks before = checks(runner);
+    if (before.checks().isEmpty()) {
+      return before;
+    }
+    runner.session().order(new Order.FenceTestOrder(node, options.reason()));
+    long end = System.nanoTime() + PATIENCE.toNanos();
+    FenceChecks now = checks(runner);
+    while (!allNew(before, now) && System.nanoTime() < end) {
+      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+      now = checks(runner);
+    }
+    return new FenceChecks(
+        node,
+        now.checks().stream().map(c -> isNew(before, c) ? c : silent(c)).toList(),
+        now.warnings());
+  }
+
+  private FenceChecks checks(RequestRunner runner) {
+    return runner.session().ask(Endpoints.FENCE_CHECKS, new Queries.OfNode(node));
+  }
+
+  private static boolean allNew(FenceChecks before, FenceChecks now) {
+    return now.checks().stream().allMatch(c -> isNew(before, c));
+  }
+
+  private static boolean isNew(FenceChecks before, Check check) {
+    return check.at().isPresent()
+        && before.checks().stream()
+            .filter(b -> b.device().equals(check.device()) && b.by().equals(check.by()))
+            .noneMatch(b -> b.at().equals(check.at()));
+  }
+
+  private static Check silent(Check check) {
+    String detail = "no answer within " + Times.rough(PATIENCE);
+    return new Check(
+        check.level(),
+        check.device(),
+        check.agent(),
+        check.by(),
+        CheckState.FAILED,
+        check.at(),
+        check.at().isPresent() ? detail + "; last: " + check.detail() : detail,
+        check.identity());
+  }
+
+  private void show(FenceChecks checks) {
+    context.show(checks, new FenceChecksView(checks)::onto);
+  }
+
+  private int switchOffAndOn(RequestRunner runner, FenceChecks before) {
+    String reason =
+        FenceWanted.TEST + node + (options.reason().isBlank() ? "" : ": " + options.reason());
+    Optional<FenceRecord> earlier = newestFence(runner);
+    int code =
+        runner.runDisruptive(
+            new Order.FenceOrder(node, FenceMode.REBOOT, reason),
+            "Switch " + node + " off and on again, now?",
+            after -> ended(runner, earlier));
+    if (code == ExitCode.OK && options.waits() && !context.json()) {
+      FenceChecks after = measured(runner, before);
+      context.show(after, page -> new FenceChecksView(after).resultOnto(page, before));
+    }
+    return code;
+  }
+
+  /** The measurement reaches the cluster state shortly after the fence. */
+  private FenceChecks measured(RequestRunner runner, FenceChecks before) {
+    boolean expected =
+        before.checks().stream()
+            .anyMatch(c -> c.identity().isPresent() && c.proof() != Proof.NOT_NEEDED);
+    long end = System.nanoTime() + (expected ? TO_RECORD.toNanos() : 0);
+    FenceChecks now = checks(runner);
+    while (new FenceChecksView(now).measuredSince(before).isEmpty() && System.nanoTime() < end) {
+      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+      now = checks(runner);
+    }
+    return now;
+  }
+
+  private Optional<FenceRecord> newestFence(RequestRunner runner) {
+    FenceHistory history = runner.session().ask(Endpoints.FENCE_HISTORY);
+    return history.fencings().stream().filter(f -> f.node().equals(node)).findFirst();
+  }
+
+  private Verdict ended(RequestRunner runner, Optional<FenceRecord> earlier) {
+    // A fence that was canceled keeps its entry in the history, and this one completes it.
+    Optional<FenceRecord> fence = newestFence(runner).filter(f -> !earlier.equals(Optional.of(f)));
+    if (fence.isEmpty()) {
+      return new Verdict(false, node + " was not fenced; see hactl fence history");
+    }
+    FenceRecord done = fence.get();
+    return switch (done.outcome()) {
+      case CONFIRMED ->
+          new Verdict(
+              true,
+              node
+                  + " was switched off by "
+                  + done.by()
+                  + FenceCommands.took(done)
+                  + ", read back, and told to switch on again");
+      case FAILED, UNDER_WAY -> new Verdict(false, node + " is not off: " + done.detail());
+    };
+  }
+}

@@ -1,0 +1,134 @@
+package ha.cli.command.inspect;
+import ha.cli.command.support.TimeArguments;
+
+import ha.api.ApiError;
+import ha.api.AuditEntry;
+import ha.api.AuditPage;
+import ha.api.Endpoints;
+import ha.api.NodeStatus;
+import ha.api.Queries;
+import ha.api.Reply;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.cli.text.Times;
+import ha.cli.text.Tone;
+import ha.model.NodeName;
+import ha.model.key.Spelling;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code hactl audit}. */
+@Command(
+    name = "audit",
+    description = "Shows who changed something or was refused: from where, as what, and why.")
+public final class AuditCommand implements Callable<Integer> {
+
+  private final Context context;
+
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description = "Not older than this: 2h, 02:00, 2026-01-31T02:00.")
+  private @Nullable String since;
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "The newest N (default: " + AuditPage.USUAL_LIMIT + ").")
+  private int limit = AuditPage.USUAL_LIMIT;
+
+  /**
+   * What all nodes have written down.
+   *
+   * @param missing nodes whose part is not among it, each with the reason
+   */
+  private record Gathered(
+      List<AuditEntry> entries, boolean more, SortedMap<NodeName, String> missing) {}
+
+  public AuditCommand(Context context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    Gathered audit = gather(new Session(context));
+    context.show(
+        audit,
+        page -> {
+          if (audit.more()) {
+            page.remark("There is more before that: --limit N");
+          } else if (audit.entries().isEmpty()) {
+            page.remark("Nobody changed anything, and nobody was refused.");
+          }
+          audit.entries().forEach(entry -> show(page, entry));
+          audit
+              .missing()
+              .forEach((node, why) ->
+                  page.add(Line.WARNING, "what was asked of " + node + " is missing: " + why));
+        });
+    return ExitCode.OK;
+  }
+
+  private Gathered gather(Session session) {
+    Optional<Instant> from =
+        Optional.ofNullable(since).map(text -> TimeArguments.back(text, context));
+    Function<NodeName, Queries.OfAudit> query =
+        node -> new Queries.OfAudit(node, from, Optional.of(limit));
+    NodeName here = session.here();
+    List<AuditPage> pages =
+        new ArrayList<>(List.of(session.ask(Endpoints.AUDIT, query.apply(here))));
+    SortedMap<NodeName, String> missing = new TreeMap<>();
+    for (NodeStatus node : session.status().nodes()) {
+      if (node.name().equals(here)) {
+        continue;
+      } else if (node.version().isEmpty()) {
+        missing.put(node.name(), "its daemon is not heard");
+        continue;
+      }
+      switch (session.attempt(Endpoints.AUDIT, query.apply(node.name()))) {
+        case Reply.Done<AuditPage>(AuditPage page) -> pages.add(page);
+        case Reply.Failed<AuditPage>(ApiError error) -> missing.put(node.name(), error.message());
+      }
+    }
+    AuditPage all =
+        AuditPage.newest(pages.stream().flatMap(page -> page.entries().stream()), limit);
+    boolean more = all.more() || pages.stream().anyMatch(AuditPage::more);
+    return new Gathered(all.entries(), more, missing);
+  }
+
+  private void show(Page page, AuditEntry entry) {
+    Line result =
+        switch (entry.result()) {
+          case ALLOWED -> Line.of(Tone.GOOD, "allowed  ");
+          case REFUSED -> Line.of(Tone.BAD, "refused  ");
+          case FAILED -> Line.of(Tone.WARNING, "failed   ");
+        };
+    String who =
+        (entry.user().isEmpty() ? "somebody" : entry.user())
+            + entry.role().map(role -> " as " + Spelling.of(role)).orElse("")
+            + " at "
+            + entry.node()
+            + entry.browser().map(address -> "'s console from " + address).orElse("'s socket");
+    Line text = Line.of(who + ": " + entry.what());
+    if (!entry.reason().isEmpty()) {
+      text = text.plus(" \"" + entry.reason() + "\"");
+    }
+    if (!entry.detail().isEmpty()) {
+      text = text.plus(Tone.FAINT, " (" + entry.detail() + ")");
+    }
+    page.add(
+        Line.of(Tone.FAINT, Times.moment(entry.at(), context.zone()) + "  ").plus(result), text);
+  }
+}

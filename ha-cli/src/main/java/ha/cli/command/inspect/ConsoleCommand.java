@@ -1,0 +1,94 @@
+package ha.cli.command.inspect;
+
+import ha.api.ConsoleClosed;
+import ha.api.ConsoleLink;
+import ha.api.ConsoleRequest;
+import ha.api.Endpoints;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.cli.text.Times;
+import ha.cli.text.Tone;
+import ha.model.Phrases;
+import ha.model.key.Spelling;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code hactl console}. */
+@Command(
+    name = "console",
+    description = {
+      "Opens this node's web console, and prints a link to it that is good once.",
+      "The browser that opens the link may do what you may. The port closes by itself when the"
+          + " last session has ended."
+    })
+public final class ConsoleCommand implements Callable<Integer> {
+  private final Context context;
+
+  @Option(names = "--close", description = "Ends all links and sessions here, and closes the port.")
+  private boolean close;
+
+  public ConsoleCommand(Context context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    Session session = new Session(context);
+    if (close) {
+      show(session.ask(Endpoints.CLOSE_CONSOLE));
+    } else {
+      show(session.ask(Endpoints.CONSOLE, new ConsoleRequest(reachedAt())));
+    }
+    return ExitCode.OK;
+  }
+
+  /** As ssh(1) tells it: address and port of the client, then of the server. */
+  private Optional<String> reachedAt() {
+    return Arrays.stream(context.environment().getOrDefault("SSH_CONNECTION", "").split(" "))
+        .skip(2)
+        .findFirst()
+        .filter(address -> address.matches("[0-9a-fA-F:.]+"));
+  }
+
+  private void show(ConsoleLink link) {
+    context.show(
+        link,
+        page -> {
+          page.add(
+              "The console of %s, for %s as %s. The link is good once, until %s:"
+                  .formatted(
+                      link.node(),
+                      link.user(),
+                      Spelling.of(link.role()),
+                      Times.clock(link.expires(), context.zone())));
+          page.gap().exactly(Line.of("  " + link.link())).gap();
+          if (!link.byAddress().isEmpty()) {
+            page.add("If the browser does not find that name, the same by address:").gap();
+            link.byAddress().forEach(other -> page.exactly(Line.of("  " + other)));
+            page.gap();
+          }
+          page.add(
+              "If the browser does not know the certificate, compare its SHA-256 fingerprint:");
+          page.exactly(Line.of(Tone.FAINT, "  " + link.fingerprint()));
+        });
+  }
+
+  private void show(ConsoleClosed closed) {
+    if (context.json()) {
+      context.printJson(closed);
+      return;
+    }
+    String ended = Phrases.counted(closed.sessions(), "session");
+    String port =
+        closed.listening() ? " stays open, as its had.yaml says (console: always)" : " is closed";
+    Page page = context.page();
+    page.add(Line.GOOD, "the console of " + closed.node() + port + "; " + ended + " ended");
+    context.print(page);
+  }
+}

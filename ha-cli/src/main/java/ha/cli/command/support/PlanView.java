@@ -1,0 +1,61 @@
+package ha.cli.command.support;
+
+import ha.api.PlanSummary;
+import ha.api.PlanSummary.Downtime;
+import ha.api.PlanSummary.Step;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.cli.text.Table;
+import ha.cli.text.Times;
+import ha.cli.text.Tone;
+import ha.model.NodeName;
+
+/** What a change would cause. */
+public final class PlanView {
+  private PlanView() {}
+
+  public static void onto(Page page, PlanSummary plan) {
+    if (plan.steps().isEmpty()) {
+      page.gap().remark("Nothing is started, stopped or moved.");
+    } else {
+      page.heading("What will be done");
+      Table table = Table.of(3);
+      for (Step step : plan.steps()) {
+        table.row(
+            Line.of(step.action()),
+            Line.of(Tone.STRONG, step.subject()).plus(way(step)),
+            Line.of(Tone.FAINT, step.reason()));
+      }
+      table.onto(page, 2);
+    }
+    if (!plan.downtime().isEmpty()) {
+      page.heading("Not available meanwhile");
+      Table table = Table.of(2);
+      for (Downtime downtime : plan.downtime()) {
+        table.row(
+            Line.of(downtime.resource().value()),
+            Line.of(
+                downtime.estimate().isZero()
+                    ? ""
+                    : "for about " + Times.precise(downtime.estimate())));
+      }
+      table.onto(page, 2);
+    }
+    if (!plan.risks().isEmpty()) {
+      page.heading("Risks");
+      for (String risk : plan.risks()) {
+        page.add(Line.of("  ").plus(Tone.WARNING, "▲ "), risk);
+      }
+    }
+  }
+
+  private static String way(Step step) {
+    String from = step.from().map(NodeName::value).orElse("");
+    String to = step.to().map(NodeName::value).orElse("");
+
+    if (to.isEmpty()) {
+      return from.isEmpty() ? "" : " on " + from;
+    }
+    return from.isEmpty() || from.equals(to) ? " on " + to : " " + from + " → " + to;
+  }
+}

@@ -1,0 +1,67 @@
+package ha.cli.command.support;
+
+import java.time.Duration;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Options of every command that changes something; in code, for those that must start at once. */
+public final class RequestOptions {
+  private final OptionSpec yes =
+      OptionSpec.builder("-y", "--yes")
+          .type(boolean.class)
+          .initialValue(false)
+          .description("Do not ask.")
+          .build();
+  private final OptionSpec reason =
+      OptionSpec.builder("--reason")
+          .type(String.class)
+          .initialValue("")
+          .paramLabel("TEXT")
+          .description("Why; kept in the history for whoever wonders later.")
+          .build();
+  private final OptionSpec noWait =
+      OptionSpec.builder("--no-wait")
+          .type(boolean.class)
+          .initialValue(false)
+          .description("Do not wait until the cluster has settled.")
+          .build();
+  private final OptionSpec timeout =
+      OptionSpec.builder("--timeout")
+          .type(Duration.class)
+          .initialValue(Duration.ofMinutes(2))
+          .paramLabel("TIME")
+          .description("How long to wait for that (default: 2min).")
+          .build();
+
+  @Mixin
+  private final CommandSpec all =
+      CommandSpec.create().addOption(yes).addOption(reason).addOption(noWait).addOption(timeout);
+
+  /** For a command that is described in code; the others make this a {@link Mixin}. */
+  public void addTo(CommandSpec command) {
+    all.options().forEach(command::addOption);
+  }
+
+  boolean yes() {
+    return value(yes, Boolean.class);
+  }
+
+  public String reason() {
+    return value(reason, String.class);
+  }
+
+  public boolean waits() {
+    return !value(noWait, Boolean.class);
+  }
+
+  public Duration timeout() {
+    return value(timeout, Duration.class);
+  }
+
+  /** Also for a command that does not offer them: picocli sets nothing that it does not parse. */
+  private static <T> T value(OptionSpec option, Class<T> type) {
+    Object given = option.getValue();
+    return type.cast(given == null ? option.initialValue() : given);
+  }
+}

@@ -1,0 +1,43 @@
+package ha.cli.command.support;
+
+import ha.api.ApiError.Kind;
+import ha.api.ClusterStatus;
+import ha.cli.CommandFailure;
+import ha.model.Phrases;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Names that users mistype. */
+public final class SimilarNames {
+  private SimilarNames() {}
+
+  public static List<String> nodes(ClusterStatus status) {
+    return status.nodes().stream().map(n -> n.name().value()).toList();
+  }
+
+  public static List<String> resources(ClusterStatus status) {
+    return status.allResources().stream()
+        .flatMap(r ->
+            Stream.concat(
+                Stream.of(r.id().value()), r.instances().stream().map(i -> i.id().base())))
+        .distinct()
+        .toList();
+  }
+
+  /** Neither a node nor a resource has that name. */
+  public static CommandFailure notFound(String name, ClusterStatus status) {
+    List<String> known = Stream.concat(nodes(status).stream(), resources(status).stream()).toList();
+    return notFound("node or resource", name, known);
+  }
+
+  /** There is no such thing; names the nearest, or all. */
+  public static CommandFailure notFound(String kind, String name, List<String> known) {
+
+    return new CommandFailure(
+        Kind.NOT_FOUND,
+        "there is no " + kind + " '" + name + "'",
+        "",
+        Phrases.perhaps(name, known),
+        "hactl status");
+  }
+}

@@ -1,0 +1,71 @@
+package ha.cli.command.support;
+
+import ha.api.ApiError.Kind;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.text.Times;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+
+/**
+ * Moments as people write them: an ISO 8601 time ({@code 2026-01-02T14:00}, local unless it names a
+ * zone), a time of day ({@code 14:00}, {@code 14:00:30}), or a duration from now ({@code 2h}).
+ */
+public final class TimeArguments {
+  private static final int AHEAD = 1;
+  private static final int BACK = -1;
+
+  private TimeArguments() {}
+
+  /**
+   * The next such time of day, or so long from now.
+   *
+   * @throws CommandFailure if it is no time
+   */
+  public static Instant ahead(String text, Context context) {
+    return read(text, context.now(), context.zone(), AHEAD);
+  }
+
+  /**
+   * The last such time of day, or so long ago.
+   *
+   * @throws CommandFailure if it is no time
+   */
+  public static Instant back(String text, Context context) {
+    return read(text, context.now(), context.zone(), BACK);
+  }
+
+  private static Instant read(String text, Instant from, ZoneId zone, int direction) {
+    try {
+      if (text.matches("\\d{1,2}:\\d{2}(:\\d{2})?")) {
+        ZonedDateTime now = from.atZone(zone);
+        String[] parts = text.split(":");
+        ZonedDateTime then =
+            now.withHour(Integer.parseInt(parts[0]))
+                .withMinute(Integer.parseInt(parts[1]))
+                .withSecond(parts.length > 2 ? Integer.parseInt(parts[2]) : 0)
+                .withNano(0);
+        boolean right = direction == AHEAD ? then.isAfter(now) : !then.isAfter(now);
+        return (right ? then : then.plusDays(direction)).toInstant();
+      }
+      if (text.matches("\\d{4}-.*T.*")) {
+        return text.matches(".*(Z|[+-]\\d{2}:?\\d{2})")
+            ? ZonedDateTime.parse(text).toInstant()
+            : LocalDateTime.parse(text).atZone(zone).toInstant();
+      }
+      Duration distance = Times.parse(text);
+      return direction == AHEAD ? from.plus(distance) : from.minus(distance);
+    } catch (DateTimeException | IllegalArgumentException e) {
+      throw new CommandFailure(
+          Kind.USAGE,
+          "'" + text + "' is not a time",
+          "",
+          "for example 2h, 14:00 or 2026-01-31T14:00",
+          "correct the time");
+    }
+  }
+}

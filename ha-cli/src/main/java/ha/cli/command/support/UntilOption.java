@@ -1,0 +1,40 @@
+package ha.cli.command.support;
+
+import ha.api.ApiError.Kind;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Option of the commands whose orders can end by themselves. */
+public final class UntilOption {
+  @Option(
+      names = "--until",
+      paramLabel = "TIME",
+      description = "End by itself: 2h, 14:00, 2026-01-31T14:00.")
+  private @Nullable String text;
+
+  public boolean isGiven() {
+    return text != null;
+  }
+
+  /**
+   * When the order ends, if that was said.
+   *
+   * @throws CommandFailure if that is past: the order would end before anything came of it
+   */
+  public Optional<Instant> moment(Context context) {
+    if (text == null) {
+      return Optional.empty();
+    }
+
+    Instant end = TimeArguments.ahead(text, context);
+    if (!end.isAfter(context.now())) {
+      throw new CommandFailure(
+          Kind.USAGE, "'" + text + "' is past", "name a later time, or a duration such as 2h");
+    }
+    return Optional.of(end);
+  }
+}

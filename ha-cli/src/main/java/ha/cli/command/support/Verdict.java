@@ -1,0 +1,174 @@
+package ha.cli.command.support;
+
+import ha.api.ClusterStatus;
+import ha.api.ResourceStatus;
+import ha.api.StatusProblem;
+import ha.cli.status.StatusLookup;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.ledger.OperatorOverride;
+import ha.model.snapshot.Standing;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Whether the cluster is as a command wanted it.
+ *
+ * @param text how it is, one sentence
+ * @param why the problems that keep it from being so, where they are known
+ */
+public record Verdict(boolean ok, String text, List<StatusProblem> why) {
+  public Verdict {
+    why = List.copyOf(why);
+  }
+
+  public Verdict(boolean ok, String text) {
+    this(ok, text, List.of());
+  }
+
+  private static final Verdict UNKNOWN =
+      new Verdict(false, "nobody leads any more, so what runs where is unknown");
+
+  /** Looks at the cluster once it has settled. */
+  public interface Test {
+    Verdict of(ClusterStatus status);
+  }
+
+  /** Nothing to look at beyond having settled. */
+  public static Test settled(String text) {
+    return status -> new Verdict(true, text);
+  }
+
+  /** The resource runs somewhere. */
+  public static Test runs(ResourceId resource) {
+    return status -> about(resource, status, !running(status, resource).isEmpty());
+  }
+
+  /** The resource runs, and the order to restart it has been carried out. */
+  public static Test restarted(ResourceId resource) {
+    return status -> {
+      boolean waits =
+          status.overrides().stream()
+              .anyMatch(active ->
+                  active.override() instanceof OperatorOverride.Restart restart
+                      && restart.resource().equals(resource));
+      if (!waits) {
+        return runs(resource).of(status);
+      }
+      Verdict verdict = failed(resource + " was not restarted", status, resource);
+      return new Verdict(false, verdict.text() + "; the order stays in force", verdict.why());
+    };
+  }
+
+  /** The resource runs nowhere. */
+  public static Test stopped(ResourceId resource) {
+    return status -> about(resource, status, nodes(status, resource).isEmpty());
+  }
+
+  /** The resource runs on {@code to}; without it, somewhere else than {@code before}. */
+  public static Test moved(ResourceId resource, Optional<NodeName> to, SortedSet<NodeName> before) {
+    return status -> {
+      SortedSet<NodeName> nodes = running(status, resource);
+      boolean there =
+          to.isPresent()
+              ? nodes.contains(to.orElseThrow())
+              : !nodes.isEmpty() && !nodes.equals(before);
+      return about(resource, status, there);
+    };
+  }
+
+  /** Nothing runs on the node. */
+  public static Test emptied(NodeName node) {
+    return status -> {
+      if (status.leader().isEmpty()) {
+        return UNKNOWN;
+      }
+      SortedSet<ResourceId> left = StatusLookup.activeOn(status, node);
+
+      return left.isEmpty()
+          ? new Verdict(true, "nothing runs on " + node)
+          : new Verdict(false, "still on " + node + ": " + Phrases.list(left));
+    };
+  }
+
+  /** That life of the node is over: it is off, or has begun another one since. */
+  public static Test fenced(NodeName node, Incarnation life) {
+    return status -> {
+      boolean over =
+          status.node(node).stream()
+              .anyMatch(n -> n.standing() == Standing.FENCED || n.incarnation().newerThan(life));
+      String why = status.maintenance() ? ": the cluster is in maintenance" : "";
+      return over
+          ? new Verdict(true, node + " was fenced")
+          : new Verdict(false, node + " was not fenced and may be running" + why);
+    };
+  }
+
+  /** Nodes on which the resource is active, or may be. */
+  static SortedSet<NodeName> nodes(ClusterStatus status, ResourceId resource) {
+    return StatusLookup.resource(status, resource)
+        .map((ResourceStatus found) -> StatusLookup.activeOn(found))
+        .orElseGet(TreeSet::new);
+  }
+
+  /** Nodes on which the resource runs for certain. */
+  public static SortedSet<NodeName> running(ClusterStatus status, ResourceId resource) {
+    return StatusLookup.resource(status, resource)
+        .map(StatusLookup::runsOn)
+        .orElseGet(TreeSet::new);
+  }
+
+  private static Verdict about(ResourceId resource, ClusterStatus status, boolean ok) {
+    return status.leader().isEmpty()
+        ? UNKNOWN
+        : ok
+            ? new Verdict(true, where(status, resource))
+            : failed(where(status, resource), status, resource);
+  }
+
+  private static String where(ClusterStatus status, ResourceId resource) {
+    SortedSet<NodeName> active = nodes(status, resource);
+    SortedSet<NodeName> running = running(status, resource);
+    if (active.isEmpty()) {
+      return resource + " does not run";
+    }
+    return running.isEmpty()
+        ? resource + " may still run on " + Phrases.list(active)
+        : resource + " runs on " + Phrases.list(running);
+  }
+
+  /** With what the status says of why the resource is not as it should be, if it says something. */
+  private static Verdict failed(String how, ClusterStatus status, ResourceId resource) {
+    Optional<String> handsOff = handsOff(status, resource);
+    if (handsOff.isPresent()) {
+      return new Verdict(false, how + ": " + handsOff.get());
+    }
+    List<StatusProblem> why =
+        status.problems().stream()
+            .filter(p -> p.resource().equals(Optional.of(resource)))
+            .limit(1)
+            .toList();
+    String because = why.isEmpty() ? "" : why.getFirst().text();
+    String text = because.startsWith(how) ? because : how + (why.isEmpty() ? "" : ": " + because);
+    return new Verdict(false, text, why);
+  }
+
+  /** The maintenance for which nothing is done to the resource. */
+  private static Optional<String> handsOff(ClusterStatus status, ResourceId resource) {
+    if (status.maintenance()) {
+      return Optional.of("the cluster is in maintenance");
+    }
+    if (StatusLookup.resource(status, resource).filter(r -> !r.managed()).isPresent()) {
+      return Optional.of("hands off " + resource);
+    }
+    SortedSet<NodeName> nodes = nodes(status, resource);
+    return status.nodes().stream()
+        .filter(node -> node.maintenance() && nodes.contains(node.name()))
+        .findFirst()
+        .map(node -> "hands off " + node.name());
+  }
+}

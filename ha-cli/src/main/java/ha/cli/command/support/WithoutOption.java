@@ -1,0 +1,19 @@
+package ha.cli.command.support;
+
+import ha.model.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** {@code --without}, of what all nodes have to take part in. */
+public final class WithoutOption {
+  @Option(
+      names = "--without",
+      paramLabel = "NODE",
+      description = "Do not wait for this node, which is away; may be given several times.")
+  private final List<NodeName> nodes = new ArrayList<>();
+
+  public List<NodeName> nodes() {
+    return nodes;
+  }
+}

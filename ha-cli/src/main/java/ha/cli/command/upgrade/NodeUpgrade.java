@@ -1,0 +1,273 @@
+package ha.cli.command.upgrade;
+
+import ha.api.ApiError;
+import ha.api.ApiError.Kind;
+import ha.api.ClusterStatus;
+import ha.api.Endpoint;
+import ha.api.Endpoints;
+import ha.api.Here;
+import ha.api.NodeStatus;
+import ha.api.Order;
+import ha.api.OrderRequest;
+import ha.api.Queries;
+import ha.api.Reply;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.Session;
+import ha.cli.status.StatusLookup;
+import ha.cli.text.Times;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.ledger.OperatorOverride;
+import ha.model.snapshot.Standing;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+
+/**
+ * Restarts the daemon of one node after the other, each in a maintenance of its own, and looks that
+ * nothing came to harm. The daemon that is talked to may be the one that restarts.
+ */
+final class NodeUpgrade {
+  /** Begins the reason of a maintenance that is ours to end. */
+  private static final String REASON = "hactl upgrade";
+
+  /** After that a node whose daemon is not back counts as lost, and is fenced. */
+  private static final Duration LONGEST_ABSENCE = Duration.ofMinutes(15);
+
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
+
+  /** What a daemon says that begins, ends, or has just lost its leader. */
+  private static final Set<Kind> PASSING =
+      EnumSet.of(Kind.UNREACHABLE, Kind.NO_QUORUM, Kind.TIMED_OUT, Kind.CONFLICT);
+
+  private final Context context;
+  private final Session session;
+  private final Duration timeout;
+  private final Set<String> knownErrors = new TreeSet<>();
+  private ClusterStatus last;
+
+  /**
+   * @param status of the cluster before anything was done; what is wrong by then is no doubt later
+   */
+  NodeUpgrade(Context context, Session session, Duration timeout, ClusterStatus status) {
+    this.context = context;
+    this.session = session;
+    this.timeout = timeout;
+    this.last = status;
+    status.errors().forEach(problem -> knownErrors.add(problem.text()));
+  }
+
+  /** Why no daemon should be restarted now; empty if one can be. */
+  Optional<ApiError> doubt() {
+    if (last.leader().isEmpty() || !last.quorum().held()) {
+      return doubt("there is no quorum: " + last.quorum().reason(), "hactl status");
+    }
+    boolean allVote = last.quorum().votes() == last.quorum().total();
+    Optional<NodeStatus> missing =
+        last.nodes().stream()
+            .filter(node -> node.standing() != Standing.MEMBER)
+            .filter(node -> !(allVote && isAwaited(node)))
+            .findFirst();
+    if (missing.isPresent()) {
+      return doubt(
+          missing.get().name() + " takes no part, and no other node should be away meanwhile",
+          "hactl status; bring it back first, or take it out of the definitions");
+    }
+    return last.errors().stream()
+        .filter(problem -> !knownErrors.contains(problem.text()))
+        .findFirst()
+        .flatMap(problem -> doubt(problem.text(), problem.remedy()));
+  }
+
+  private static Optional<ApiError> doubt(String message, String remedy) {
+    return Optional.of(ApiError.of(Kind.REFUSED, message, remedy));
+  }
+
+  /** Whether it was defined, and has never been there; without a vote it is not missed. */
+  private static boolean isAwaited(NodeStatus node) {
+    return node.incarnation().equals(Incarnation.UNKNOWN);
+  }
+
+  /** Ends what a call that was broken off has left behind. */
+  void tidy() {
+    for (NodeStatus node : last.nodes()) {
+      if (node.standing() == Standing.MEMBER && isOurs(node.name())) {
+        handsOff(node.name(), false, "");
+      }
+    }
+  }
+
+  /** Whether the node is in a maintenance that such a call has begun. */
+  private boolean isOurs(NodeName node) {
+    return last.overrides().stream()
+        .anyMatch(fact ->
+            fact.override() instanceof OperatorOverride.NodeMaintenance order
+                && order.node().equals(node)
+                && fact.reason().startsWith(REASON));
+  }
+
+  /**
+   * Has the node take over its installed version.
+   *
+   * @throws CommandFailure at the first doubt; says what is left to do
+   */
+  void upgrade(OutdatedNode outdated) {
+    NodeName node = outdated.node();
+    await(status -> status.settled() && doubt().isEmpty());
+    doubt().ifPresent(NodeUpgrade::stop);
+    Incarnation life = of(node).incarnation();
+    Set<ResourceId> runs = running(node);
+    boolean maintained = of(node).maintenance();
+    Instant end = last.at().plus(LONGEST_ABSENCE);
+    if (!maintained) {
+      handsOff(node, true, " to " + outdated.installed());
+    }
+    Optional<ApiError> refused = restart(outdated);
+    boolean back =
+        refused.isEmpty()
+            && await(status -> of(node).incarnation().newerThan(life) && isMember(node));
+    if (!back && !isMember(node)) {
+      stop(away(node, maintained ? Optional.empty() : Optional.of(end)));
+    }
+    boolean seen = back && await(status -> isMember(node) && running(node).containsAll(runs));
+    if (!maintained) {
+      handsOff(node, false, "");
+    }
+    refused.ifPresent(NodeUpgrade::stop);
+    if (!back) {
+      stop(ApiError.of(Kind.TIMED_OUT, node + " was not restarted", "hactl upgrade again"));
+    }
+    look(outdated, runs, seen);
+  }
+
+  private void look(OutdatedNode outdated, Set<ResourceId> runs, boolean seen) {
+    NodeName node = outdated.node();
+    String version = of(node).version().orElse("");
+    if (!version.equals(outdated.installed())) {
+      stop(
+          ApiError.of(
+              Kind.REFUSED,
+              node + " is back, but runs " + version + " and not " + outdated.installed(),
+              "install the new version there; systemctl cat had shows what is started"));
+    }
+    if (!seen) {
+      Set<ResourceId> lost = new TreeSet<>(runs);
+      lost.removeAll(running(node));
+      stop(
+          ApiError.of(
+              Kind.REFUSED, node + " is back, and " + lost + " not seen there", "hactl status"));
+    }
+    if (!await(status -> status.settled() && doubt().isEmpty())) {
+      stop(
+          doubt()
+              .orElseGet(() ->
+                  ApiError.of(Kind.TIMED_OUT, "the cluster has not settled", "hactl status")));
+    }
+  }
+
+  private ApiError away(NodeName node, Optional<Instant> end) {
+    return ApiError.of(
+        Kind.TIMED_OUT,
+        node
+            + "'s daemon is not back after "
+            + Times.rough(timeout)
+            + "; what runs there goes on, unwatched"
+            + end.map(t -> ", until " + Times.clock(t, context.zone()) + ": then it is fenced")
+                .orElse(""),
+        "on " + node + ": journalctl -u had, systemctl start had; then hactl upgrade again");
+  }
+
+  private static void stop(ApiError why) {
+    throw new CommandFailure(why);
+  }
+
+  private NodeStatus of(NodeName node) {
+    return last.node(node)
+        .orElseThrow(() ->
+            new CommandFailure(Kind.NOT_FOUND, node + " is not defined any more", "hactl status"));
+  }
+
+  private boolean isMember(NodeName node) {
+    return of(node).standing() == Standing.MEMBER;
+  }
+
+  private Set<ResourceId> running(NodeName node) {
+    Set<ResourceId> runs = new TreeSet<>();
+    last.allResources().stream()
+        .filter(resource -> StatusLookup.runsOn(resource).contains(node))
+        .forEach(resource -> runs.add(resource.id()));
+    return runs;
+  }
+
+  // ---- what is asked of the cluster ------------------------------------------------------------
+
+  private void handsOff(NodeName node, boolean on, String why) {
+    Order order =
+        new Order.MaintenanceOrder(
+            Optional.of(node),
+            Optional.empty(),
+            on,
+            on ? Optional.of(last.at().plus(LONGEST_ABSENCE)) : Optional.empty(),
+            REASON + why);
+    insist(Endpoints.ORDER, new OrderRequest(order)).ifPresent(NodeUpgrade::stop);
+  }
+
+  /** Why it is not restarted; empty if it may be. */
+  private Optional<ApiError> restart(OutdatedNode outdated) {
+    if (!outdated.obeys()) {
+      context
+          .err()
+          .println(
+              outdated.node()
+                  + " is too old to restart itself. Type there, now: systemctl restart had");
+      return Optional.empty();
+    }
+    Queries.OfNode node = new Queries.OfNode(outdated.node());
+    Reply<Here> reply = session.attempt(Endpoints.RESTART_DAEMON, node);
+    // It hears of its maintenance a moment after the leader.
+    for (int i = 0;
+        i < 20 && reply.failure().filter(e -> e.kind() == Kind.CONFLICT).isPresent();
+        i++) {
+      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+      reply = session.attempt(Endpoints.RESTART_DAEMON, node);
+    }
+    // The answer may be lost with the daemon that gave it.
+    return reply.failure().filter(e -> e.kind() == Kind.CONFLICT || !PASSING.contains(e.kind()));
+  }
+
+  /** Asks until it is done, or something else than the moment is against it. */
+  private <Q extends Record> Optional<ApiError> insist(Endpoint<Q, ?> endpoint, Q request) {
+    long end = System.nanoTime() + timeout.toNanos();
+    while (true) {
+      Optional<ApiError> error = session.attempt(endpoint, request).failure();
+      boolean passes = error.filter(e -> PASSING.contains(e.kind())).isPresent();
+      if (!passes || System.nanoTime() > end) {
+        return error;
+      }
+      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+    }
+  }
+
+  /** Looks until the cluster is so; false if it is not in time. */
+  private boolean await(Predicate<ClusterStatus> wanted) {
+    long end = System.nanoTime() + timeout.toNanos();
+    while (System.nanoTime() < end && !Thread.currentThread().isInterrupted()) {
+      if (session.attempt(Endpoints.STATUS)
+          instanceof Reply.Done<ClusterStatus>(ClusterStatus status)) {
+        last = status;
+        if (status.leader().isPresent() && wanted.test(status)) {
+          return true;
+        }
+      }
+      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+    }
+    return false;
+  }
+}

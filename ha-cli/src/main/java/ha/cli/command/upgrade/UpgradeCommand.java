@@ -1,0 +1,122 @@
+package ha.cli.command.upgrade;
+
+import ha.api.ClusterStatus;
+import ha.cli.CommandFailure;
+import ha.cli.Consent;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.cli.text.Times;
+import ha.cli.text.Tone;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code hactl upgrade}. */
+@Command(
+    name = "upgrade",
+    description = {
+      "Has the daemons take over the version that is installed, one node after the other, the"
+          + " leader last. What runs, runs on where it is.",
+      "Stops at the first doubt, and says what to do; then call it again."
+    })
+public final class UpgradeCommand implements Callable<Integer> {
+  private static final List<String> CONSEQUENCES =
+      List.of(
+          "One daemon after the other is restarted. What runs on its node goes on there; for these"
+              + " seconds nobody watches it, nor starts it elsewhere.");
+
+  private final Context context;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask.")
+  private boolean yes;
+
+  @Option(
+      names = {"-n", "--dry-run"},
+      description = "Only show which nodes it would restart, in that order.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      description = "How long a node may take for each step (default: 3min).")
+  private Duration timeout = Duration.ofMinutes(3);
+
+  public UpgradeCommand(Context context) {
+    this.context = context;
+  }
+
+  /**
+   * What {@code -o json} prints.
+   *
+   * @param done whether {@code nodes} were upgraded; else they are only to be
+   */
+  record Outcome(boolean done, List<OutdatedNode> nodes) {
+    Outcome {
+      nodes = List.copyOf(nodes);
+    }
+  }
+
+  @Override
+  public Integer call() {
+    Session session = new Session(context);
+    ClusterStatus status = session.status();
+    List<OutdatedNode> outdated = OutdatedNode.in(status, session);
+    if (!context.json()) {
+      show(outdated);
+    }
+    if (!dryRun) {
+      upgrade(outdated, new NodeUpgrade(context, session, timeout, status));
+    }
+    if (context.json()) {
+      context.printJson(new Outcome(!dryRun, outdated));
+    }
+    return ExitCode.OK;
+  }
+
+  private void show(List<OutdatedNode> outdated) {
+    Page page = context.page();
+    if (outdated.isEmpty()) {
+      page.add(Line.GOOD.plus("every node runs the version that is installed"));
+    }
+    for (OutdatedNode node : outdated) {
+      String running = node.running().isEmpty() ? "an older version" : node.running();
+      page.add(
+          Line.of(Tone.STRONG, node.node().value())
+              .plus(" runs " + running + ", installed is " + node.installed()));
+    }
+    context.print(page);
+  }
+
+  private void upgrade(List<OutdatedNode> outdated, NodeUpgrade upgrade) {
+    if (!outdated.isEmpty()) {
+      upgrade
+          .doubt()
+          .ifPresent(why -> {
+            throw new CommandFailure(why);
+          });
+      new Consent(context, yes).ask(CONSEQUENCES, "Go on?");
+    }
+    upgrade.tidy();
+    for (OutdatedNode node : outdated) {
+      long began = System.nanoTime();
+      upgrade.upgrade(node);
+      if (!context.json()) {
+        String took = Times.precise(Duration.ofNanos(System.nanoTime() - began));
+        context.print(
+            context
+                .page()
+                .add(
+                    Line.GOOD,
+                    Line.of(node.node() + " runs " + node.installed())
+                        .plus(Tone.FAINT, " (" + took + ")")));
+      }
+    }
+  }
+}

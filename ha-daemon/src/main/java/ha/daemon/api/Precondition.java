@@ -1,0 +1,28 @@
+package ha.daemon.api;
+import ha.daemon.api.view.ApiView;
+
+import ha.model.NodeName;
+import ha.model.Term;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.Revision;
+import java.util.Optional;
+
+/** What an order is checked against. Whatever changes it meanwhile makes the order a new one. */
+public record Precondition(Term term, Optional<NodeName> leader, ClusterRecord record) {
+  static Precondition of(ApiView s) {
+    return new Precondition(s.term(), s.leader(), s.record());
+  }
+
+  /** Whether an order that was good on {@code former} is good on this one. */
+  boolean isAs(Precondition former) {
+    return term.equals(former.term)
+        && leader.equals(former.leader)
+        && record
+            .revision()
+            .map(Revision::number)
+            .equals(former.record.revision().map(Revision::number))
+        && record.nodes().equals(former.record.nodes())
+        && record.overrides().equals(former.record.overrides())
+        && record.attributes().equals(former.record.attributes());
+  }
+}

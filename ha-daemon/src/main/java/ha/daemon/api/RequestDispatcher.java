@@ -1,0 +1,265 @@
+package ha.daemon.api;
+import ha.daemon.api.config.MissingPrerequisites;
+import ha.daemon.api.status.StatusBuilder;
+import ha.daemon.api.config.ResourcePrerequisites;
+import ha.daemon.api.replica.ReplicaHandler;
+import ha.daemon.api.view.PlanSummaries;
+import ha.daemon.api.request.OperatorRequestHandler;
+import ha.daemon.api.config.OperatorDryRun;
+import ha.daemon.api.status.MetricFactsBuilder;
+import ha.daemon.api.request.LeaderlessRequests;
+import ha.daemon.api.status.LastEndHandler;
+import ha.daemon.api.status.FenceView;
+import ha.daemon.api.status.DependencyPairs;
+import ha.daemon.api.replica.CurrentReplicas;
+import ha.daemon.api.config.ApplyHandler;
+import ha.daemon.api.view.ApiView;
+
+import ha.api.ApiError;
+import ha.api.ApiError.Kind;
+import ha.api.ApplyRequest;
+import ha.api.ClusterSituation;
+import ha.api.ConfigRevisions;
+import ha.api.Endpoint;
+import ha.api.Endpoints;
+import ha.api.FencePeerRequest;
+import ha.api.Here;
+import ha.api.HistoryPage;
+import ha.api.LastEnd;
+import ha.api.NodeAttributes;
+import ha.api.NodeNeeds;
+import ha.api.Order;
+import ha.api.OrderRequest;
+import ha.api.PlanSummary;
+import ha.api.ProgressPage.ProgressEvent;
+import ha.api.Queries;
+import ha.api.QueryString;
+import ha.api.Refusal;
+import ha.api.WhatIfRequest;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.daemon.call.Considered;
+import ha.daemon.controller.plan.Decider;
+import ha.daemon.controller.plan.PlanInputs;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.AccessRole;
+import ha.model.definition.Definitions;
+import ha.model.ledger.HistoryEvent;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.Revision;
+import ha.model.plan.Plan;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/**
+ * What is to be said to a call, and what it would have recorded: a function of the call and the
+ * situation, which may take long and changes nothing. Thread-safe.
+ */
+final class RequestDispatcher {
+
+  private final Decider decider;
+  private final ApplyHandler applyHandler;
+
+  RequestDispatcher(Decider decider, ApplyHandler applyHandler) {
+    this.decider = decider.withoutWitnesses();
+    this.applyHandler = applyHandler;
+  }
+
+  /**
+   * Considers a call to {@code endpoint}.
+   *
+   * @param lately what the progress feed still knows
+   */
+  Considered to(Endpoint<?, ?> endpoint, ApiCall call, ApiView s, List<ProgressEvent> lately) {
+    try {
+      return consider(endpoint, call, s, lately);
+    } catch (Refusal e) {
+      return new Considered.Refused(e.error());
+    } catch (IllegalArgumentException e) {
+      return new Considered.Answered(ApiReply.malformed(e));
+    } catch (RuntimeException | StackOverflowError e) {
+      // A question about what might be must not end the daemon that keeps what is.
+      StringWriter stack = new StringWriter();
+      e.printStackTrace(new PrintWriter(stack));
+      String message = "this hit a bug, nothing was changed: " + e;
+      return new Considered.Answered(
+          ApiReply.failed(Kind.INTERNAL, message, "journalctl -u had"),
+          Optional.of("Bug in " + call.method() + " " + call.path() + ": " + stack));
+    }
+  }
+
+  private Considered consider(
+      Endpoint<?, ?> endpoint, ApiCall call, ApiView s, List<ProgressEvent> lately) throws Refusal {
+    if (endpoint.equals(Endpoints.APPLY)) {
+      ApplyRequest request = call.read(ApplyRequest.class);
+      require(request.dryRun() ? endpoint.role() : AccessRole.ADMIN, call, s);
+      Considered result = applyHandler.take(request, call.author(), s, decider);
+      return result instanceof Considered.Asking validation
+              && AccessControl.refusal(call, AccessRole.ADMIN, s.definitions()).isPresent()
+          ? OperatorDryRun.restricted(validation, s, decider)
+          : result;
+    } else if (endpoint.equals(Endpoints.FENCE_PEER)) {
+      FencePeerRequest request = call.read(FencePeerRequest.class);
+      return new ReplicaHandler(s, s.whileLeading(), call).take(request);
+    } else if (endpoint.equals(Endpoints.WHAT_IF)) {
+      return Considered.answered(WhatIfHandler.answer(call.read(WhatIfRequest.class), s, decider));
+    } else if (endpoint.equals(Endpoints.ORDER) || endpoint.equals(Endpoints.PREVIEW)) {
+      Order order = call.read(OrderRequest.class).order();
+      require(AccessControl.of(order), call, s);
+      return endpoint.equals(Endpoints.ORDER)
+          ? order(order, call.author(), s)
+          : preview(order, call.author(), s);
+    }
+    return Considered.answered(question(endpoint, call.query(), s, lately));
+  }
+
+  private static void require(AccessRole role, ApiCall call, ApiView s) throws Refusal {
+    Optional<ApiError> refusal = AccessControl.refusal(call, role, s.definitions());
+    if (refusal.isPresent()) {
+      throw new Refusal(refusal.get());
+    }
+  }
+
+  // ---- questions -----------------------------------------------------------------------------
+
+  private Record question(
+      Endpoint<?, ?> endpoint, String query, ApiView s, List<ProgressEvent> lately) throws Refusal {
+    if (endpoint.equals(Endpoints.HERE)) {
+      return new Here(s.self());
+    } else if (endpoint.equals(Endpoints.STATUS)) {
+      return new StatusBuilder(s).build();
+    } else if (endpoint.equals(Endpoints.EXPLAIN)) {
+      Queries.OfResource asked = QueryString.read(query, Queries.OfResource.class);
+      return new ExplainHandler(s, s.whileLeading()).answer(asked, lately, decider);
+    } else if (endpoint.equals(Endpoints.SITUATION)) {
+      PlanInputs inputs = s.planInputs(s.whileLeading());
+      return new ClusterSituation(s.at(), s.revision(), inputs.definitions(), inputs.snapshot());
+    } else if (endpoint.equals(Endpoints.HISTORY)) {
+      return history(QueryString.read(query, Queries.OfHistory.class), s);
+    } else if (endpoint.equals(Endpoints.FENCE_HISTORY)) {
+      return FenceView.history(s.record());
+    } else if (endpoint.equals(Endpoints.FENCE_CHECKS)) {
+      NodeName node = ApiHandler.nodeNamed(endpoint, query);
+      return new FenceView(s, naming(node, s).orElseThrow(() -> noNode(node))).checks(node);
+    } else if (endpoint.equals(Endpoints.WHY_REBOOTED)) {
+      return lastEnd(ApiHandler.nodeNamed(endpoint, query), s);
+    } else if (ApiHandler.ONE_NODES_OWN.contains(endpoint)) {
+      // Whichever node there is has been asked itself.
+      throw noNode(ApiHandler.nodeNamed(endpoint, query));
+    } else if (endpoint.equals(Endpoints.METRIC_FACTS)) {
+      return new MetricFactsBuilder(s).build();
+    } else if (endpoint.equals(Endpoints.ATTRIBUTES)) {
+      return new NodeAttributes(s.record().attributes());
+    } else if (endpoint.equals(Endpoints.VOLUMES)) {
+      return new CurrentReplicas(s).all();
+    } else if (endpoint.equals(Endpoints.DEPENDENCIES)) {
+      return DependencyPairs.of(s.definitions());
+    } else if (endpoint.equals(Endpoints.CONFIG)) {
+      return config(QueryString.read(query, Queries.OfRevision.class).revision(), s);
+    } else if (endpoint.equals(Endpoints.CONFIG_REVISIONS)) {
+      return revisions(s);
+    }
+    throw new IllegalStateException("nobody answers " + endpoint.path());
+  }
+
+  static Refusal noNode(NodeName node) {
+    return new Refusal(Kind.NOT_FOUND, "no node '" + node + "'", "hactl status");
+  }
+
+  /** The definitions, if they name that node. */
+  private static Optional<Definitions> naming(NodeName node, ApiView s) {
+    return s.definitions().filter(d -> d.nodes().containsKey(node));
+  }
+
+  private static LastEnd lastEnd(NodeName node, ApiView s) throws Refusal {
+    if (!s.record().nodes().containsKey(node) && naming(node, s).isEmpty()) {
+      throw noNode(node);
+    }
+    return new LastEndHandler(s, node).answer();
+  }
+
+  private static HistoryPage history(Queries.OfHistory query, ApiView s) {
+    Set<String> names = query.resource().map(wanted -> names(wanted, s)).orElse(Set.of());
+    List<HistoryEvent> matching =
+        s.record().history().stream()
+            .filter(e ->
+                query.resource().isEmpty()
+                    || e.resource()
+                        .filter(r -> names.contains(r.value()) || names.contains(r.base()))
+                        .isPresent())
+            .filter(e -> query.node().isEmpty() || e.node().equals(query.node()))
+            .filter(e -> query.since().map(t -> !e.at().isBefore(t)).orElse(true))
+            .toList();
+    return HistoryPage.newest(matching, query.limit().orElse(HistoryPage.USUAL_LIMIT));
+  }
+
+  /** A resource's history is also that of its parts: a clone's copies, a group's members. */
+  private static Set<String> names(ResourceId wanted, ApiView s) {
+    Set<String> names = new HashSet<>(Set.of(wanted.value()));
+    s.definitions().stream()
+        .flatMap(d -> d.resources().values().stream())
+        .flatMap(top -> top.withParts().stream())
+        .filter(resource -> resource.id().equals(wanted))
+        .flatMap(resource -> resource.withParts().stream())
+        .forEach(part -> names.add(part.id().value()));
+    return names;
+  }
+
+  private static Revision config(Optional<Long> number, ApiView s) throws Refusal {
+    long wanted = number.orElse(s.revision());
+    String missing =
+        number.map(n -> "no revision " + n + " is kept").orElse("no definitions were applied yet");
+    return s.record().revisions().stream()
+        .filter(r -> r.number() == wanted)
+        .findFirst()
+        .orElseThrow(() -> new Refusal(Kind.NOT_FOUND, missing, "hactl config history"));
+  }
+
+  private static ConfigRevisions revisions(ApiView s) {
+    return new ConfigRevisions(
+        s.revision(),
+        s.record().revisions().reversed().stream()
+            .map(
+                r -> new ConfigRevisions.ConfigRevision(r.number(), r.at(), r.author(), r.reason()))
+            .toList());
+  }
+
+  // ---- orders --------------------------------------------------------------------------------
+
+  private static Considered order(Order order, String author, ApiView s) throws Refusal {
+    if (s.leading().isEmpty()) {
+      return new LeaderlessRequests(s, author).take(order);
+    }
+    Definitions definitions =
+        s.definitions()
+            .orElseThrow(() -> new Refusal(Kind.REFUSED, "no definitions yet", "hactl apply FILE"));
+    return new OperatorRequestHandler(s, definitions, author).take(order);
+  }
+
+  private Considered preview(Order order, String author, ApiView s) throws Refusal {
+    Definitions definitions = s.whileLeading();
+    List<LedgerEntry> entries = new OperatorRequestHandler(s, definitions, author).take(order).entries();
+    Plan plan = PlanSummaries.planAfter(entries, definitions, s, decider);
+    PlanSummary summary = PlanSummaries.of(plan, s);
+    SortedMap<NodeName, NodeNeeds> needs = ResourcePrerequisites.of(plan, s);
+    return Considered.Asking.of(
+        needs,
+        answers -> {
+          MissingPrerequisites unmet = new MissingPrerequisites(definitions, needs, answers);
+          PlanSummary informed =
+              unmet.replanned(
+                  summary,
+                  s,
+                  decider,
+                  d -> PlanSummaries.of(PlanSummaries.planAfter(entries, definitions, s, d), s));
+          return unmet.in(informed, Map.of());
+        });
+  }
+}

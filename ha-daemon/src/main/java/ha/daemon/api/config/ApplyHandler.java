@@ -1,0 +1,198 @@
+package ha.daemon.api.config;
+import ha.daemon.api.view.PlanSummaries;
+import ha.daemon.api.replica.OutdatedReplicas;
+import ha.daemon.api.view.ApiView;
+
+import ha.api.ApiError.Kind;
+import ha.api.ApplyAnswer;
+import ha.api.ApplyRequest;
+import ha.api.NodeNeeds;
+import ha.api.PlanSummary;
+import ha.api.Refusal;
+import ha.daemon.call.Considered;
+import ha.daemon.controller.plan.Decider;
+import ha.daemon.controller.leader.RedefinedFailures;
+import ha.membership.agreement.Build;
+import ha.model.NodeName;
+import ha.model.Shell;
+import ha.model.definition.AlertDefinition;
+import ha.model.definition.Definitions;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.Removal;
+import ha.model.ledger.Revision;
+import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.ReadResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+
+/** New definitions: checked, compared with those in force, planned, and turned into an entry. */
+public final class ApplyHandler {
+  private final BiFunction<String, String, ReadResult> reader;
+  private final Consumer<String> prepare;
+
+  /**
+   * @param reader reads a file's text under a label
+   */
+  public ApplyHandler(BiFunction<String, String, ReadResult> reader) {
+    this(reader, yaml -> {});
+  }
+
+  /**
+   * @param prepare told of each text that is about to be in the ledger
+   */
+  public ApplyHandler(BiFunction<String, String, ReadResult> reader, Consumer<String> prepare) {
+    this.reader = reader;
+    this.prepare = prepare;
+  }
+
+  public Considered take(ApplyRequest request, String author, ApiView s, Decider decider) throws Refusal {
+    if (s.leading().isEmpty()) {
+      throw s.noLeader();
+    }
+    long base = s.revision();
+    if (request.base().isPresent() && request.base().get() != base) {
+      throw new Refusal(
+          Kind.CONFLICT,
+          "revision "
+              + base
+              + " is in force, not "
+              + request.base().get()
+              + ": somebody changed the definitions meanwhile",
+          "hactl config diff " + Shell.word(request.file()) + ", then apply again");
+    }
+    ReadResult read = reader.apply(request.file(), request.yaml());
+    List<Finding> findings = new ArrayList<>(read.findings());
+    if (read.definitions().isPresent()) {
+      Definitions next = read.definitions().get();
+      requireHarmless(s, next);
+      s.definitions().ifPresent(now -> findings.addAll(LinkChanges.needingRestart(now, next)));
+    }
+    List<Revision> revisions = s.record().revisions();
+    boolean rollback =
+        revisions.stream().anyMatch(r -> Revision.label(r.number()).equals(request.file()));
+    List<Finding> undone = rollback ? List.of() : RevertedRevisions.by(request.yaml(), revisions);
+    findings.addAll(undone);
+    String before = s.record().revision().map(Revision::yaml).orElse("");
+    String diff = ConfigDiff.of(before, request.yaml(), Revision.label(base), request.file());
+    PlanSummary plan =
+        read.definitions()
+            .map(d -> planned(d, s, decider))
+            .orElse(PlanSummary.EMPTY)
+            .with(undone.stream().map(Finding::message).toList());
+    ApplyAnswer answer =
+        new ApplyAnswer(base, findings, diff, plan, Optional.empty(), Optional.empty());
+    if (request.dryRun() && answer.valid()) {
+      return asking(answer, read.definitions().orElseThrow(), s, decider);
+    }
+    if (!answer.valid() || diff.isEmpty()) {
+      return Considered.answered(answer);
+    }
+    prepare.accept(request.yaml());
+    List<LedgerEntry> entries = new ArrayList<>();
+    // Before the definitions: nobody is ever defined and not known to hold nothing.
+    Definitions next = read.definitions().orElseThrow();
+    entries.addAll(NodeChanges.newcomers(s, next));
+    List<Removal> removals =
+        s.definitions().map(now -> new ResourceChanges(s, now, next).removals()).orElse(List.of());
+    entries.add(
+        new LedgerEntry.DefinitionsApplied(
+            s.at(), request.yaml(), author, request.reason(), removals));
+    return new Considered.ToRecord(
+        entries, true, (cursor, record) -> recorded(answer, request.yaml(), cursor, record));
+  }
+
+  /** Entries of others may have come between: the number is what the record says. */
+  private static ApplyAnswer recorded(
+      ApplyAnswer shown, String yaml, String cursor, ClusterRecord record) {
+    long revision =
+        record.revisions().reversed().stream()
+            .filter(r -> r.yaml().equals(yaml))
+            .findFirst()
+            .map(Revision::number)
+            .orElse(shown.base() + 1);
+    return new ApplyAnswer(
+        shown.base(),
+        shown.findings(),
+        shown.diff(),
+        shown.plan(),
+        Optional.of(revision),
+        Optional.of(cursor));
+  }
+
+  /** What nodes lack is a risk while it is new, and else only said again. */
+  private static Considered asking(
+      ApplyAnswer answer, Definitions next, ApiView s, Decider decider) {
+    SortedMap<NodeName, NodeNeeds> needs = ResourcePrerequisites.of(next, s, decider);
+    SortedMap<NodeName, NodeNeeds> already =
+        s.definitions().map(now -> ResourcePrerequisites.of(now, s, decider)).orElseGet(TreeMap::new);
+    return Considered.Asking.of(
+        needs,
+        answers -> {
+          MissingPrerequisites unmet = new MissingPrerequisites(next, needs, answers);
+          PlanSummary plan = unmet.replanned(answer.plan(), s, decider, d -> planned(next, s, d));
+          return answer.with(unmet.findings(), unmet.in(plan, already));
+        });
+  }
+
+  private static void requireFormat(int format, boolean used, String what, ApiView s)
+      throws Refusal {
+    if (used && s.format() < format) {
+      throw new Refusal(
+          Kind.REFUSED,
+          what + " is unknown to a node with an older version of had",
+          "hactl status says which; install the newer one there first");
+    }
+  }
+
+  /** Refuses what must not come into force although nothing is wrong with it by itself. */
+  private static void requireHarmless(ApiView s, Definitions next) throws Refusal {
+    requireFormat(Build.ACCESS, !next.access().isEmpty(), "'access'", s);
+    requireFormat(Build.SILENCES, next.cluster().range().written(), "a bound of the detection", s);
+    requireFormat(Build.ALERTS, !next.alerts().isEmpty(), "'alerts'", s);
+    requireFormat(
+        Build.WEBHOOK_FORMATS,
+        next.alerts().values().stream()
+            .anyMatch(a -> a.channel() instanceof AlertDefinition.ByWebhook w && w.isCustomized()),
+        "'format', 'template' or 'headers' of a webhook",
+        s);
+    if (s.definitions().isEmpty()) {
+      return;
+    }
+    Definitions now = s.definitions().get();
+    String name = now.cluster().name();
+    if (!next.cluster().name().equals(name)) {
+      throw new Refusal(
+          Kind.REFUSED,
+          "the cluster is called "
+              + name
+              + ", not "
+              + next.cluster().name()
+              + ": a node that restarts would not be let in under another name",
+          "write cluster: {name: " + name + "}");
+    }
+    new OutdatedReplicas(s, now).requireRememberedBy(next);
+    NodeChanges nodes = new NodeChanges(s, now, next);
+    nodes.requireRemovedNodesOff();
+    nodes.requireQuorum();
+    new ResourceChanges(s, now, next).requireKeptResourcesUnchanged();
+  }
+
+  private static PlanSummary planned(Definitions definitions, ApiView s, Decider decider) {
+    List<LedgerEntry> follows = new ArrayList<>(NodeChanges.newcomers(s, definitions));
+    s.definitions()
+        .ifPresent(
+            now -> follows.addAll(RedefinedFailures.forgets(now, definitions, s.record(), s.at())));
+    List<String> warnings =
+        s.definitions()
+            .map(now -> new ResourceChanges(s, now, definitions).warnings(definitions))
+            .orElse(List.of());
+    return PlanSummaries.of(PlanSummaries.planAfter(follows, definitions, s, decider), s)
+        .with(warnings);
+  }
+}

@@ -1,0 +1,122 @@
+package ha.daemon.api.config;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.controller.state.LeaderView;
+
+import ha.api.ApiError.Kind;
+import ha.api.Refusal;
+import ha.daemon.controller.state.DaemonAbsence;
+import ha.membership.ledger.Electorate;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.definition.NodeDefinition;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.NodeFact;
+import ha.model.snapshot.Standing;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** What follows when new definitions name other nodes than those in force. */
+public record NodeChanges(ApiView situation, Definitions now, Definitions next) {
+
+  /**
+   * What is recorded of the nodes that are added to a cluster that runs without them. Who is not
+   * defined is in no term, so nothing of this cluster can run there, and nobody has to switch them
+   * off. Where the very first definitions come into force it is not known what runs, and nobody is
+   * a newcomer.
+   */
+  public static List<LedgerEntry> newcomers(ApiView s, Definitions next) {
+    return s.definitions().stream()
+        .flatMap(now ->
+            next.nodes().values().stream()
+                .filter(node -> !now.nodes().containsKey(node.name()) && node.hasLinks()))
+        .map(NodeDefinition::name)
+        .filter(node -> s.record().node(node).standing() == Standing.UNSEEN)
+        .<LedgerEntry>map(node -> new LedgerEntry.NodeLeft(s.at(), node, Incarnation.UNKNOWN))
+        .toList();
+  }
+
+  /**
+   * Refuses to take out a node on which something may run. Its fence devices go with it: nobody
+   * could make sure of that, and the others would wait for it without end.
+   */
+  void requireRemovedNodesOff() throws Refusal {
+    SortedSet<NodeName> off = new TreeSet<>(now.nodes().keySet());
+    off.removeAll(next.nodes().keySet());
+    SortedSet<NodeName> holding = new TreeSet<>(off);
+    holding.removeIf(node -> !mayHold(situation.record().node(node)));
+    off.removeAll(holding);
+    if (!holding.isEmpty()) {
+      NodeName node = holding.first();
+      throw new Refusal(
+          Kind.REFUSED,
+          node + " is not known to be off, and nobody could fence it without its definition",
+          off.isEmpty() ? wayOut(node) : offFirst(off));
+    }
+  }
+
+  static boolean mayHold(NodeFact fact) {
+    return switch (fact.standing()) {
+      case MEMBER, JOINING, LEAVING, LOST -> true;
+      case LEFT -> DaemonAbsence.is(fact);
+      case FENCED, UNSEEN -> false;
+    };
+  }
+
+  private String wayOut(NodeName node) {
+    return situation.reports().containsKey(node)
+        ? "systemctl disable --now had on " + node + ", then apply again"
+        : "hactl fence confirm " + node + " once you have seen that it is off, then apply again";
+  }
+
+  /** If one more were stopped before, those that stay could lose their quorum. */
+  private static String offFirst(SortedSet<NodeName> off) {
+    return "first apply definitions that lack only "
+        + off
+        + ": a node counts for the quorum until it is taken out";
+  }
+
+  /**
+   * Refuses what nobody could lead. New definitions count for the quorum as soon as they are
+   * written, and a node that is new takes part only once they are in force: if it is needed for
+   * that, nobody ever leads again.
+   */
+  public void requireQuorum() throws Refusal {
+    SortedSet<NodeName> here =
+        situation
+            .leading()
+            .map(LeaderView::members)
+            .map(m -> new TreeSet<>(m.keySet()))
+            .orElseGet(TreeSet::new);
+    Electorate before = Electorate.of(now);
+    Electorate after = Electorate.of(next);
+    // Who leads alone now is the last man, and stays so while the other one is the same.
+    boolean suffices =
+        after.hasQuorum(here, node -> before.otherOfTwo(node).equals(after.otherOfTwo(node)));
+    if (here.isEmpty() || suffices) {
+      return;
+    }
+    SortedSet<NodeName> missing = new TreeSet<>(after.voters());
+    missing.removeAll(here);
+    SortedSet<NodeName> fresh = new TreeSet<>(missing);
+    fresh.removeAll(before.voters());
+    throw new Refusal(
+        Kind.REFUSED,
+        "nobody could lead with these definitions: of "
+            + after.votesOf(after.voters())
+            + " votes "
+            + after.votesOf(here)
+            + " would be here, without "
+            + missing,
+        fresh.stream().anyMatch(after::isWitness)
+            ? "a witness cannot come before the others are back: " + missing
+            : remedy(fresh.isEmpty() ? missing : fresh));
+  }
+
+  private static String remedy(SortedSet<NodeName> absent) {
+    return "write 'votes: 0' for "
+        + absent
+        + " and apply; once hactl status shows a member there, take it out and apply again";
+  }
+}

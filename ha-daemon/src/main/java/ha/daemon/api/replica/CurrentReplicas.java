@@ -1,0 +1,48 @@
+package ha.daemon.api.replica;
+import ha.daemon.api.view.ApiView;
+
+import ha.api.NodeAttributes;
+import ha.api.Replica;
+import ha.api.ReplicatedVolumes;
+import ha.api.ReplicatedVolumes.Volume;
+import ha.model.ResourceId;
+import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.snapshot.Standing;
+import java.util.List;
+
+/** Which replicas have all of their volume's data, by what their agents say and the record. */
+public record CurrentReplicas(ApiView situation) {
+
+  public ReplicatedVolumes all() {
+    return new ReplicatedVolumes(
+        Replica.all(new NodeAttributes(situation.record().attributes())).entrySet().stream()
+            .map(volume -> volume(volume.getKey(), volume.getValue()))
+            .toList());
+  }
+
+  private Volume volume(String resource, List<Replica> sides) {
+
+    List<Replica> heard =
+        sides.stream().filter(side -> situation.standing(side.node()) == Standing.MEMBER).toList();
+    return new Volume(
+        resource,
+        sides.stream().map(Replica::node).toList(),
+        heard.stream()
+            .filter(side -> side.disk().equals("UpToDate") && Replica.splitBrain(sides).isEmpty())
+            .filter(side -> !isBehind(resource, side) && getsAllWrites(side, heard))
+            .map(Replica::node)
+            .toList());
+  }
+
+  private boolean isBehind(String resource, Replica side) {
+    String key = ReplicaBehind.key(new ResourceId(resource), side.node());
+    return situation.record().override(key).isPresent();
+  }
+
+  /** A disk that is cut off from who writes goes on calling itself up to date. */
+  private static boolean getsAllWrites(Replica side, List<Replica> sides) {
+    long writers = sides.stream().filter(other -> !other.equals(side) && other.isPrimary()).count();
+    return side.peers().stream().filter(p -> p.isConnected() && p.role().equals("Primary")).count()
+        >= writers;
+  }
+}

@@ -1,0 +1,150 @@
+package ha.daemon.api.replica;
+import ha.daemon.api.view.InstanceStates;
+import ha.daemon.api.view.ApiView;
+
+import ha.api.FencePeerAnswer;
+import ha.api.FencePeerAnswer.Word;
+import ha.api.ResourceStatus.State;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.Considered;
+import ha.daemon.controller.state.InFlight;
+import ha.daemon.controller.state.NodeReport;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.Definitions;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.NodeFact;
+import ha.model.ledger.OperatorOverride;
+import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.snapshot.OperationRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Whether a lock manager that has lost a node may give away the locks of that node. It asks again
+ * until it may, so nothing is remembered between two questions.
+ */
+final class LocksHandler {
+  /**
+   * How long two lock managers may take to find each other; dlm_controld gives them as much before
+   * it asks (post_join_delay).
+   */
+  private static final Duration MEETING = Duration.ofSeconds(30);
+
+  /** Ours, and the OCF agent for the same daemon. */
+  private static final Set<String> LOCK_MANAGERS = Set.of("dlm", "controld");
+
+  private final ApiView situation;
+  private final Definitions definitions;
+  private final ApiCall call;
+  private final List<String> managers;
+
+  /**
+   * @param call asked by the lock manager on the node that is asked
+   */
+  LocksHandler(ApiView situation, Definitions definitions, ApiCall call) {
+    this.situation = situation;
+    this.definitions = definitions;
+    this.call = call;
+    this.managers =
+        definitions.primitives().stream()
+            .filter(p -> LOCK_MANAGERS.contains(p.agent().type()))
+            .map(Primitive::id)
+            .map(ResourceId::value)
+            .toList();
+  }
+
+  Considered take(NodeName peer) {
+    NodeName node = call.askedAt();
+
+    return switch (situation.standing(peer)) {
+      case FENCED -> known(Word.OFF, peer + " is off");
+      case LEFT -> left(peer, situation.record().node(peer));
+      case MEMBER, LEAVING -> member(node, peer);
+      case JOINING, LOST, UNSEEN -> known(Word.WAIT, peer + " is not known to be off");
+    };
+  }
+
+  private static Considered known(Word word, String text) {
+    return Considered.answered(new FencePeerAnswer(word, 0, text));
+  }
+
+  private static Considered left(NodeName peer, NodeFact fact) {
+    return fact.keeps().isEmpty()
+        ? known(Word.OFF, peer + " had stopped everything when it left")
+        : known(Word.WAIT, peer + " left, and goes on running " + fact.keeps());
+  }
+
+  /** Corosync or the lock manager has lost a node that this cluster has not. */
+  private Considered member(NodeName node, NodeName peer) {
+    if (situation.isToBeFenced(peer)) {
+      return known(Word.WAIT, peer + " is being fenced");
+    }
+    if (situation.isToBeFenced(node)) {
+      return known(Word.WAIT, node + " is to be fenced itself");
+    }
+    Optional<State> there = state(peer);
+    if (there.isEmpty()) {
+      return known(Word.WAIT, "it is not known yet whether a lock manager runs on " + peer);
+    }
+    if (there.get() == State.STOPPED) {
+      return known(Word.UNLOCKED, "no lock manager runs on " + peer);
+    }
+    if (situation.isHandsOff(peer, definitions)) {
+      return known(Word.WAIT, peer + " holds locks, and is in maintenance: nothing is done to it");
+    }
+    boolean brokenThere = there.get() == State.FAILED;
+    boolean brokenHere = state(node).equals(Optional.of(State.FAILED));
+    boolean goesOn =
+        brokenThere == brokenHere
+            ? new Claims(situation, definitions).goesOn(node, peer)
+            : brokenThere;
+    return goesOn
+        ? fence(peer, "the lock managers on " + node + " and " + peer + " have lost each other")
+        : known(Word.WAIT, "both hold locks, and " + peer + " is the one that goes on");
+  }
+
+  private Considered fence(NodeName peer, String reason) {
+    OperatorOverride wanted = situation.fence(peer, FenceMode.REBOOT);
+    return new Considered.ToRecord(
+        List.of(new LedgerEntry.OverrideSet(situation.at(), wanted, call.author(), reason)),
+        new FencePeerAnswer(Word.WAIT, 0, reason + ": " + peer + " is fenced"));
+  }
+
+  /**
+   * What a member's lock manager is; empty if nobody knows, while that changes, and after a start
+   * that failed. A probe that finds none has seen that the kernel holds no locks.
+   */
+  private Optional<State> state(NodeName node) {
+    NodeReport report = situation.reports().get(node);
+    if (report == null || report.inFlight().stream().anyMatch(this::changesManager)) {
+      return Optional.empty();
+    }
+    List<OperationRecord> history =
+        report.history().stream().filter(r -> managers.contains(r.resource().base())).toList();
+    if (history.isEmpty()) {
+      return Optional.empty();
+    }
+    State state = InstanceStates.of(history);
+    List<OperationRecord> starts =
+        history.stream().filter(r -> r.operation().equals("start")).toList();
+    boolean neverRan = state == State.FAILED && InstanceStates.of(starts) == State.FAILED;
+    boolean isNew = state == State.STARTED && starts.stream().anyMatch(this::isNew);
+    return neverRan || isNew || state == State.UNKNOWN ? Optional.empty() : Optional.of(state);
+  }
+
+  private boolean isNew(OperationRecord start) {
+    return start
+        .lastChange()
+        .map(since -> since.plus(MEETING).isAfter(situation.at()))
+        .orElse(false);
+  }
+
+  private boolean changesManager(InFlight operation) {
+    return managers.contains(operation.resource().base())
+        && !operation.operation().equals("monitor");
+  }
+}

@@ -1,0 +1,91 @@
+package ha.daemon.api.replica;
+import ha.daemon.api.view.ApiView;
+
+import ha.api.ApiError.Kind;
+import ha.api.Order;
+import ha.api.Refusal;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.Definitions;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** What is on record of replicas that are behind, and what people may do about it. */
+public record OutdatedReplicas(ApiView situation, Definitions definitions) {
+  /** Of the attribute by which an agent tells its replica's state; the resource's name follows. */
+  private static final String STATE = "drbd-";
+
+  private static final Pattern PEER = Pattern.compile("\\bpeer=([^,\\s?]+),");
+
+  /** What the replica on a node is connected to, or was, by DRBD's names; empty if unknown. */
+  static Set<String> peers(ApiView situation, ResourceId resource, NodeName node) {
+    String state =
+        situation
+            .record()
+            .attributes()
+            .getOrDefault(node, Collections.emptySortedMap())
+            .getOrDefault(STATE + resource.base(), "");
+    return PEER.matcher(state).results().map(m -> m.group(1)).collect(Collectors.toSet());
+  }
+
+  /** One replica counts, by a person's word; the others do not before they have caught up. */
+  public List<LedgerEntry> current(Order.ReplicaCurrentOrder order, String author) {
+    List<LedgerEntry> entries = new ArrayList<>();
+    String key = ReplicaBehind.key(order.resource(), order.node());
+    if (situation.record().override(key).isPresent()) {
+      entries.add(new LedgerEntry.OverrideLifted(situation.at(), key, author, order.reason()));
+    }
+    long epoch = situation.record().position().index() + 1;
+    situation
+        .record()
+        .attributes()
+        .forEach((node, said) -> {
+          String state = said.getOrDefault(STATE + order.resource().base(), "");
+          boolean apart = !state.isEmpty() && !state.contains("role=Primary");
+          if (apart && !node.equals(order.node())) {
+            OperatorOverride behind = new ReplicaBehind(order.resource(), node, epoch);
+            entries.add(
+                new LedgerEntry.OverrideSet(situation.at(), behind, author, order.reason()));
+          }
+        });
+    return entries;
+  }
+
+  /**
+   * Refuses new definitions that would forget that a replica is behind: it is known by its
+   * resource's name, and under another one its old data could be promoted.
+   */
+  public void requireRememberedBy(Definitions next) throws Refusal {
+    for (OverrideFact fact : situation.record().overrides()) {
+      if (fact.override() instanceof ReplicaBehind behind && isRenamed(behind, next)) {
+        throw new Refusal(
+            Kind.REFUSED,
+            "the replica of "
+                + behind.resource()
+                + " on "
+                + behind.node()
+                + " is behind, which would be forgotten if the resource had another name",
+            "let it catch up first, see hactl drbd status");
+      }
+    }
+  }
+
+  private boolean isRenamed(ReplicaBehind behind, Definitions next) {
+    Optional<Primitive> before =
+        definitions.primitives().stream().filter(p -> p.id().equals(behind.resource())).findFirst();
+    return before.isPresent()
+        && next.primitives().stream().noneMatch(p -> p.id().equals(behind.resource()))
+        && next.primitives().stream()
+            .anyMatch(p -> ReplicaHandler.replicatesTheSame(p, before.get()));
+  }
+}

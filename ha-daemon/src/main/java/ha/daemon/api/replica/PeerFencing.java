@@ -1,0 +1,57 @@
+package ha.daemon.api.replica;
+
+import ha.membership.ledger.LogEntry;
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.definition.OptionNames;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.StaysOff;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the definitions say of the one fencing that no plan orders: of two nodes the survivor's,
+ * which needs it before it can lead.
+ */
+public record PeerFencing(Optional<Definitions> definitions, ClusterRecord record, Instant at) {
+
+  /**
+   * The same; but what is only pending in the record may end a maintenance. It does not begin one:
+   * whoever ordered that was not told yet that it holds.
+   */
+  public PeerFencing unlessEnded(List<LogEntry> pending) {
+    return refusal().isEmpty() ? this : withPending(pending);
+  }
+
+  /** The same with entries that this node has, but does not know to be committed. */
+  public PeerFencing withPending(List<LogEntry> pending) {
+    ClusterRecord whole = record;
+    for (LogEntry entry : pending) {
+      whole = whole.apply(entry.position(), entry.entry());
+    }
+    return new PeerFencing(definitions, whole, at);
+  }
+
+  /** Why the peer must not be switched off; empty if it may. */
+  public Optional<String> refusal() {
+    if (option(OptionNames.Cluster.FENCING).equals("false")) {
+      return Optional.of("fencing is off");
+    }
+    boolean ordered =
+        record.override("maintenance").filter(f -> f.override().isInForce(at)).isPresent();
+    return ordered || option(OptionNames.Cluster.MAINTENANCE).equals("true")
+        ? Optional.of("the cluster is in maintenance")
+        : Optional.empty();
+  }
+
+  /** Whether an administrator or the configuration wants the node left off after a fence. */
+  public boolean staysOff(NodeName node) {
+    return option(OptionNames.Cluster.FENCE_ACTION).equals("off")
+        || StaysOff.byAdministrator(record, node);
+  }
+
+  private String option(String name) {
+    return definitions.flatMap(d -> d.clusterOption(name)).orElse("");
+  }
+}

@@ -1,0 +1,283 @@
+package ha.daemon.api.replica;
+import ha.daemon.api.view.InstanceStates;
+import ha.daemon.api.view.ApiView;
+
+import ha.api.ApiError.Kind;
+import ha.api.FencePeerAnswer;
+import ha.api.FencePeerAnswer.Word;
+import ha.api.FencePeerRequest;
+import ha.api.Refusal;
+import ha.api.ResourceStatus;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.Considered;
+import ha.daemon.controller.state.DaemonAbsence;
+import ha.daemon.controller.state.InFlight;
+import ha.daemon.controller.state.NodeReport;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
+import ha.model.definition.NodeDefinition;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.snapshot.OperationRecord;
+import ha.model.snapshot.Standing;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Which of two replicas that have lost each other may be written on. The ledger holds the answer
+ * before the device learns of it, so whoever leads next knows whose data is the newer.
+ *
+ * @param call asked by the device on the node that is asked
+ */
+public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall call) {
+  /** DRBD tries to connect again every ten seconds; a cable that was pulled costs no machine. */
+  private static final Duration CONNECTION = Duration.ofSeconds(12);
+
+  /** What a device is answered, or the lock manager, which names none. */
+  public Considered take(FencePeerRequest request) throws Refusal {
+    if (request.device().isPresent()) {
+      return take(request.device().get(), request);
+    }
+    requireOther(request.peer(), "corosync.conf");
+    return new LocksHandler(situation, definitions, call).take(request.peer());
+  }
+
+  private void requireOther(NodeName peer, String namedIn) throws Refusal {
+    if (!definitions.nodes().containsKey(peer) || peer.equals(call.askedAt())) {
+      throw new Refusal(
+          Kind.NOT_FOUND,
+          peer + " is no other node of this cluster",
+          "name the nodes in " + namedIn + " as the cluster does: " + definitions.nodes().keySet());
+    }
+  }
+
+  private Considered take(String device, FencePeerRequest request) throws Refusal {
+    List<Primitive> found =
+        definitions.primitives().stream()
+            .filter(p -> device(p).equals(Optional.of(device)))
+            .toList();
+    if (found.size() != 1) {
+      throw new Refusal(
+          Kind.NOT_FOUND,
+          "no resource, or more than one, replicates '" + device + "'",
+          "give one resource with the agent drbd the parameter resource: " + device);
+    }
+    ResourceId resource = found.getFirst().id();
+    if (isOutsider(resource, request.peer())) {
+      // Nothing is promoted there, so nothing has to be noted before the writing goes on.
+      requireFitToGoOn(resource, call.askedAt());
+      String text = "this cluster promotes nothing on " + request.peer();
+      return Considered.answered(new FencePeerAnswer(Word.OUTDATED, epoch(), text));
+    }
+    requireOther(request.peer(), "drbd.conf");
+    return request.epoch().isPresent()
+        ? Considered.answered(known(resource, request.peer(), request.epoch().get()))
+        : declare(resource, request);
+  }
+
+  /**
+   * Whether the peer is a machine on which this cluster runs nothing: its witness, or none of its
+   * nodes, such as one that only breaks ties between the replicas, or keeps a copy far away. One
+   * that drbd.conf calls otherwise than the cluster does is none of these, so each other node has
+   * to be accounted for: by a connection under its own name, or because there is no replica.
+   */
+  private boolean isOutsider(ResourceId resource, NodeName peer) {
+    NodeDefinition known = definitions.nodes().get(peer);
+    if (known != null) {
+      return known.kind() == NodeDefinition.Kind.WITNESS;
+    }
+    Set<String> peers = OutdatedReplicas.peers(situation, resource, call.askedAt());
+    return definitions.nodes().values().stream()
+        .filter(n -> n.kind() != NodeDefinition.Kind.WITNESS && !n.name().equals(call.askedAt()))
+        .allMatch(n ->
+            !host(n.name()).equals(host(peer))
+                && (peers.contains(n.name().value()) || isIdle(resource, n.name(), peers)));
+  }
+
+  /** The first part of a name, which machines are called by as well. */
+  private static String host(NodeName node) {
+    return node.value().split("\\.", 2)[0].toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Whether the replica on a node is certainly not promoted.
+   *
+   * @param peers of the one that asks; where they are known, this node is none of them, and must
+   *     not have a replica at all
+   */
+  private boolean isIdle(ResourceId resource, NodeName node, Set<String> peers) {
+    return switch (situation.standing(node)) {
+      case FENCED, LEFT -> !DaemonAbsence.is(situation.record().node(node));
+      case MEMBER ->
+          !history(resource, node).isEmpty()
+              && !isWritable(resource, node)
+              && (peers.isEmpty() || isStopped(resource, node));
+      case JOINING, LEAVING, LOST, UNSEEN -> false;
+    };
+  }
+
+  private boolean isStopped(ResourceId resource, NodeName node) {
+    return InstanceStates.of(
+            situation.reports().getOrDefault(node, NodeReport.EMPTY), resource.base())
+        == ResourceStatus.State.STOPPED;
+  }
+
+  /** Refuses a node that must not go on without anybody. */
+  private void requireFitToGoOn(ResourceId resource, NodeName node) throws Refusal {
+    if (situation.record().override(ReplicaBehind.key(resource, node)).isPresent()) {
+      throw new Refusal(
+          Kind.REFUSED,
+          "the replica on " + node + " is behind itself: it must not go on alone",
+          "let it resynchronize, or hactl drbd resolve " + resource);
+    }
+    if (situation.isToBeFenced(node)) {
+      throw new Refusal(Kind.REFUSED, node + " is to be fenced itself", "hactl fence history");
+    }
+  }
+
+  private Considered declare(ResourceId resource, FencePeerRequest request) throws Refusal {
+    NodeName node = call.askedAt();
+    NodeName peer = request.peer();
+    requireFitToGoOn(resource, node);
+    if (isUnseen(resource, peer)) {
+      throw new Refusal(
+          Kind.REFUSED,
+          "nobody has looked yet whether the replica on " + peer + " is promoted",
+          "ask again in a moment");
+    }
+    ReplicaBehind behind = new ReplicaBehind(resource, peer, epoch());
+    String reason = "DRBD on " + node + " lost the connection to " + peer;
+    if (!isWritable(resource, peer)) {
+      return new Considered.ToRecord(
+          List.of(set(behind, reason)),
+          wait(behind.epoch(), "the replica of " + resource + " on " + peer + " is behind"));
+    }
+    if (situation.isHandsOff(peer, definitions)) {
+      throw new Refusal(
+          Kind.REFUSED,
+          "both replicas are promoted, and " + peer + " is in maintenance: nothing is done to it",
+          "connect the replicas again, or hactl maintenance off");
+    }
+    if (!new Claims(situation, definitions).goesOn(node, peer)) {
+      throw new Refusal(
+          Kind.REFUSED,
+          "both replicas are promoted, and " + peer + " is the one that goes on",
+          "hactl status");
+    }
+    boolean together = situation.standing(peer) == Standing.MEMBER;
+    if (together && request.asking().orElse(CONNECTION).compareTo(CONNECTION) < 0) {
+      throw new Refusal(
+          Kind.REFUSED,
+          "both replicas are promoted, and may be connected again in a moment",
+          "ask again: if they are not, " + peer + " is fenced");
+    }
+    OperatorOverride fence = situation.fence(peer, FenceMode.REBOOT);
+    return new Considered.ToRecord(
+        List.of(
+            set(behind, reason), set(fence, resource + " lost its peer while both were promoted")),
+        wait(
+            behind.epoch(),
+            "both replicas of " + resource + " are promoted: " + peer + " is fenced"));
+  }
+
+  private static FencePeerAnswer wait(long epoch, String why) {
+    return new FencePeerAnswer(Word.WAIT, epoch, why);
+  }
+
+  /** Whether the peer can do no harm, its replica having been declared behind with this epoch. */
+  private FencePeerAnswer known(ResourceId resource, NodeName peer, long epoch) {
+    boolean inForce =
+        situation.record().overrides().stream()
+            .anyMatch(o ->
+                o.override() instanceof ReplicaBehind b
+                    && b.resource().equals(resource)
+                    && b.node().equals(peer)
+                    && b.epoch() >= epoch);
+    if (!inForce) {
+      return wait(epoch, "it is not on record any more that the replica on " + peer + " is behind");
+    }
+    if (DaemonAbsence.is(situation.record().node(peer))) {
+      return wait(epoch, peer + " left, and what runs there goes on");
+    }
+    return switch (situation.standing(peer)) {
+      case FENCED, LEFT -> new FencePeerAnswer(Word.OFF, epoch, peer + " is off");
+      case MEMBER, LEAVING -> member(resource, peer, epoch);
+      case JOINING, LOST, UNSEEN -> wait(epoch, peer + " is not known to be off");
+    };
+  }
+
+  private FencePeerAnswer member(ResourceId resource, NodeName peer, long epoch) {
+    if (situation.isToBeFenced(peer)) {
+      return wait(epoch, peer + " is being fenced");
+    }
+    boolean unknown = history(resource, peer).isEmpty();
+    return unknown || isWritable(resource, peer)
+        ? wait(epoch, "the replica on " + peer + " is promoted, or nobody knows")
+        : new FencePeerAnswer(Word.OUTDATED, epoch, "the replica on " + peer + " is behind");
+  }
+
+  /** Positions only grow, so a later declaration has the greater epoch. */
+  private long epoch() {
+    return situation.record().position().index() + 1;
+  }
+
+  /** Whether the replica on a member has not been looked at since its daemon began. */
+  private boolean isUnseen(ResourceId resource, NodeName node) {
+    return situation.reports().containsKey(node)
+        && situation.standing(node) == Standing.MEMBER
+        && history(resource, node).isEmpty();
+  }
+
+  /** Whether a member has its replica promoted, or may be about to. */
+  private boolean isWritable(ResourceId resource, NodeName node) {
+    NodeReport report = situation.reports().get(node);
+    if (report == null) {
+      return situation.record().node(node).keeps().contains(new ResourceId(resource.base()));
+    }
+    boolean promoted =
+        switch (InstanceStates.of(report, resource.base())) {
+          case PROMOTED, FAILED, UNKNOWN -> true;
+          case STOPPED, STARTED, UNPROMOTED -> false;
+        };
+    return promoted || report.inFlight().stream().anyMatch(f -> isPromotion(f, resource));
+  }
+
+  /** What is known of the replica on a member. */
+  private List<OperationRecord> history(ResourceId resource, NodeName node) {
+    NodeReport report = situation.reports().getOrDefault(node, NodeReport.EMPTY);
+    return report.history().stream()
+        .filter(r -> r.resource().base().equals(resource.base()))
+        .toList();
+  }
+
+  private static boolean isPromotion(InFlight operation, ResourceId resource) {
+    return operation.operation().equals("promote")
+        && operation.resource().base().equals(resource.base());
+  }
+
+  /** Whether both are replicas of one device. */
+  static boolean replicatesTheSame(Primitive one, Primitive other) {
+    return device(one).isPresent() && device(one).equals(device(other));
+  }
+
+  private static Optional<String> device(Primitive p) {
+    if (!p.agent().type().equals("drbd")) {
+      return Optional.empty();
+    }
+    // The OCF agent of the same name calls it otherwise.
+    String parameter = p.agent().provider().isPresent() ? "drbd_resource" : "resource";
+    return AttributeSet.first(p.parameters(), parameter);
+  }
+
+  private LedgerEntry set(OperatorOverride override, String reason) {
+    return new LedgerEntry.OverrideSet(situation.at(), override, call.author(), reason);
+  }
+}

@@ -1,0 +1,475 @@
+package ha.daemon.api.request;
+import ha.daemon.api.replica.OutdatedReplicas;
+import ha.daemon.api.view.InstanceStates;
+import ha.daemon.api.status.IdentityView;
+import ha.daemon.api.view.ApiView;
+
+import ha.api.ApiError.Kind;
+import ha.api.Order;
+import ha.api.OrderAccepted;
+import ha.api.Refusal;
+import ha.daemon.call.Considered.ToRecord;
+import ha.daemon.controller.state.DaemonAbsence;
+import ha.daemon.controller.state.NodeReport;
+import ha.membership.ledger.Electorate;
+import ha.model.Durations;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.definition.Constraint;
+import ha.model.definition.Definitions;
+import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.NodeFact;
+import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.StaysOff;
+import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.snapshot.Standing;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Turns operators' orders into ledger entries, or says why not. */
+public record OperatorRequestHandler(ApiView situation, Definitions definitions, String author) {
+  private static final Duration MOVE_DEADLINE = Duration.ofMinutes(15);
+
+  /** Characters. The cluster state holds all reasons, and it must fit in one message. */
+  private static final int MAX_ALL_REASONS = 1_000_000;
+
+  /** Characters of a reason that is always accepted. */
+  private static final int SHORT_REASON = 50;
+
+  /** What an order amounts to; {@code text} says it in one sentence. */
+  private static ToRecord accepted(List<LedgerEntry> entries, String text) {
+    return new ToRecord(entries, false, (cursor, _) -> new OrderAccepted(cursor, text));
+  }
+
+  public ToRecord take(Order order) throws Refusal {
+    ToRecord accepted = accept(order);
+    for (LedgerEntry entry : accepted.entries()) {
+      if (entry instanceof LedgerEntry.OverrideSet set) {
+        requireRoomFor(order.reason());
+        requireNotExpired(set.override());
+      }
+    }
+    return accepted;
+  }
+
+  private void requireNotExpired(OperatorOverride override) throws Refusal {
+    if (override.expires().filter(situation.at()::isAfter).isPresent()) {
+      throw new Refusal(
+          Kind.USAGE,
+          "the end time " + override.expires().get() + " is in the past; it is " + situation.at(),
+          "give a later time, or check the clock of " + situation.self());
+    }
+  }
+
+  private void requireRoomFor(String reason) throws Refusal {
+    long used = situation.record().overrides().stream().mapToLong(o -> o.reason().length()).sum();
+    if (reason.length() > SHORT_REASON && used + reason.length() > MAX_ALL_REASONS) {
+      throw new Refusal(
+          Kind.USAGE,
+          "the reasons of all active overrides would exceed " + MAX_ALL_REASONS + " characters",
+          "give a reason of at most " + SHORT_REASON + " characters, or remove other overrides");
+    }
+  }
+
+  private ToRecord accept(Order order) throws Refusal {
+    return switch (order) {
+      case Order.MigrateOrder o -> migrate(o);
+      case Order.StandbyOrder o ->
+          toggle(
+              new OperatorOverride.Standby(node(o.node()), o.until()),
+              o.on(),
+              o.reason(),
+              o.node() + (o.on() ? " goes into standby" : " takes part again"));
+      case Order.MaintenanceOrder o -> maintenance(o);
+      case Order.TargetRoleOrder o -> targetRole(o);
+      case Order.RestartOrder o -> restart(o);
+      case Order.CleanupOrder o -> cleanup(o);
+      case Order.TicketOrder o -> ticket(o);
+      case Order.FenceOrder o -> fence(o);
+      case Order.FenceTestOrder o ->
+          accepted(
+              List.of(FenceTestRequest.entry(node(o.node()), situation.at(), author)),
+              "the fence devices of " + o.node() + " are asked");
+      case Order.FenceClearOrder o ->
+          accepted(
+              new IdentityView(situation, definitions).clear(node(o.node()), author, o.reason()),
+              "the fence devices of " + o.node() + " are no longer suspected");
+      case Order.ReplicaCurrentOrder o ->
+          accepted(
+              new OutdatedReplicas(situation, definitions).current(o, author),
+              "the replica of " + o.resource() + " on " + o.node() + " counts");
+      case Order.FenceConfirmOrder o -> confirm(o);
+      case Order.LeadAloneOrder ignored ->
+          throw new Refusal(
+              Kind.REFUSED, "there is a leader already: nothing to lead alone for", "hactl status");
+    };
+  }
+
+  private ToRecord restart(Order.RestartOrder o) throws Refusal {
+    String when =
+        situation.inMaintenance(definitions)
+            ? " only if the cluster's maintenance ends within " + Durations.text(MOVE_DEADLINE)
+            : "";
+    return set(
+        new OperatorOverride.Restart(resource(o.resource()).id(), expiry(MOVE_DEADLINE)),
+        o.reason(),
+        o.resource() + " restarts" + when);
+  }
+
+  private ToRecord migrate(Order.MigrateOrder o) throws Refusal {
+    ResourceDefinition resource = resource(o.resource());
+    requireNode(o.to());
+    Optional<NodeName> from = whereIs(resource);
+    if (o.to().isPresent() && o.to().equals(from)) {
+      return accepted(List.of(), o.resource() + " is on " + from.get() + " already");
+    }
+    if (from.isEmpty()) {
+      throw new Refusal(
+          Kind.REFUSED,
+          o.resource() + " runs nowhere, so it cannot be moved",
+          "hactl explain " + o.resource());
+    }
+    Optional<NodeName> unfit = o.to().filter(to -> !canHost(to));
+    if (unfit.isPresent()) {
+      throw new Refusal(
+          Kind.REFUSED,
+          unfit.get() + " cannot take it: it is no member, in standby, or leaving",
+          "hactl status --node " + unfit.get());
+    }
+    return set(
+        new OperatorOverride.Move(
+            o.resource(), from, o.to(), expiry(o.within().orElse(MOVE_DEADLINE))),
+        o.reason(),
+        o.resource() + " moves from " + from.get() + o.to().map(to -> " to " + to).orElse(""));
+  }
+
+  private boolean canHost(NodeName node) {
+    NodeReport report = situation.reports().get(node);
+    return report != null
+        && !report.leaving()
+        && situation.record().override("standby/" + node).isEmpty();
+  }
+
+  /** Node of the resource: of its promoted instance where there is one. */
+  private Optional<NodeName> whereIs(ResourceDefinition resource) {
+    SortedSet<String> ids = primitives(resource);
+    Optional<NodeName> active = Optional.empty();
+    for (Map.Entry<NodeName, NodeReport> entry : situation.reports().entrySet()) {
+      for (String id : ids) {
+        switch (InstanceStates.of(entry.getValue(), id)) {
+          case PROMOTED -> {
+            return Optional.of(entry.getKey());
+          }
+          case STARTED, UNPROMOTED, FAILED, UNKNOWN ->
+              active = active.or(() -> Optional.of(entry.getKey()));
+          case STOPPED -> {}
+        }
+      }
+    }
+    return active;
+  }
+
+  private static SortedSet<String> primitives(ResourceDefinition resource) {
+    return resource.primitives().stream()
+        .map(p -> p.id().value())
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private ToRecord maintenance(Order.MaintenanceOrder o) throws Refusal {
+    String verb = o.on() ? " is in maintenance: nothing is done to it" : " is managed again";
+    if (o.resource().isPresent()) {
+      ResourceId id = resource(whole(o.resource().get())).id();
+      return toggle(new OperatorOverride.Unmanaged(id, o.until()), o.on(), o.reason(), id + verb);
+    }
+    if (o.node().isPresent()) {
+      NodeName name = node(o.node().get());
+      String text = name + verb + (o.on() ? "" : stillAway(name));
+      return toggle(
+          new OperatorOverride.NodeMaintenance(name, o.until()), o.on(), o.reason(), text);
+    }
+    return toggle(
+        new OperatorOverride.ClusterMaintenance(o.until()),
+        o.on(),
+        o.reason(),
+        "the cluster" + verb);
+  }
+
+  /** The end of the maintenance would also have been that of the absence; now there is none. */
+  private String stillAway(NodeName node) {
+    return DaemonAbsence.is(situation.record().node(node))
+        ? "; but its daemon is still away, and what runs there is waited for without end: start had"
+            + " on "
+            + node
+            + ", or if that cannot be: hactl fence now "
+            + node
+        : "";
+  }
+
+  private ToRecord targetRole(Order.TargetRoleOrder o) throws Refusal {
+    ResourceDefinition resource = resource(whole(o.resource()));
+    ResourceId id = resource.id();
+    String word = o.role().name().toLowerCase(Locale.ROOT);
+    OperatorOverride override = new OperatorOverride.TargetRole(id, o.role(), o.until());
+    return o.role() == definedRole(resource)
+        ? lift(
+            override,
+            o.reason(),
+            id + " is " + word + " again, as defined",
+            id + " is to be " + word + " already")
+        : set(override, o.reason(), id + " is to be " + word);
+  }
+
+  /** The role that the definitions ask for, rules aside; what a clone's copies say counts first. */
+  private static Role definedRole(ResourceDefinition resource) {
+    return (resource instanceof ResourceDefinition.Clone c
+            ? Stream.of(c.child(), c)
+            : Stream.of(resource))
+        .flatMap(d -> d.options().stream())
+        .flatMap(
+            s -> Optional.ofNullable(s.values().get(OptionNames.Resource.TARGET_ROLE)).stream())
+        .flatMap(text -> Stream.of(Role.values()).filter(r -> r.name().equalsIgnoreCase(text)))
+        .findFirst()
+        .orElse(Role.STARTED);
+  }
+
+  private ToRecord cleanup(Order.CleanupOrder o) throws Refusal {
+    SortedSet<String> ids = new TreeSet<>();
+    if (o.resource().filter(this::isRemoved).isPresent()) {
+      ids.add(o.resource().get().value());
+    } else if (o.resource().isPresent()) {
+      ids.addAll(primitives(resource(o.resource().get())));
+    } else {
+      situation.record().failures().forEach(f -> ids.add(f.resource().base()));
+      situation.record().timeouts().forEach(t -> ids.add(t.resource().base()));
+      situation.reports().values().forEach(report -> ids.addAll(report.unusable()));
+    }
+    requireNode(o.node());
+    List<LedgerEntry> entries = new ArrayList<>();
+    for (String id : ids) {
+      entries.add(
+          new LedgerEntry.FailuresCleared(
+              situation.at(), new ResourceId(id), o.node(), author, o.reason()));
+    }
+    return accepted(
+        entries, entries.isEmpty() ? "no failures to forget" : "failures of " + ids + " forgotten");
+  }
+
+  /** Whether the resource is no longer configured, and may still have to be stopped. */
+  private boolean isRemoved(ResourceId id) {
+    return definitions.resources().values().stream()
+            .flatMap(resource -> resource.withParts().stream())
+            .noneMatch(part -> part.id().equals(id))
+        && situation.record().removals().stream().anyMatch(one -> one.removed().contains(id));
+  }
+
+  private ToRecord ticket(Order.TicketOrder o) throws Refusal {
+    TreeSet<String> known = new TreeSet<>();
+    for (Constraint constraint : definitions.constraints()) {
+      if (constraint instanceof Constraint.Ticket t) {
+        known.add(t.ticket());
+      }
+    }
+    if (!known.contains(o.ticket())) {
+      throw new Refusal(
+          Kind.NOT_FOUND,
+          "no constraint asks for a ticket '" + o.ticket() + "'",
+          known.isEmpty() ? "write one: ticket: NAME" : "known are: " + String.join(", ", known));
+    }
+    return switch (o.state()) {
+      case GRANTED -> grant(o, false, "this site holds the ticket " + o.ticket());
+      case STANDBY -> grant(o, true, "the ticket " + o.ticket() + " is on standby");
+      case REVOKED -> {
+        String key = OperatorOverride.Ticket.key(o.ticket());
+        yield situation.record().override(key).isPresent()
+            ? accepted(
+                List.of(lifted(key, o.reason())),
+                "this site no longer holds the ticket " + o.ticket())
+            : accepted(List.of(), "this site does not hold it: nothing to do");
+      }
+    };
+  }
+
+  private ToRecord grant(Order.TicketOrder o, boolean standby, String text) {
+    OperatorOverride ticket = new OperatorOverride.Ticket(o.ticket(), standby, o.until());
+    return accepted(
+        List.of(new LedgerEntry.OverrideSet(situation.at(), ticket, author, o.reason())), text);
+  }
+
+  private ToRecord fence(Order.FenceOrder o) throws Refusal {
+    NodeName node = node(o.node());
+    if (definitions.witnesses().contains(node)) {
+      throw new Refusal(
+          Kind.REFUSED,
+          node + " is a witness: it holds nothing and is never fenced",
+          "stop had there");
+    }
+    Set<NodeName> others = new TreeSet<>(situation.reports().keySet());
+    others.remove(node);
+    if (node.equals(situation.self()) && !Electorate.of(definitions).hasQuorum(others, _ -> true)) {
+      throw new Refusal(
+          Kind.REFUSED,
+          "no other node can fence "
+              + node
+              + ": it is the leader, and the other online nodes have no quorum without it",
+          "bring more nodes online, or reboot or power off " + node + " yourself");
+    }
+    List<LedgerEntry> entries = new ArrayList<>();
+    NodeFact fact = situation.record().node(node);
+    if (o.mode() == FenceMode.OFF && fact.standing() == Standing.FENCED) {
+      // It may have been powered on since, and be booting.
+      entries.add(
+          new LedgerEntry.FenceOrdered(situation.at(), node, fact.incarnation(), o.reason()));
+    }
+    if (o.mode() == FenceMode.OFF) {
+      entries.add(StaysOff.requested(situation.at(), node, fact.incarnation(), author));
+    }
+    entries.add(
+        new LedgerEntry.OverrideSet(
+            situation.at(), situation.fence(node, o.mode()), author, o.reason()));
+    boolean earlier = o.mode() != FenceMode.OFF && StaysOff.isRequested(situation.record(), node);
+    return accepted(
+        entries, node + " will be fenced" + (earlier ? " and stay off, as requested earlier" : ""));
+  }
+
+  /** The node is fenced already, but the cluster may be about to power it on again. */
+  private ToRecord keepOff(NodeName node, String reason) {
+    Incarnation life = situation.record().node(node).incarnation();
+    return accepted(
+        StaysOff.byAdministrator(situation.record(), node)
+                && !situation.record().isFenceOrdered(node, life)
+            ? List.of()
+            : StaysOff.entries(
+                new LedgerEntry.FenceConfirmed(situation.at(), node, life, "", author, reason)),
+        node + " is fenced already; the cluster will not power it on, but it may be booting");
+  }
+
+  private ToRecord confirm(Order.FenceConfirmOrder o) throws Refusal {
+    NodeFact fact = situation.record().node(node(o.node()));
+    if (situation.reports().containsKey(o.node()) && situation.leading().isPresent()) {
+      throw new Refusal(
+          Kind.REFUSED,
+          o.node() + " is a member and answers: it is not off",
+          "hactl standby " + o.node() + ", or hactl fence now " + o.node());
+    }
+    LeaderlessRequests.requireSilent(o.node(), situation);
+    boolean left = fact.standing() == Standing.LEFT && fact.keeps().isEmpty();
+    if (fact.standing() == Standing.FENCED) {
+      return keepOff(o.node(), o.reason());
+    }
+    if (left) {
+      return accepted(List.of(), o.node() + " is known to be off already");
+    }
+    return accepted(
+        List.of(
+            new LedgerEntry.FenceConfirmed(
+                situation.at(), o.node(), fact.incarnation(), "", author, o.reason())),
+        o.node() + " counts as off on the word of " + author);
+  }
+
+  // ---- helpers -------------------------------------------------------------------------------
+
+  private ToRecord toggle(OperatorOverride override, boolean on, String reason, String text)
+      throws Refusal {
+    return on
+        ? set(override, reason, text)
+        : lift(override, reason, text, "no such order is in force: nothing to do");
+  }
+
+  private ToRecord set(OperatorOverride override, String reason, String text) {
+    List<LedgerEntry> entries = new ArrayList<>();
+    ofCopied(override.key()).forEach(key -> entries.add(lifted(key, reason)));
+    entries.add(new LedgerEntry.OverrideSet(situation.at(), override, author, reason));
+    return accepted(entries, text);
+  }
+
+  /** Ends an order; {@code otherwise} is said if it is not in force. */
+  private ToRecord lift(OperatorOverride override, String reason, String text, String otherwise)
+      throws Refusal {
+    if (override.expires().isPresent()) {
+      throw new Refusal(
+          Kind.USAGE,
+          "--until says when an order ends, and this one leaves none in force",
+          "leave out --until");
+    }
+    String key = override.key();
+    if (situation.record().override(key).isEmpty() && ofCopied(key).findAny().isEmpty()) {
+      return accepted(List.of(), otherwise);
+    }
+    return accepted(
+        Stream.concat(Stream.of(key), ofCopied(key)).map(one -> lifted(one, reason)).toList(),
+        text);
+  }
+
+  private LedgerEntry lifted(String key, String reason) {
+    return new LedgerEntry.OverrideLifted(situation.at(), key, author, reason);
+  }
+
+  /** Of an order about a clone: the same under the name of what it copies, from older versions. */
+  private Stream<String> ofCopied(String key) {
+    return definitions.resources().values().stream()
+        .filter(ResourceDefinition.Clone.class::isInstance)
+        .map(ResourceDefinition.Clone.class::cast)
+        .filter(clone -> key.endsWith("/" + clone.id()))
+        .map(clone ->
+            key.substring(0, key.length() - clone.id().value().length()) + clone.child().id())
+        .filter(former -> situation.record().override(former).isPresent());
+  }
+
+  private Optional<Instant> expiry(Duration after) {
+    return Optional.of(situation.at().plus(after));
+  }
+
+  private ResourceDefinition resource(ResourceId id) throws Refusal {
+    return definitions.resources().values().stream()
+        .flatMap(top -> top.withParts().stream())
+        .filter(resource -> resource.id().equals(id))
+        .findFirst()
+        .orElseThrow(() -> undefined("resource", id, definitions.resources().keySet()));
+  }
+
+  /** The same name, if there is such a node. */
+  private NodeName node(NodeName name) throws Refusal {
+    if (!definitions.nodes().containsKey(name) && !situation.record().nodes().containsKey(name)) {
+      throw undefined("node", name, definitions.nodes().keySet());
+    }
+    return name;
+  }
+
+  private void requireNode(Optional<NodeName> name) throws Refusal {
+    if (name.isPresent()) {
+      node(name.get());
+    }
+  }
+
+  static Refusal undefined(String kind, Object name, Collection<?> known) {
+    return new Refusal(
+        Kind.NOT_FOUND,
+        "no " + kind + " '" + name + "' is defined",
+        "known are: " + Phrases.list(known));
+  }
+
+  /** A clone and what it copies are one to people, so orders about them have one name. */
+  private ResourceId whole(ResourceId id) {
+    return definitions.resources().values().stream()
+        .filter(top -> top instanceof ResourceDefinition.Clone c && c.child().id().equals(id))
+        .map(ResourceDefinition::id)
+        .findFirst()
+        .orElse(id);
+  }
+}

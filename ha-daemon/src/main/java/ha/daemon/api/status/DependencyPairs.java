@@ -1,0 +1,163 @@
+package ha.daemon.api.status;
+
+import ha.api.Dependencies;
+import ha.api.Dependencies.Dependency;
+import ha.api.Dependencies.Kind;
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.Score;
+import ha.model.definition.Constraint;
+import ha.model.definition.Constraint.OrderingKind;
+import ha.model.definition.Constraint.ResourceSet;
+import ha.model.definition.Definitions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Takes the constraints between resources apart into pairs, each with its sentence. */
+public final class DependencyPairs {
+  private static final int MOST = 5000;
+
+  private final Map<ResourceId, List<ResourceId>> several;
+  private final List<Dependency> found = new ArrayList<>();
+
+  private DependencyPairs(Definitions definitions) {
+    several = definitions.collectiveNames();
+  }
+
+  public static Dependencies of(Optional<Definitions> definitions) {
+    if (definitions.isEmpty()) {
+      return new Dependencies(List.of(), false);
+    }
+    DependencyPairs pairs = new DependencyPairs(definitions.get());
+    definitions.get().constraints().forEach(pairs::add);
+    return new Dependencies(pairs.found.stream().limit(MOST).toList(), pairs.isFull());
+  }
+
+  /** Resources on one side of a constraint, and what is said of each: "starts", "is promoted". */
+  private record Side(List<ResourceId> resources, String verb) {
+    Side part(int from, int to) {
+      return new Side(resources.subList(from, to), verb);
+    }
+
+    Side one(int at) {
+      return part(at, at + 1);
+    }
+
+    int size() {
+      return resources.size();
+    }
+  }
+
+  private void add(Constraint constraint) {
+    switch (constraint) {
+      case Constraint.Order c ->
+          after(
+              doing(List.of(c.then().resource()), c.then().action()),
+              doing(List.of(c.first().resource()), c.first().action()),
+              c.kind(),
+              c);
+      case Constraint.Colocation c ->
+          beside(
+              being(List.of(c.dependent().resource()), c.dependent().role()),
+              being(List.of(c.with().resource()), c.with().role()),
+              c.score(),
+              c);
+      case Constraint.OrderSets c -> orderSets(c);
+      case Constraint.ColocationSets c -> colocationSets(c);
+      case Constraint.Location _, Constraint.Ticket _ -> {}
+    }
+  }
+
+  private void orderSets(Constraint.OrderSets c) {
+    Side before = new Side(List.of(), "");
+    for (ResourceSet set : c.sets()) {
+      Side all = doing(set.members(), set.action().orElse("start"));
+      boolean chain = set.sequential() && all.size() > 0;
+      for (int i = 1; chain && i < all.size(); i++) {
+        after(all.one(i), all.one(i - 1), set.kind().orElse(c.kind()), c);
+      }
+      after(chain ? all.one(0) : all, before, c.kind(), c);
+      before = chain ? all.one(all.size() - 1) : all;
+    }
+  }
+
+  /** Of two sets the former follows the latter. */
+  private void colocationSets(Constraint.ColocationSets c) {
+    Side followers = new Side(List.of(), "");
+    for (ResourceSet set : c.sets()) {
+      Side all = being(set.members(), set.role());
+      Score score = set.score().orElse(c.score());
+      boolean chain = set.sequential() && all.size() > 0;
+      for (int i = 1; chain && i < all.size(); i++) {
+        if (score.value() < 0) {
+          beside(all.one(i), all.part(0, i), score, c);
+        } else if (set.listedOrder()) {
+          beside(all.one(i - 1), all.one(i), score, c);
+        } else {
+          beside(all.one(i), all.one(i - 1), score, c);
+        }
+      }
+      beside(followers, chain ? all.one(all.size() - 1) : all, c.score(), c);
+      followers = chain ? all.one(0) : all;
+    }
+  }
+
+  private void after(Side then, Side first, OrderingKind kind, Constraint c) {
+    String link = kind == OrderingKind.SERIALIZE ? "not while" : "after";
+    pairs(then, link, first, Kind.AFTER, kind == OrderingKind.MANDATORY, c);
+  }
+
+  private void beside(Side dependent, Side with, Score score, Constraint c) {
+    if (score.value() > 0) {
+      pairs(dependent, "where", with, Kind.TOGETHER, score.isInfinite(), c);
+    } else if (score.value() < 0) {
+      pairs(dependent, "elsewhere than", with, Kind.APART, score.isMinusInfinite(), c);
+    }
+  }
+
+  private void pairs(Side one, String link, Side other, Kind kind, boolean must, Constraint c) {
+    for (ResourceId resource : one.resources()) {
+      for (ResourceId on : other.resources()) {
+        if (isFull()) {
+          return;
+        }
+        if (!resource.equals(on)) {
+          String text =
+              String.join(" ", resource.value(), one.verb(), link, on.value(), other.verb());
+          found.add(
+              new Dependency(
+                  resource, kind, on, must, must ? text : text + ", if possible", c.position()));
+        }
+      }
+    }
+  }
+
+  private boolean isFull() {
+    return found.size() > MOST;
+  }
+
+  private Side doing(List<ResourceId> names, String action) {
+    String verb =
+        switch (action) {
+          case "promote" -> "is promoted";
+          case "demote" -> "is demoted";
+          case String other -> other + "s";
+        };
+    return new Side(meantBy(names), verb);
+  }
+
+  private Side being(List<ResourceId> names, Optional<Role> role) {
+    return new Side(
+        meantBy(names),
+        role.filter(r -> r != Role.STARTED)
+            .map(r -> "is " + r.name().toLowerCase(Locale.ROOT))
+            .orElse("runs"));
+  }
+
+  private List<ResourceId> meantBy(List<ResourceId> names) {
+    return names.stream().flatMap(n -> several.getOrDefault(n, List.of(n)).stream()).toList();
+  }
+}

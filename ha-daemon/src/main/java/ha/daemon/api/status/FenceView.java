@@ -1,0 +1,211 @@
+package ha.daemon.api.status;
+import ha.daemon.api.view.ApiView;
+
+import ha.api.FenceChecks;
+import ha.api.FenceHistory;
+import ha.api.FenceIdentity;
+import ha.api.NodeStatus.CheckState;
+import ha.api.NodeStatus.FenceDeviceStatus;
+import ha.api.StatusProblem;
+import ha.daemon.controller.state.FenceCheckResult;
+import ha.fencing.FenceTopology;
+import ha.model.DeviceId;
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.definition.FenceDeviceDefinition;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ClusterRecord.FenceFact;
+import ha.model.plan.PlannedAction;
+import ha.model.plan.Problem.Severity;
+import ha.model.snapshot.Standing;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** What can fence a node, and whether it would. */
+public record FenceView(ApiView situation, Definitions definitions) {
+
+  /** Fencings on record, newest first. */
+  public static FenceHistory history(ClusterRecord record) {
+    return new FenceHistory(record.fences().reversed().stream().map(FenceView::shown).toList());
+  }
+
+  private static FenceHistory.FenceRecord shown(FenceFact f) {
+    boolean over = f.state() == FenceFact.State.CONFIRMED;
+    return new FenceHistory.FenceRecord(
+        f.node(),
+        f.incarnation(),
+        f.orderedAt(),
+        over ? Optional.of(f.changedAt()) : Optional.empty(),
+        switch (f.state()) {
+          case ORDERED -> FenceHistory.Outcome.UNDER_WAY;
+          case FAILED -> FenceHistory.Outcome.FAILED;
+          case CONFIRMED -> FenceHistory.Outcome.CONFIRMED;
+        },
+        f.by(),
+        "cluster",
+        f.reason(),
+        f.detail(),
+        f.attempts());
+  }
+
+  /** True if the history may show an open fence of this member that nobody wants any more. */
+  static boolean isCanceled(ApiView situation, NodeName node) {
+    return situation.isSettled()
+        && situation.record().node(node).standing() == Standing.MEMBER
+        && situation.standing(node) == Standing.MEMBER
+        && !situation.isToBeFenced(node)
+        && situation.plan().actions().stream()
+            .noneMatch(a -> a instanceof PlannedAction.Fence fence && fence.node().equals(node));
+  }
+
+  List<FenceDeviceStatus> devices(NodeName node) {
+    return ids(node).stream().map(id -> device(id, node)).toList();
+  }
+
+  private List<DeviceId> ids(NodeName node) {
+    return FenceTopology.levels(definitions, node).stream()
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
+  }
+
+  private String agent(DeviceId id) {
+    FenceDeviceDefinition definition = definitions.fenceDevices().get(id);
+    return definition == null ? "" : definition.agent();
+  }
+
+  private List<FenceCheckResult> proofs(DeviceId id, NodeName node) {
+    // Where nobody leads, what this node found is not in the record.
+    var known = new TreeMap<>(situation.record().attributes());
+    TreeMap<String, String> own =
+        new TreeMap<>(known.getOrDefault(situation.self(), Collections.emptySortedMap()));
+    own.putAll(situation.own().attributes());
+    known.put(situation.self(), own);
+    return FenceCheckResult.of(id, node, known);
+  }
+
+  /** Failed if it fails for any member; checked as long ago as the oldest of the newest checks. */
+  private FenceDeviceStatus device(DeviceId id, NodeName node) {
+
+    List<FenceCheckResult> proofs = proofs(id, node);
+    Optional<FenceCheckResult> failed = proofs.stream().filter(p -> !p.good()).findFirst();
+    Optional<Instant> oldest =
+        proofs.stream().map(FenceCheckResult::at).min(Comparator.naturalOrder());
+    CheckState state =
+        proofs.isEmpty()
+            ? CheckState.UNCHECKED
+            : failed.isPresent() ? CheckState.FAILED : CheckState.OK;
+    String detail = failed.map(p -> p.detail() + " (from " + p.by() + ")").orElse("");
+    return new FenceDeviceStatus(id, agent(id), state, oldest, detail, identity(id, node));
+  }
+
+  private Optional<FenceIdentity> identity(DeviceId id, NodeName node) {
+    return Optional.of(new IdentityView(situation, definitions).of(id, node));
+  }
+
+  /** Every device, as every other member found it. */
+  public FenceChecks checks(NodeName node) {
+    List<FenceChecks.Check> checks = new ArrayList<>();
+    List<List<DeviceId>> levels = FenceTopology.levels(definitions, node);
+    for (int level = 1; level <= levels.size(); level++) {
+      for (DeviceId id : levels.get(level - 1)) {
+        for (NodeName by : situation.record().members().keySet()) {
+          if (!by.equals(node) && !definitions.witnesses().contains(by)) {
+            checks.add(check(level, id, node, by));
+          }
+        }
+      }
+    }
+    return new FenceChecks(node, checks, new IdentityView(situation, definitions).warnings(node));
+  }
+
+  private FenceChecks.Check check(int level, DeviceId id, NodeName node, NodeName by) {
+
+    Optional<FenceCheckResult> proof =
+        proofs(id, node).stream().filter(p -> p.by().equals(by)).findFirst();
+    CheckState state =
+        proof.map(p -> p.good() ? CheckState.OK : CheckState.FAILED).orElse(CheckState.UNCHECKED);
+    return new FenceChecks.Check(
+        level,
+        id,
+        agent(id),
+        by,
+        state,
+        proof.map(FenceCheckResult::at),
+        proof.map(FenceCheckResult::detail).orElse(""),
+        identity(id, node));
+  }
+
+  /** Devices that would not fence. */
+  List<StatusProblem> problems() {
+    List<StatusProblem> found = new ArrayList<>();
+    for (NodeName node : definitions.nodes().keySet()) {
+      for (DeviceId id : ids(node)) {
+        proofs(id, node).stream()
+            .filter(p -> !p.good())
+            .findFirst()
+            .ifPresent(p -> found.add(problem(p)));
+      }
+      found.addAll(new IdentityView(situation, definitions).warnings(node));
+    }
+    return found;
+  }
+
+  /** The command that sets a new password, if a device of the node rejects the current one. */
+  Optional<String> passwordCommand(NodeName node) {
+    return ids(node).stream()
+        .flatMap(id -> proofs(id, node).stream())
+        .filter(FenceCheckResult::isBadPassword)
+        .findFirst()
+        .map(this::passwordCommand);
+  }
+
+  private String passwordCommand(FenceCheckResult check) {
+    String absent =
+        definitions.nodes().keySet().stream()
+            .filter(node -> situation.quorum().held() && !definitions.witnesses().contains(node))
+            .filter(node -> situation.standing(node) != Standing.MEMBER)
+            .map(node -> " --without " + node)
+            .collect(Collectors.joining());
+    return "hactl fence password " + check.device() + absent;
+  }
+
+  private StatusProblem problem(FenceCheckResult proof) {
+    NodeName node = proof.target();
+    boolean awaited =
+        situation.record().isFenceOrdered(node, situation.record().node(node).incarnation())
+            && !isCanceled(situation, node);
+    return new StatusProblem(
+        awaited ? Severity.ERROR : Severity.WARNING,
+        Optional.empty(),
+        Optional.of(node),
+        proof.device()
+            + " would not fence "
+            + proof.target()
+            + " now: "
+            + proof.sentence()
+            + " (asked by "
+            + proof.by()
+            + ")",
+        Optional.of(proof.at()),
+        awaited ? "is tried again and again" : "is checked again",
+        awaited
+            ? Optional.empty()
+            : Optional.of(proof.at().plus(FenceCheckResult.AGAIN_AFTER_FAILURE)),
+        awaited
+            ? "look at the machine; if it is off: hactl fence confirm " + node + " --reason \"...\""
+            : fix(proof));
+  }
+
+  private String fix(FenceCheckResult check) {
+    return check.isBadPassword()
+        ? "enter the device's current password: " + passwordCommand(check)
+        : "mend its address, account or cable, then: hactl fence test " + check.target();
+  }
+}

@@ -1,0 +1,133 @@
+package ha.daemon.api.status;
+import ha.daemon.api.view.ApiView;
+
+import ha.api.ApiError.Kind;
+import ha.api.FenceIdentity;
+import ha.api.Refusal;
+import ha.api.StatusProblem;
+import ha.daemon.identity.LevelEvidence;
+import ha.daemon.identity.PowerLevel;
+import ha.daemon.identity.SharedEvidence;
+import ha.membership.agreement.Build;
+import ha.membership.ledger.Electorate;
+import ha.model.DeviceId;
+import ha.model.Durations;
+import ha.model.NodeName;
+import ha.model.Turns;
+import ha.model.definition.ClusterSettings;
+import ha.model.definition.Definitions;
+import ha.model.definition.FenceDeviceDefinition;
+import ha.model.json.Json;
+import ha.model.ledger.LedgerEntry;
+import ha.model.plan.Problem.Severity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Reports the evidence that fence devices belong to their nodes, and their measured latency. */
+public record IdentityView(ApiView situation, Definitions definitions) {
+
+  private LevelEvidence evidence(PowerLevel level) {
+    return new SharedEvidence(situation.record()).of(level).orElse(LevelEvidence.ASSUMED);
+  }
+
+  /** A device that is part of several levels reports the weakest proof. */
+  FenceIdentity of(DeviceId device, NodeName node) {
+    return PowerLevel.of(definitions, node).stream()
+        .filter(level -> level.devices().contains(device))
+        .map(level -> evidence(level).identity())
+        .min(Comparator.comparing(FenceIdentity::proof))
+        .orElse(FenceIdentity.NOT_NEEDED);
+  }
+
+  /** Devices of the node that work, but not safely with the current configuration. */
+  List<StatusProblem> warnings(NodeName node) {
+    List<StatusProblem> found = new ArrayList<>();
+    for (PowerLevel level : PowerLevel.of(definitions, node)) {
+      LevelEvidence evidence = evidence(level);
+      evidence.latency().flatMap(latency -> tooSlow(level, latency)).ifPresent(found::add);
+      level.devices().stream()
+          .flatMap(id -> Optional.ofNullable(definitions.fenceDevices().get(id)).stream())
+          .filter(device -> device.guessesItsSystem() && !evidence.hasProof())
+          .forEach(device -> found.add(guessedSystem(device, node)));
+    }
+    return found;
+  }
+
+  private Optional<StatusProblem> tooSlow(PowerLevel level, Duration latency) {
+    ClusterSettings settings = definitions.cluster();
+    if (latency.compareTo(tolerated(settings.fenceDelay())) < 0
+        || Electorate.of(definitions).otherOfTwo(level.node()).isEmpty()) {
+      return Optional.empty();
+    }
+    // One more second covers the variation between power-offs.
+    Duration needed = Duration.ofSeconds(1);
+    while (tolerated(needed).compareTo(latency.plusSeconds(1)) < 0) {
+      needed = needed.plusSeconds(1);
+    }
+    return Optional.of(
+        warning(
+            level.node(),
+            ("fence-delay %s is too short for %s, which took %s to cut the power: a split may"
+                    + " power off both nodes")
+                .formatted(
+                    Durations.text(settings.fenceDelay()),
+                    level.names(),
+                    Durations.rounded(latency)),
+            "set fence-delay to %s or more under cluster, then: hactl apply FILE"
+                .formatted(Durations.text(needed))));
+  }
+
+  private Duration tolerated(Duration fenceDelay) {
+    return Turns.toleratedLatency(fenceDelay, definitions.cluster().heartbeat());
+  }
+
+  private static StatusProblem guessedSystem(FenceDeviceDefinition device, NodeName node) {
+    return warning(
+        node,
+        "%s has no systems-uri, so %s may report on another system than %s"
+            .formatted(device.id(), device.agent(), node),
+        "set systems-uri, or prove the device: hactl fence test " + node + " --really");
+  }
+
+  private static StatusProblem warning(NodeName node, String text, String remedy) {
+    return new StatusProblem(
+        Severity.WARNING,
+        Optional.empty(),
+        Optional.of(node),
+        text,
+        Optional.empty(),
+        "",
+        Optional.empty(),
+        remedy);
+  }
+
+  /** The entries that remove the faults of the node's devices. */
+  public List<LedgerEntry> clear(NodeName node, String author, String reason) throws Refusal {
+    if (situation.format() < Build.DEVICE_IDENTITY) {
+      throw new Refusal(
+          Kind.REFUSED,
+          "this command needs the current version on every node",
+          "hactl upgrade; until then, see docs/FENCE-TESTING.md");
+    }
+    List<LedgerEntry> entries = new ArrayList<>();
+    for (PowerLevel level : PowerLevel.of(definitions, node)) {
+      LevelEvidence evidence = evidence(level);
+      if (evidence.fault().isPresent()) {
+        Optional<String> cleared = Optional.of(Json.text(evidence.cleared()));
+        String name = SharedEvidence.attribute(level);
+        entries.add(new LedgerEntry.AttributeChanged(situation.at(), node, name, cleared, author));
+        String text = "%s cleared the suspicion of %s: %s".formatted(author, level.names(), reason);
+        entries.add(
+            new LedgerEntry.Noted(situation.at(), text, Optional.empty(), Optional.of(node)));
+      }
+    }
+    if (entries.isEmpty()) {
+      throw new Refusal(
+          Kind.REFUSED, "no fence device of " + node + " is suspected", "hactl fence test " + node);
+    }
+    return entries;
+  }
+}

@@ -1,0 +1,152 @@
+package ha.daemon.api.view;
+import ha.daemon.controller.state.LeaderView;
+
+import ha.api.ApiError.Kind;
+import ha.api.ClusterStatus.QuorumStatus;
+import ha.api.MetricFacts;
+import ha.api.NodeStatus.LinkStatus;
+import ha.api.Refusal;
+import ha.api.StatusProblem;
+import ha.daemon.controller.state.DaemonAbsence;
+import ha.daemon.controller.state.NodeReport;
+import ha.daemon.controller.plan.PlanInputs;
+import ha.model.NodeName;
+import ha.model.Term;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
+import ha.model.definition.OptionNames;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.NodeFact;
+import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.Revision;
+import ha.model.plan.Plan;
+import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.snapshot.Standing;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * All that answers are made from.
+ *
+ * @param leading present on the leader only
+ * @param own what this node reports of itself
+ * @param links by node, as this node sees them
+ * @param programs the daemons of this node and of those that are heard
+ * @param format in which the cluster works ({@code ha.membership.agreement.Build})
+ * @param counts since this daemon began
+ */
+public record ApiView(
+    Instant at,
+    NodeName self,
+    ClusterRecord record,
+    Optional<Definitions> definitions,
+    Term term,
+    Optional<NodeName> leader,
+    Optional<LeaderView> leading,
+    NodeReport own,
+    QuorumStatus quorum,
+    SortedMap<NodeName, List<LinkStatus>> links,
+    SortedMap<NodeName, Program> programs,
+    int format,
+    MetricFacts.Counts counts) {
+  /** By this attribute a node says which version is installed there, if it runs another one. */
+  public static final String INSTALLED = "#installed";
+
+  private static final Duration FENCE_DEADLINE = Duration.ofMinutes(15);
+
+  /**
+   * A node's daemon.
+   *
+   * @param version empty from one that is too old to say it
+   * @param quarrel why it cannot work with this one; empty if it can
+   */
+  public record Program(String version, Optional<String> quarrel) {}
+
+  /** Reports of all members on the leader, of this node alone elsewhere. */
+  public SortedMap<NodeName, NodeReport> reports() {
+    return leading.map(LeaderView::members).orElseGet(() -> new TreeMap<>(Map.of(self, own)));
+  }
+
+  public LinkDiagnosis diagnosis() {
+    return new LinkDiagnosis(links);
+  }
+
+  /** How a node stands, as far as this node knows. */
+  public Standing standing(NodeName name) {
+    NodeFact fact = record.node(name);
+    if (leading.isPresent() && leading.get().members().containsKey(name)) {
+      return leading.get().members().get(name).leaving() ? Standing.LEAVING : Standing.MEMBER;
+    }
+    if (leading.isPresent() && fact.standing() == Standing.MEMBER) {
+      return leading.get().waitingFor().contains(name) ? Standing.UNSEEN : Standing.LOST;
+    }
+    if (DaemonAbsence.isOverdue(record, name, at)) {
+      return Standing.LOST;
+    }
+    boolean unheard =
+        leader.isEmpty() && quorum.waiting().map(w -> w.nodes().contains(name)).orElse(false);
+    return unheard && fact.standing() == Standing.MEMBER ? Standing.LOST : fact.standing();
+  }
+
+  /** Number of the definitions in force; 0 while there are none. */
+  public long revision() {
+    return record.revision().map(Revision::number).orElse(0L);
+  }
+
+  /** The definitions in force, for what only a leader can answer. */
+  public Definitions whileLeading() throws Refusal {
+    return definitions.filter(_ -> leading.isPresent()).orElseThrow(this::noLeader);
+  }
+
+  public Refusal noLeader() {
+    if (leader.isPresent()) {
+      return new Refusal(
+          Kind.NO_QUORUM, "the leader changed meanwhile: it is " + leader.get(), "try again");
+    }
+    String wayOut = quorum.waiting().map(w -> w.wayOut()).orElse("hactl status");
+    return new Refusal(Kind.NO_QUORUM, "nobody leads: " + quorum.reason(), wayOut);
+  }
+
+  /** What the leader would decide on now. */
+  public PlanInputs planInputs(Definitions defined) {
+    return PlanInputs.of(defined, record, leading.orElseThrow(), at);
+  }
+
+  /** Whether nothing is to be done in the whole cluster, by an order or by the definitions. */
+  public boolean inMaintenance(Definitions defined) {
+    return record.override("maintenance").isPresent()
+        || AttributeSet.says(defined.clusterOptions(), OptionNames.Cluster.MAINTENANCE, "true");
+  }
+
+  /** Whether an operator wants nothing to be done to a node, so that it is not fenced either. */
+  public boolean isHandsOff(NodeName node, Definitions defined) {
+    return inMaintenance(defined) || record.override("maintenance/" + node).isPresent();
+  }
+
+  public boolean isToBeFenced(NodeName node) {
+    return record.override("fence/" + node).isPresent();
+  }
+
+  /** The order to fence a node in its latest life; it lapses if that is not done in time. */
+  public OperatorOverride fence(NodeName node, FenceMode mode) {
+    return new OperatorOverride.FenceWanted(
+        node,
+        Optional.of(record.node(node).incarnation()),
+        mode,
+        Optional.of(at.plus(FENCE_DEADLINE)));
+  }
+
+  public Plan plan() {
+    return leading.map(LeaderView::plan).orElse(Plan.EMPTY);
+  }
+
+  /** Whether this node leads, and nothing is under way or to be done. */
+  public boolean isSettled() {
+    return leading.map(LeaderView::settled).orElse(false);
+  }
+}

@@ -1,0 +1,140 @@
+package ha.daemon.api.view;
+import ha.daemon.controller.state.LeaderView;
+
+import ha.api.PlanSummary;
+import ha.api.PlanSummary.Downtime;
+import ha.api.PlanSummary.Step;
+import ha.daemon.controller.plan.Decider;
+import ha.daemon.controller.plan.PlanInputs;
+import ha.model.Durations;
+import ha.model.ResourceId;
+import ha.model.definition.Definitions;
+import ha.model.key.Spelling;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.plan.Decision;
+import ha.model.plan.Plan;
+import ha.model.plan.PlannedAction;
+import ha.model.plan.Problem;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A plan in the words of the API. */
+public final class PlanSummaries {
+  private static final Set<String> INTERRUPTING = Set.of("stop", "start");
+  private static final Set<String> DEPENDENCIES = Set.of("colocation", "group", "order");
+
+  private PlanSummaries() {}
+
+  /** What would be decided if {@code entries} were recorded; nothing is. */
+  public static Plan planAfter(
+      List<LedgerEntry> entries, Definitions definitions, ApiView situation, Decider decider) {
+    ClusterRecord record = situation.record();
+    for (LedgerEntry entry : entries) {
+      record = record.apply(record.position(), entry);
+    }
+    LeaderView leading = situation.leading().orElseThrow();
+    return PlanInputs.of(definitions, record, leading, situation.at()).decide(decider);
+  }
+
+  public static PlanSummary of(Plan plan, ApiView situation) {
+    List<Step> steps = new ArrayList<>();
+    List<Downtime> downtime = new ArrayList<>();
+    for (PlannedAction action : plan.actions()) {
+      if (action instanceof PlannedAction.Fence f) {
+        steps.add(
+            new Step(
+                "fence", f.node().value(), Optional.empty(), Optional.empty(), f.reason().text()));
+      }
+    }
+    for (Decision d : plan.decisions()) {
+      if (d.kind() == Decision.Kind.STAY || d.kind() == Decision.Kind.REMAIN_STOPPED) {
+        continue;
+      }
+      String reason = d.reasons().isEmpty() ? "" : d.reasons().getFirst().text();
+      String verb = Spelling.of(d.kind());
+      steps.add(new Step(verb, d.resource().value(), d.from(), d.to(), reason));
+      if (interrupts(d.kind())) {
+        downtime.add(new Downtime(d.resource(), asLastTime(d, situation)));
+      }
+    }
+    downtime.sort(Comparator.comparing(Downtime::estimate).reversed());
+    List<String> risks = risks(plan);
+    risks.removeAll(risks(situation.plan())); // What is so anyway does not come of this.
+    List<String> failures = failures(plan);
+    failures.removeAll(new TreeSet<>(failures(situation.plan())));
+    return new PlanSummary(steps, downtime, risks, failures);
+  }
+
+  /** Problems that keep a resource from running. Waiting for another resource is not one. */
+  private static List<String> failures(Plan plan) {
+    Set<ResourceId> homeless =
+        plan.decisions().stream()
+            .filter(d -> d.kind() == Decision.Kind.STOP || d.kind() == Decision.Kind.REMAIN_STOPPED)
+            .filter(d -> !dependsOnOthers(d))
+            .map(Decision::resource)
+            .collect(Collectors.toSet());
+    return plan.problems().stream()
+        .filter(p -> p.resource().isPresent())
+        .filter(p ->
+            p.severity() == Problem.Severity.ERROR
+                || (p.node().isEmpty() && homeless.contains(p.resource().orElseThrow())))
+        .map(Problem::text)
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private static boolean dependsOnOthers(Decision decision) {
+    return Stream.concat(
+            decision.reasons().stream(),
+            decision.nodes().stream().flatMap(node -> node.contributions().stream()))
+        .anyMatch(reason -> DEPENDENCIES.contains(reason.rule()));
+  }
+
+  private static List<String> risks(Plan plan) {
+    List<String> risks = new ArrayList<>();
+    for (PlannedAction action : plan.actions()) {
+      if (action instanceof PlannedAction.Fence f) {
+        risks.add(f.node() + " is switched off; what runs there is interrupted");
+      }
+    }
+    for (Problem p : plan.problems()) {
+      if (p.severity() == Problem.Severity.ERROR) {
+        risks.add(p.text());
+      }
+    }
+    return risks;
+  }
+
+  /** What its last stop and start took, wherever; zero where it is not to start, or never did. */
+  private static Duration asLastTime(Decision decision, ApiView situation) {
+    if (decision.kind() == Decision.Kind.STOP) {
+      return Duration.ZERO;
+    }
+    SortedMap<String, Duration> took = new TreeMap<>();
+    situation.reports().values().stream()
+        .flatMap(report -> report.history().stream())
+        .filter(op -> op.resource().base().equals(decision.resource().base()))
+        .filter(op -> INTERRUPTING.contains(op.operation()))
+        .forEach(op ->
+            op.timing()
+                .executionTime()
+                .ifPresent(time -> took.merge(op.operation(), time, Durations::max)));
+    return took.values().stream().reduce(Duration.ZERO, Duration::plus);
+  }
+
+  private static boolean interrupts(Decision.Kind kind) {
+    return switch (kind) {
+      case RESTART, RECOVER, MOVE, STOP, DEMOTE, RE_PROMOTE -> true;
+      case STAY, REMAIN_STOPPED, START, MIGRATE, PROMOTE, RELOAD -> false;
+    };
+  }
+}

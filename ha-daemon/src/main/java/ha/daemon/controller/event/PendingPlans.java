@@ -1,0 +1,48 @@
+package ha.daemon.controller.event;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.plan.PlanInputs;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Plans that are being made. That takes as long as there is much to decide on, and whoever beats
+ * must not wait for it; so it is done elsewhere ({@link ControllerEffect.Decide}), and whoever
+ * asked goes on once the plan is there.
+ */
+public final class PendingPlans {
+  private final List<Asked> open = new ArrayList<>();
+  private long count;
+
+  /** What to do with a plan. */
+  @FunctionalInterface
+  public interface Then {
+    void decided(PreparedPlan plan, ControllerView view, Step step);
+  }
+
+  private record Asked(long number, Object by, Then then) {}
+
+  public void ask(Object by, Supplier<PlanInputs> inputs, Then then, Step step) {
+    open.add(new Asked(++count, by, then));
+    step.add(new ControllerEffect.Decide(count, inputs));
+  }
+
+  /** Whether {@code by} waits for a plan. */
+  public boolean isWaiting(Object by) {
+    return !open.isEmpty() && open.stream().anyMatch(asked -> asked.by().equals(by));
+  }
+
+  /** Who leads has changed, and nobody who asked has a use for the answer any more. */
+  public void drop() {
+    open.clear();
+  }
+
+  public void answered(CoreEvent.Decided event, ControllerView view, Step step) {
+    Optional<Asked> asked = open.stream().filter(a -> a.number() == event.number()).findFirst();
+    open.removeIf(a -> a.number() == event.number());
+    asked.ifPresent(a -> a.then().decided(event.plan(), view, step));
+  }
+}

@@ -1,0 +1,490 @@
+package ha.daemon.controller.leader;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.plan.Transition;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.state.ResultText;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.state.Now;
+import ha.daemon.controller.state.InFlight;
+import ha.daemon.controller.state.DeferredAction;
+import ha.daemon.controller.event.ControllerMessage;
+import ha.daemon.controller.event.ControllerEffect;
+import ha.daemon.controller.state.IncomingMigration;
+import ha.daemon.controller.state.FenceRequests;
+
+import ha.api.ProgressPage.Kind;
+import ha.membership.agreement.AgreementEffect;
+import ha.membership.agreement.AgreementEvent;
+import ha.membership.agreement.Build;
+import ha.model.Incarnation;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Term;
+import ha.model.history.OperationOutcome;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.NodeFact;
+import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.StaysOff;
+import ha.model.plan.Plan;
+import ha.model.plan.PlannedAction;
+import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.snapshot.OperationRecord;
+import ha.model.snapshot.Standing;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The plan in force on its way: begins each action once what comes before it is done. A fencing is
+ * never done within a plan: what waits for it begins by a later plan, which was decided on a record
+ * that says that the node is off (safety rule S2).
+ */
+final class Execution {
+  /** Who writes into the record what the plan wants there. */
+  static final String AUTHOR = LedgerEntry.CLUSTER;
+
+  private static final Set<String> BRINGS_UP =
+      Set.of("start", "promote", "migrate_to", "migrate_from");
+
+  private final NodeName self;
+  private final SortedMap<NodeName, MemberState> members;
+  private final Term term;
+  private final boolean withdraws;
+  private final boolean recordsCauses;
+  private final SortedMap<NodeName, MonoTime> released = new TreeMap<>();
+  private final LeaderFencings fences;
+  private final PendingEntries entries;
+  private final PreNotifications preNotifications = new PreNotifications();
+  private Transition transition = new Transition(new PreparedPlan(Plan.EMPTY));
+  private boolean overtaken;
+  private boolean madeAmidst;
+  private final List<DeferredAction> held = new ArrayList<>();
+
+  Execution(
+      NodeName self,
+      AgreementEffect.Leading leading,
+      SortedMap<NodeName, MemberState> members,
+      LeaderFencings fences,
+      PendingEntries entries) {
+    this.self = self;
+    this.members = members;
+    this.term = leading.term();
+    this.withdraws = leading.format() >= Build.WITHDRAWN_ORDERS;
+    this.recordsCauses = leading.format() >= Build.FAILURE_LIMITS;
+    this.fences = fences;
+    this.entries = entries;
+  }
+
+  PreparedPlan prepared() {
+    return transition.prepared();
+  }
+
+  Plan plan() {
+    return transition.plan();
+  }
+
+  boolean isComplete() {
+    return transition.isComplete();
+  }
+
+  boolean awaitsStops() {
+    return transition.awaitsStops();
+  }
+
+  /** Nothing of it can go on, and it has not come to its end; or it asked for what cannot be. */
+  boolean isStuck() {
+    return overtaken || (transition.isOver() && !transition.isComplete());
+  }
+
+  /**
+   * It was made while something was under way, and all of it is done: with that ended, there may be
+   * a better place for something, and people are not to be surprised by it at the next occasion.
+   */
+  boolean isOutgrown() {
+    return madeAmidst && transition.isComplete();
+  }
+
+  /**
+   * From now on this plan counts. What it wants and is in flight already is not commanded again,
+   * unless it is wanted only after something else: then what is in flight is not it. What it does
+   * not want is taken back if it has not arrived yet.
+   */
+  void replace(PreparedPlan prepared, Step step) {
+    preNotifications.keep(transition);
+    transition = new Transition(prepared);
+    overtaken = false;
+    madeAmidst = false;
+    held.clear();
+    members.forEach((node, member) ->
+        member.inFlight().forEach(operation -> findAgain(node, operation, prepared)));
+    fences.dropOthers(prepared.fenced(), members.keySet(), step);
+    if (withdraws) {
+      members.forEach(
+          (node, member) -> member.withdraw(key -> transition.isRunning(node, key), step));
+    }
+  }
+
+  /** Says again what was not heard of. */
+  void resend(Step step) {
+    new TreeMap<>(released)
+        .forEach((node, at) -> {
+          if (step.mono().since(at).compareTo(MemberState.RESEND) >= 0) {
+            release(node, step);
+          }
+        });
+    members.values().forEach(member -> member.resend(step));
+  }
+
+  private void findAgain(NodeName node, InFlight operation, PreparedPlan prepared) {
+    for (int i : prepared.operationsOn(operation.resource())) {
+      if (transition.action(i) instanceof PlannedAction.Operation o
+          && o.node().equals(node)
+          && operation.is(o)
+          && !transition.followsChange(i)) {
+        transition.running(i);
+        madeAmidst = true;
+      }
+    }
+  }
+
+  /** An operation ended; whether the plan in force goes on as if nothing had happened. */
+  boolean ended(NodeName node, OperationRecord result, Optional<InFlight> commanded) {
+    OptionalInt action = running(node, result, commanded);
+    if (action.isEmpty()) {
+      return false;
+    }
+    if (commanded.isPresent() && OperationOutcome.isAsPlanned(result)) {
+      transition.done(action.getAsInt());
+      return true;
+    }
+    transition.failed(action.getAsInt());
+    return false;
+  }
+
+  private OptionalInt running(NodeName node, OperationRecord result, Optional<InFlight> commanded) {
+    return transition.running(
+        node, result.key(), o -> commanded.stream().allMatch(was -> was.is(o)));
+  }
+
+  /** What waits for something that is not about to happen. */
+  List<DeferredAction> heldBack() {
+    boolean underWay = members.values().stream().anyMatch(member -> !member.inFlight().isEmpty());
+    return underWay ? List.of() : List.copyOf(held);
+  }
+
+  /** Begins whatever can begin. */
+  void advance(ControllerView view, Step step) {
+    boolean progressed = true;
+    while (progressed) {
+      progressed = false;
+      held.clear();
+      if (transition.isComplete()) {
+        return;
+      }
+      StartPreconditions preconditions = new StartPreconditions(view, transition, members);
+      InFlightLimit limit = new InFlightLimit(transition.prepared(), members);
+      BitSet ready = transition.ready();
+      for (int index = ready.nextSetBit(0); index >= 0; index = ready.nextSetBit(index + 1)) {
+        if (limit.allows(index) && begin(index, view, preconditions, step)) {
+          progressed = true;
+          limit.given(index);
+        }
+      }
+    }
+  }
+
+  /** Returns whether the action began or is done; false leaves it waiting. */
+  private boolean begin(int index, ControllerView view, StartPreconditions preconditions, Step step) {
+    switch (transition.action(index)) {
+      case PlannedAction.Operation o -> {
+        return operate(index, o, view, preconditions, step);
+      }
+      case PlannedAction.Fence f -> {
+        return fence(index, f, view, step);
+      }
+      case PlannedAction.CancelRecurring c -> member(c.node()).ifPresent(m -> m.cancel(c, step));
+      case PlannedAction.ReleaseNode r -> {
+        if (!isOwnedUp(r.node(), view, step)) {
+          return false;
+        }
+        release(r.node(), step);
+      }
+      case PlannedAction.ForgetHistory f -> {
+        ResourceId name = transition.prepared().nameOnNode(f.resource());
+        member(f.node()).ifPresent(m -> m.forget(name, step));
+        madeAmidst = true; // what is forgotten, the next plan looks for
+      }
+      case PlannedAction.ClearFailures c -> {
+        ResourceId name = transition.prepared().nameOnNode(c.resource());
+        entries.append(
+            new LedgerEntry.FailuresCleared(
+                step.wall(), name, Optional.of(c.node()), AUTHOR, c.reason().text()),
+            step);
+      }
+      case PlannedAction.Milestone ignored -> {}
+    }
+    transition.done(index);
+    return true;
+  }
+
+  private Optional<MemberState> member(NodeName node) {
+    return Optional.ofNullable(members.get(node));
+  }
+
+  // ---- operations ----------------------------------------------------------------------------
+
+  private boolean operate(
+      int index,
+      PlannedAction.Operation action,
+      ControllerView view,
+      StartPreconditions preconditions,
+      Step step) {
+    MemberState member = members.get(action.node());
+    if (member == null) {
+      transition.failed(index);
+      overtaken = true;
+      return true;
+    }
+    if (member.isAwaited(action.resource())) {
+      return false;
+    }
+    Optional<DeferredAction> objection = notReady(action, view).or(() -> preconditions.objection(action));
+    objection.ifPresent(held::add);
+    if (objection.isPresent() || !isExpected(action, member, step)) {
+      return false;
+    }
+    if (preNotifications.use(action)) {
+      transition.done(index);
+      return true;
+    }
+    transition.running(index);
+    member.run(action, step);
+    if (!action.operation().equals("monitor")) {
+      step.progress(
+          Kind.BEGAN,
+          Optional.of(action.resource()),
+          Optional.of(action.node()),
+          action.operation() + " " + action.resource() + " on " + action.node(),
+          action.reason().text());
+    }
+    return true;
+  }
+
+  /** The node on which a resource would start is about to lose power, or has no disk access. */
+  private Optional<DeferredAction> notReady(PlannedAction.Operation action, ControllerView view) {
+    NodeName where = action.migrationTarget().orElse(action.node());
+    MemberState member = members.get(where);
+    if (member == null || !BRINGS_UP.contains(action.operation())) {
+      return Optional.empty();
+    }
+    if (fences.mayGoOff(where)) {
+      return Optional.of(
+          new DeferredAction(action, "a fence of " + where + " is still in progress", "hactl status"));
+    }
+    return Unfenced.is(where, member.incarnation(), view.definitions(), view.record())
+        ? Optional.empty()
+        : Optional.of(
+            new DeferredAction(
+                action, where + " has not been let at its disks", "hactl fence test " + where));
+  }
+
+  /** Whether the target of a migration, if it is one, was told and has forgotten what it knew. */
+  private boolean isExpected(PlannedAction.Operation action, MemberState source, Step step) {
+    if (!action.operation().equals("migrate_to") || action.migrationTarget().isEmpty()) {
+      return true;
+    }
+    NodeName node = action.migrationTarget().get();
+    MemberState target = members.get(node);
+    if (target == null || target.prepared().remove(action.resource())) {
+      return true;
+    }
+    if (!target.isAwaited(action.resource())) {
+      IncomingMigration arrival = IncomingMigration.of(action, source.incarnation());
+      target.expect(arrival, step);
+    }
+    return false;
+  }
+
+  // ---- leaving -------------------------------------------------------------------------------
+
+  /**
+   * A node that is to leave, and of which the plan wants nothing more, may do so. What it keeps is
+   * on record, and left alone by all: a stop failed for good and nothing follows from it (fencing
+   * is off, or {@code on-fail} says block), or something needs it that nobody may stop.
+   */
+  void letGo(ControllerView view, Step step) {
+    members.forEach((node, member) -> {
+      boolean waits = member.isLeaving() && !released.containsKey(node);
+      if (waits && !transition.awaits(node) && isOwnedUp(node, view, step)) {
+        step.say(node + " may leave, and keeps what is not to be stopped there, or could not be");
+        release(node, step);
+      }
+    });
+  }
+
+  private void release(NodeName node, Step step) {
+    released.put(node, step.mono());
+    step.send(node, new ControllerMessage.Released(term));
+  }
+
+  /** Whether the record knows what goes on running on a node that is about to leave. */
+  private boolean isOwnedUp(NodeName node, ControllerView view, Step step) {
+    MemberState member = members.get(node);
+    if (member == null) {
+      return true;
+    }
+    // Overtaken: what the node may have received is forgotten, and the plan that looks is to come.
+    if (overtaken
+        || transition.awaitsProbeOn(node)
+        || isChanging(node)
+        || awaitsLostSource(member, view)
+        || mayHaveReceived(member, step)) {
+      return false;
+    }
+    TreeSet<ResourceId> keeps = new TreeSet<>();
+    member.history().active().forEach(active -> keeps.add(new ResourceId(active.base())));
+    NodeFact fact = view.record().node(node);
+    if (fact.keeps().equals(keeps)) {
+      return true;
+    }
+    if (entries.isEmpty()) {
+      entries.append(
+          new LedgerEntry.NodeKeeps(step.wall(), node, member.incarnation(), keeps), step);
+    }
+    return false;
+  }
+
+  /**
+   * Whether something is being done on the node, or sent to it: what it will run then, nobody knows
+   * yet (safety rule S2).
+   */
+  private boolean isChanging(NodeName node) {
+    return members.values().stream()
+        .flatMap(member -> member.inFlight().stream())
+        .map(InFlight::action)
+        .filter(action -> action.interval().isZero())
+        .anyMatch(action ->
+            action.node().equals(node) || action.migrationTarget().equals(Optional.of(node)));
+  }
+
+  /** A lost node can still complete its live migration, until it is fenced. */
+  private static boolean awaitsLostSource(MemberState target, ControllerView view) {
+    return target.arrivals().list().stream()
+        .anyMatch(arrival -> view.record().node(arrival.source()).standing() == Standing.LOST);
+  }
+
+  /**
+   * Whether live migrations have ended of which the node itself has said nothing, as in
+   * maintenance. Then it is to forget what it knew, and the next plan has it looked at.
+   */
+  private boolean mayHaveReceived(MemberState member, Step step) {
+    List<IncomingMigration> arrivals = member.arrivals().list();
+    arrivals.forEach(a -> member.forget(a.resource(), step));
+    overtaken |= !arrivals.isEmpty();
+    return !arrivals.isEmpty();
+  }
+
+  // ---- fencing -------------------------------------------------------------------------------
+
+  private boolean fence(int index, PlannedAction.Fence fence, ControllerView view, Step step) {
+    NodeName node = fence.node();
+    if (!areCausesRecorded(node, view, step)) {
+      return false;
+    }
+    String reason =
+        LossCause.explained(fence.reason().text(), node, view.record(), step.wall()) + price(fence);
+    if (node.equals(self)) {
+      boolean said = LossCause.askedFor(node, view.record()).isPresent();
+      return condemnSelf(index, reason, said, step);
+    }
+    Incarnation incarnation = view.record().node(node).incarnation();
+    LedgerEntry order = new LedgerEntry.FenceOrdered(step.wall(), node, incarnation, reason);
+    boolean isMember = members.containsKey(node);
+    if (isMember && !view.record().isFenceOrdered(node, incarnation)) {
+      // A member learns of it by the ledger, and only then lets its watchdog run out. A device that
+      // counts on that must not begin to count before.
+      if (entries.isEmpty()) {
+        entries.append(order, step);
+      }
+      return false;
+    }
+    transition.running(index);
+    Optional<FenceMode> ordered = orderedMode(node, view, step.now());
+    if (ordered.isEmpty() && fences.isOff(node, incarnation)) {
+      return true; // This plan was made before the device answered; the next one knows it.
+    }
+    // An expired request no longer causes a fence, but it still keeps the node off.
+    boolean staysOff = StaysOff.isRequested(view.record(), node);
+    FenceMode mode = staysOff ? FenceMode.OFF : ordered.orElse(fence.mode());
+    if (fences.want(node, incarnation, mode, reason, step)
+        && !view.record().isFenceOrdered(node, incarnation)) {
+      entries.append(order, step);
+    }
+    return true;
+  }
+
+  /**
+   * The failures that get a member fenced are committed first. Otherwise the node would try the
+   * same resource after its reboot, and be fenced again (safety rule S8).
+   */
+  private boolean areCausesRecorded(NodeName node, ControllerView view, Step step) {
+    List<LedgerEntry> causes =
+        member(node)
+            .filter(_ -> recordsCauses && members.size() > 1) // A lone leader is not fenced.
+            .map(member -> FenceCauses.unrecorded(node, member, view, step.wall()))
+            .orElse(List.of());
+    if (!causes.isEmpty() && entries.isEmpty()) {
+      entries.append(causes, step);
+    }
+    return causes.isEmpty();
+  }
+
+  /** What goes down with a node that is alive, so that people see what the fencing costs. */
+  private String price(PlannedAction.Fence fence) {
+    List<String> running =
+        member(fence.node()).stream()
+            .flatMap(member -> member.history().active().stream())
+            .map(ResourceId::value)
+            .toList();
+    return running.isEmpty() ? "" : "; it takes down " + ResultText.few(running, ", ");
+  }
+
+  /** As whoever ordered it wants it; empty if nobody did, or if it was done. */
+  private static Optional<FenceMode> orderedMode(NodeName node, ControllerView view, Now now) {
+    return view.record()
+        .override("fence/" + node)
+        .filter(order -> !FenceRequests.isFulfilled(view.record(), node, order))
+        .filter(order -> order.override().isInForce(now.wall()))
+        .flatMap(order ->
+            order.override() instanceof OperatorOverride.FenceWanted wanted
+                ? Optional.of(wanted.mode())
+                : Optional.empty());
+  }
+
+  /** The others have to do it, and what this node has to switch on again comes first. */
+  private boolean condemnSelf(int index, String reason, boolean said, Step step) {
+    if (members.size() > 1 && !fences.isIdle()) {
+      return false;
+    }
+    if (members.size() > 1 && !said) {
+      if (entries.isEmpty()) {
+        entries.append(LossCause.asking(self, reason, step.wall()), step);
+      }
+      return false;
+    }
+    transition.running(index);
+    if (members.size() == 1) {
+      step.say("not fencing this node itself: nobody would be left to switch it on again");
+    } else {
+      step.add(new ControllerEffect.ForAgreement(new AgreementEvent.Condemned(reason)));
+    }
+    return true;
+  }
+}

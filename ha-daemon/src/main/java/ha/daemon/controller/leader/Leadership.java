@@ -1,0 +1,476 @@
+package ha.daemon.controller.leader;
+import ha.daemon.controller.state.WatchdogReport;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.state.ResultText;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.plan.PlanInputs;
+import ha.daemon.controller.event.PendingPlans;
+import ha.daemon.controller.state.OperationNote;
+import ha.daemon.controller.state.Now;
+import ha.daemon.controller.state.NodeReport;
+import ha.daemon.controller.state.MemberFacts;
+import ha.daemon.controller.state.InFlight;
+import ha.daemon.controller.state.DeferredAction;
+import ha.daemon.controller.state.FailureRules;
+import ha.daemon.controller.state.CrashLoops;
+import ha.daemon.controller.event.ControllerMessage;
+import ha.daemon.controller.state.IncomingMigration;
+
+import ha.daemon.controller.event.ControllerMessage.Change;
+import ha.membership.agreement.AgreementEffect;
+import ha.membership.agreement.Build;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Term;
+import ha.model.history.OperationOutcome;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.LastingAttributes;
+import ha.model.ledger.LedgerEntry;
+import ha.model.plan.Plan;
+import ha.model.snapshot.CannotRun;
+import ha.model.snapshot.OperationRecord;
+import ha.model.snapshot.OperationRecord.Status;
+import ha.model.snapshot.Standing;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The leader in one term: gathers what the members report, decides, and carries the plan out. Made
+ * when a term begins here, thrown away when it ends; nothing in it needs to survive, because the
+ * next leader gets the record from the ledger and the rest from the members.
+ */
+public final class Leadership {
+  private final NodeName self;
+  private final Term term;
+  private final boolean limitsCrashLoops;
+  private final PendingPlans pendingPlans;
+  private final SortedMap<NodeName, MemberState> members = new TreeMap<>();
+  private final PendingEntries entries;
+  private final MemberAttributes attributes;
+  private final LeaderFencings fences;
+  private final Execution execution;
+  private final StartupHold hold;
+  private final DecisionNotes notes = new DecisionNotes();
+  private boolean dirty = true;
+  private boolean fresh;
+  private final ReplanLimit replanLimit = new ReplanLimit();
+  private String saidLast = "";
+  private long decisions;
+  private long commands;
+
+  /** What members have said while a plan was being made; heard once it is there. */
+  private final List<Said> said = new ArrayList<>();
+
+  private record Said(NodeName from, ControllerMessage.Report report) {}
+
+  public Leadership(
+      NodeName self, AgreementEffect.Leading leading, PendingPlans pendingPlans, StartupHold hold) {
+    this.self = self;
+    this.term = leading.term();
+    this.pendingPlans = pendingPlans;
+    this.hold = hold;
+    this.limitsCrashLoops = leading.format() >= Build.FAILURE_LIMITS;
+
+    leading
+        .members()
+        .forEach((node, member) ->
+            members.put(node, new MemberState(node, member, term, this::nextCommandId)));
+    this.entries = new PendingEntries(term);
+    this.attributes = new MemberAttributes(members, entries);
+    this.fences = new LeaderFencings(term, entries);
+    this.execution = new Execution(self, leading, members, fences, entries);
+  }
+
+  private String nextCommandId() {
+    return term + "." + ++commands;
+  }
+
+  /** What every member reported is taken over into the record where it belongs there. */
+  public void begin(ClusterRecord record, Map<NodeName, AgreementEffect.Member> joined, Step step) {
+    joined.forEach((node, member) -> {
+      NodeReport report = NodeReport.of(member.report());
+      step.send(node, new ControllerMessage.ReportReceived(term, report.version()));
+      report
+          .attributes()
+          .forEach(
+              (name, value) -> attributes.record(record, node, name, Optional.of(value), step));
+      // Also what is not said any more: nobody may count on a watchdog that has been given up.
+      attributes.watchdog(
+          record,
+          node,
+          Optional.ofNullable(report.attributes().get(WatchdogReport.ATTRIBUTE)),
+          step);
+    });
+    members.values().forEach(member -> announceMigrations(member, step));
+  }
+
+  /**
+   * A target whose daemon restarted during a migration must learn that it may hold the resource.
+   */
+  private void announceMigrations(MemberState source, Step step) {
+    for (InFlight operation : source.inFlight()) {
+      if (operation.operation().equals("migrate_to")) {
+        IncomingMigration arrival = IncomingMigration.of(operation.action(), source.incarnation());
+        operation
+            .action()
+            .migrationTarget()
+            .map(target -> members.get(target))
+            .ifPresent(target -> target.expectAgain(arrival, step));
+      }
+    }
+  }
+
+  NodeName self() {
+    return self;
+  }
+
+  public Term term() {
+    return term;
+  }
+
+  public Plan plan() {
+    return execution.plan();
+  }
+
+  PreparedPlan prepared() {
+    return execution.prepared();
+  }
+
+  public List<DeferredAction> heldBack() {
+    return execution.heldBack();
+  }
+
+  /** How often was decided; tells one plan from the next. */
+  long decisions() {
+    return decisions;
+  }
+
+  public SortedMap<NodeName, MemberState> members() {
+    return members;
+  }
+
+  /** Nothing is left to do, and nothing that would change that is on its way. */
+  public boolean isSettled() {
+    return isPlanCurrent()
+        && execution.isComplete()
+        && nothingInFlight(_ -> true)
+        && !fences.mayGoOff(members.keySet());
+  }
+
+  /** The same of what the plan leaves stopped, whatever is being started or moved meanwhile. */
+  boolean areStopsSettled() {
+    return isPlanCurrent()
+        && !execution.awaitsStops()
+        && nothingInFlight(prepared()::leavesStopped);
+  }
+
+  private boolean isPlanCurrent() {
+    return !dirty && !pendingPlans.isWaiting(this) && entries.isEmpty();
+  }
+
+  private boolean nothingInFlight(Predicate<ResourceId> counts) {
+    for (MemberState member : members.values()) {
+      for (InFlight operation : member.inFlight()) {
+        if (operation.interval().isZero() && counts.test(operation.resource())) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /** Entries that are on their way into the record. */
+  public PendingEntries entries() {
+    return entries;
+  }
+
+  public LeaderFencings fences() {
+    return fences;
+  }
+
+  public void appendEnded(long token) {
+    dirty |= entries.ended(token);
+  }
+
+  public void somethingChanged() {
+    dirty = true;
+  }
+
+  // ---- what members say ----------------------------------------------------------------------
+
+  /**
+   * While a plan is being made this waits: the plan will know nothing of it, and is to be carried
+   * out as it was meant before it is judged by what came after. So it is used, too, however much
+   * happens all the time.
+   */
+  public void reported(NodeName from, ControllerMessage.Report report, ControllerView view, Step step) {
+    if (isHearingNobody(step.now())) {
+      said.add(new Said(from, report));
+      return;
+    }
+    MemberState member = members.get(from);
+    if (member == null || !member.incarnation().equals(report.incarnation())) {
+      return;
+    }
+    for (Change change : report.changes()) {
+      if (change.version() == member.version() + 1) {
+        member.version(change.version());
+        changed(from, member, change, view, step);
+      }
+    }
+    step.send(from, new ControllerMessage.ReportReceived(term, member.version()));
+  }
+
+  private void changed(NodeName from, MemberState member, Change change, ControllerView view, Step step) {
+    switch (change) {
+      case Change.OperationEnded c -> operationEnded(from, member, c, view, step);
+      case Change.Remarked c -> remarked(from, c.remark(), step);
+      case Change.AttributeSet c when c.attribute().equals(WatchdogReport.ATTRIBUTE) ->
+          attributes.watchdog(view.record(), from, c.value(), step);
+      case Change.AttributeSet c -> {
+        attributes.record(view.record(), from, c.attribute(), c.value(), step);
+        // The probe's result follows at once, and must not release a start on that node.
+        dirty |= CannotRun.isAttribute(c.attribute());
+      }
+      case Change.AttributeOrdered c when members.containsKey(c.node()) || isKnown(c, view) ->
+          attributes.record(view.record(), c.node(), c.attribute(), c.value(), step);
+      case Change.AttributeOrdered c ->
+          step.say(
+              "attribute " + c.attribute() + " of " + c.node() + " is not set: it is no member");
+      case Change.LeaveAsked ignored -> {
+        member.leave();
+        dirty = true;
+        step.say(from + " asks to leave");
+      }
+    }
+  }
+
+  /** What lasts may be said of a node that is away. */
+  private static boolean isKnown(Change.AttributeOrdered order, ControllerView view) {
+    return LastingAttributes.is(order.attribute())
+        && view.definitions().nodes().containsKey(order.node());
+  }
+
+  private void remarked(NodeName node, OperationNote remark, Step step) {
+    entries.append(
+        switch (remark) {
+          case OperationNote.TimedOut r ->
+              new LedgerEntry.MonitorTimedOut(step.wall(), r.resource(), node, r.reason());
+          case OperationNote.Unusual r ->
+              new LedgerEntry.Noted(
+                  step.wall(),
+                  r.operation() + " of " + r.resource() + " on " + node + ": " + r.text(),
+                  Optional.of(r.resource()),
+                  Optional.of(node));
+        },
+        step);
+  }
+
+  private void operationEnded(
+      NodeName from, MemberState member, Change.OperationEnded ended, ControllerView view, Step step) {
+    OperationRecord result = ended.result();
+    Optional<InFlight> commanded = ended.operationId().flatMap(member::inFlight);
+    ended.operationId().ifPresent(member::ended);
+    List<OperationRecord> before = member.history().latest(result.resource());
+    if (result.status() != Status.CANCELLED) {
+      member.add(result);
+    }
+    migrationEnded(result, step);
+    RemovedResources.stopped(result, member, view, step);
+    step.say(
+        result.operation()
+            + " of "
+            + result.resource()
+            + " on "
+            + from
+            + ": "
+            + ResultText.describe(result));
+    if (execution.ended(from, result, commanded)) {
+      return;
+    }
+    dirty = true;
+    if (view.isDefined()) {
+      Optional<Integer> streak =
+          limitsCrashLoops
+              ? CrashLoops.streak(result, before, from, view, step.wall())
+              : Optional.empty();
+      FailureRules.failure(result, ended.operationId().isPresent(), from, streak, view, step.wall())
+          .ifPresent(entry -> entries.append(entry, step));
+    }
+  }
+
+  /**
+   * What the target was found to run before that does not say what it runs now: it may have begun a
+   * new life in the midst, and been looked at. A migration that failed may have brought half of it.
+   */
+  private void migrationEnded(OperationRecord result, Step step) {
+    MemberState member = result.migrationTarget().map(target -> members.get(target)).orElse(null);
+    boolean sent = result.operation().equals("migrate_to") && result.status() != Status.CANCELLED;
+    if (!sent || member == null) {
+      return;
+    }
+    if (OperationOutcome.isAsPlanned(result)) {
+      member.history().undate(result.resource());
+    } else {
+      member.forget(result.resource(), step);
+    }
+  }
+
+  /**
+   * A person has seen to what failed, so it is looked at afresh: the newest result would be held
+   * against the resource for as long as nothing is done to it, and where it is blocked, or stays
+   * because it could not be moved, nothing is.
+   */
+  public void failuresCleared(LedgerEntry.FailuresCleared cleared, ControllerView view, Step step) {
+    if (cleared.automatic()) {
+      return; // they have expired, which the engine sees by itself
+    }
+    members.forEach((node, member) -> {
+      for (ResourceId failed : member.history().failed()) {
+        if (cleared.concerns(failed, node)
+            && !member.isBusyWith(failed)
+            && !FailureRules.owesStop(failed, member.history(), view, step.wall())) {
+          member.forget(failed, step);
+        }
+      }
+    });
+  }
+
+  // ---- deciding and doing --------------------------------------------------------------------
+
+  /** Has a plan made if a fact changed, or begins whatever can begin. */
+  public void advance(ControllerView view, Step step) {
+    goOn(view, step);
+    if (!said.isEmpty() && !isHearingNobody(step.now())) {
+      List<Said> waited = List.copyOf(said);
+      said.clear();
+      waited.forEach(s -> reported(s.from(), s.report(), view, step));
+      goOn(view, step);
+    }
+  }
+
+  private boolean isHearingNobody(Now now) {
+    return pendingPlans.isWaiting(this) || replanLimit.isTooLong(now.mono());
+  }
+
+  private void goOn(ControllerView view, Step step) {
+    if (pendingPlans.isWaiting(this)) {
+      return;
+    }
+    // One that leads nowhere from the start would be made again and again, without an end.
+    dirty |= !fresh && (execution.isStuck() || execution.isOutgrown());
+    // A plan that newer facts may contradict begins nothing more; the next one is a moment away.
+    boolean begins = !dirty || (fresh && replanLimit.makesDo(view.record(), step.mono()));
+    if (begins) {
+      replanLimit.over();
+      begin(view, step);
+    }
+    boolean wanted = dirty && view.isDefined() && hold.isOver(view, members.keySet(), step);
+    if (wanted) {
+      replanLimit.wanted(step.mono());
+    }
+    // Who waited for the plan to begin is heard before the next one: else it might never be.
+    boolean hearsFirst = begins && !said.isEmpty();
+    if (wanted && entries.isEmpty() && !hearsFirst) {
+      ask(view, step);
+    }
+  }
+
+  private void begin(ControllerView view, Step step) {
+    if (step.mayAct()) {
+      fences.restorePower(view, members.keySet(), step);
+      execution.advance(view, step);
+      execution.letGo(view, step);
+    }
+    if (fresh) {
+      fresh = false;
+      entries.note(notes.of(plan(), step.wall()), step);
+    }
+  }
+
+  private void ask(ControllerView view, Step step) {
+    dirty = false;
+    fresh = false;
+    replanLimit.asked(view.record());
+    forgetWhatMayHaveArrived(view.record(), step);
+    members.values().forEach(member -> member.adoptLeftovers(view.indexed().orElseThrow()));
+    pendingPlans.ask(
+        this,
+        inputs(view, Optional.empty(), step.wall()),
+        (plan, _, then) -> decided(plan, then),
+        step);
+  }
+
+  /** What is to be decided on now; {@code without} an order, to see what depends on it. */
+  Supplier<PlanInputs> inputs(ControllerView view, Optional<OverrideFact> without, Instant at) {
+    TreeMap<NodeName, MemberFacts> facts = new TreeMap<>();
+    members.forEach((node, member) -> facts.put(node, member.facts()));
+    return () -> PlanInputs.of(view.definitions(), view.record(), facts, without, at);
+  }
+
+  private void decided(PreparedPlan plan, Step step) {
+    decisions++;
+    execution.replace(plan, step);
+    if (!plan.plan().actions().isEmpty() && !plan.summary().equals(saidLast)) {
+      step.say(plan.summary());
+    }
+    saidLast = plan.summary();
+    fresh = true;
+  }
+
+  /**
+   * Where a migration's source cannot tell any more whether it has sent the resource, what the
+   * target knew is worth nothing: from now on a probe tells the truth, and it is asked for.
+   */
+  private void forgetWhatMayHaveArrived(ClusterRecord record, Step step) {
+    if (!step.mayAct()) {
+      return;
+    }
+    members.forEach((node, member) -> {
+      for (IncomingMigration arrival : member.arrivals().list()) {
+        boolean begun = !member.prepared().contains(arrival.resource());
+        if (begun && !canSourceTell(arrival, node, record)) {
+          step.say(arrival.resource() + " may have come to " + node + ": its source cannot tell");
+          member.forget(arrival.resource(), step);
+        }
+      }
+    });
+  }
+
+  /**
+   * Whether its source is still sending it, or remembers that it has. It does not in another life,
+   * nor once it has stopped the resource, as where a new plan wanted that in the midst.
+   */
+  private boolean canSourceTell(IncomingMigration arrival, NodeName target, ClusterRecord record) {
+    MemberState source = members.get(arrival.source());
+    if (source == null) {
+      Standing standing = record.node(arrival.source()).standing();
+      return standing != Standing.FENCED && standing != Standing.LEFT;
+    }
+    boolean sending = source.isSending(arrival.resource());
+    boolean remembers =
+        source.history().records().stream()
+            .anyMatch(r ->
+                r.operation().equals("migrate_to")
+                    && r.resource().equals(arrival.resource())
+                    && r.migrationTarget().equals(Optional.of(target)));
+    return sending || (remembers && source.incarnation().equals(arrival.incarnation()));
+  }
+
+  public void tick(Step step) {
+    fences.tick(step);
+    // Nor is anything repeated that newer facts may contradict.
+    if (step.mayAct() && !dirty && !pendingPlans.isWaiting(this)) {
+      execution.resend(step);
+    }
+  }
+}

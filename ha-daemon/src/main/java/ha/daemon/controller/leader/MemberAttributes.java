@@ -1,0 +1,55 @@
+package ha.daemon.controller.leader;
+import ha.daemon.controller.state.WatchdogReport;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.state.HostProblem;
+import ha.daemon.controller.state.FenceCheckResult;
+
+import ha.model.NodeName;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** A leader records what members say of themselves, where the record says otherwise. */
+final class MemberAttributes {
+  private final SortedMap<NodeName, MemberState> members;
+  private final PendingEntries entries;
+
+  MemberAttributes(SortedMap<NodeName, MemberState> members, PendingEntries entries) {
+    this.members = members;
+    this.entries = entries;
+  }
+
+  void record(ClusterRecord record, NodeName node, String name, Optional<String> value, Step step) {
+    if (name.equals(WatchdogReport.ATTRIBUTE)) {
+      return;
+    }
+    if (HostProblem.isAttribute(name)) {
+      Optional.ofNullable(members.get(node)).ifPresent(member -> member.hostProblem(name, value));
+      return;
+    }
+    SortedMap<String, String> present =
+        record.attributes().getOrDefault(node, Collections.emptySortedMap());
+    if (Optional.ofNullable(present.get(name)).equals(value)) {
+      return;
+    }
+    LedgerEntry changed = new LedgerEntry.AttributeChanged(step.wall(), node, name, value, "agent");
+    if (FenceCheckResult.isAttribute(name)) {
+      entries.note(List.of(changed), step);
+    } else {
+      entries.append(changed, step);
+    }
+  }
+
+  void watchdog(ClusterRecord record, NodeName node, Optional<String> value, Step step) {
+    MemberState member = members.get(node);
+    Optional<Duration> within = value.flatMap(WatchdogReport::read);
+    if (member != null && !record.node(node).resetWithin().equals(within)) {
+      entries.append(
+          new LedgerEntry.NodeWatched(step.wall(), node, member.incarnation(), within), step);
+    }
+  }
+}

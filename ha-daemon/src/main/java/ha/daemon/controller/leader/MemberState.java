@@ -1,0 +1,294 @@
+package ha.daemon.controller.leader;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.state.NodeReport;
+import ha.daemon.controller.state.NodeHistory;
+import ha.daemon.controller.state.MemberFacts;
+import ha.daemon.controller.state.OrphanTracker;
+import ha.daemon.controller.state.IndexedDefinitions;
+import ha.daemon.controller.state.InFlight;
+import ha.daemon.controller.event.ControllerMessage;
+import ha.daemon.controller.state.IncomingMigrations;
+import ha.daemon.controller.state.IncomingMigration;
+
+import ha.membership.agreement.AgreementEffect;
+import ha.model.Incarnation;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.OperationKey;
+import ha.model.ResourceId;
+import ha.model.Term;
+import ha.model.plan.PlannedAction;
+import ha.model.snapshot.OperationRecord;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the leader knows of one member of its term, and what it tells it to do; that is said again
+ * until the member has said that it arrived.
+ */
+public final class MemberState {
+  /**
+   * Commands that a node is given before it has done the first of them: more than it runs at once
+   * (see {@code ExecutorSettings}), and few enough to be looked through for each of them.
+   */
+  private static final int MOST_AT_ONCE = 200;
+
+  static final Duration RESEND = Duration.ofSeconds(1);
+
+  private final NodeName node;
+  private final Term term;
+  private final Supplier<String> commandIds;
+  private final Incarnation incarnation;
+  private final NodeHistory history;
+  private final IncomingMigrations arrivals;
+  private final OrphanTracker leftovers;
+  private final Set<ResourceId> prepared = new TreeSet<>();
+  private final Set<ResourceId> announcedLate = new TreeSet<>();
+  private final Map<String, InFlight> inFlight = new LinkedHashMap<>();
+  private final Map<String, Sent> unaccepted = new LinkedHashMap<>();
+  private final TreeMap<String, String> hostProblems = new TreeMap<>();
+  private int looks;
+  private long version;
+  private boolean leaving;
+
+  /** A command on its way. */
+  private record Sent(ControllerMessage.MemberCommand command, MonoTime at) {}
+
+  MemberState(
+      NodeName node, AgreementEffect.Member member, Term term, Supplier<String> commandIds) {
+    this.node = node;
+    this.term = term;
+    this.commandIds = commandIds;
+    incarnation = member.incarnation();
+    NodeReport report = NodeReport.of(member.report());
+    history = new NodeHistory(report.history());
+    arrivals = new IncomingMigrations(report.arrivals());
+    leftovers = new OrphanTracker(report.leftovers());
+    report.inFlight().forEach(this::began);
+    version = report.version();
+    leaving = report.leaving();
+  }
+
+  Incarnation incarnation() {
+    return incarnation;
+  }
+
+  NodeHistory history() {
+    return history;
+  }
+
+  /** Whether a live migration of the resource from this node is in progress. */
+  boolean isSending(ResourceId resource) {
+    return inFlight().stream()
+        .anyMatch(f -> f.operation().equals("migrate_to") && f.resource().equals(resource));
+  }
+
+  IncomingMigrations arrivals() {
+    return arrivals;
+  }
+
+  /** Adds the result of an operation that was run. */
+  void add(OperationRecord result) {
+    history.add(result);
+    arrivals.ended(result);
+    leftovers.ended(result);
+  }
+
+  /** Resources that are active, being changed, or expected to arrive. */
+  SortedSet<ResourceId> mayBeActive() {
+    SortedSet<ResourceId> all = new TreeSet<>(history.active());
+    inFlight.values().stream()
+        .filter(f -> f.interval().isZero())
+        .forEach(f -> all.add(f.resource()));
+    arrivals.list().forEach(arrival -> all.add(arrival.resource()));
+    return all;
+  }
+
+  /** Assumes that leftovers still run if no probe can find them, so that the plan stops them. */
+  void adoptLeftovers(IndexedDefinitions indexed) {
+    leftovers.takeUndefined(indexed).forEach(leftover -> history.add(leftover.asRunning()));
+  }
+
+  /** Resources of which the member has forgotten what it knew, for a migration to come. */
+  Set<ResourceId> prepared() {
+    return prepared;
+  }
+
+  Collection<InFlight> inFlight() {
+    return inFlight.values();
+  }
+
+  /** What a plan is made from, as it is now. */
+  MemberFacts facts() {
+    return new MemberFacts(leaving, history, List.copyOf(inFlight.values()));
+  }
+
+  /** Sets or removes the attribute of a {@link ha.daemon.controller.state.HostProblem}. */
+  void hostProblem(String attribute, Optional<String> value) {
+    value.ifPresentOrElse(
+        v -> hostProblems.put(attribute, v), () -> hostProblems.remove(attribute));
+  }
+
+  public NodeReport report() {
+    return new NodeReport(
+        version,
+        history.reported(),
+        List.copyOf(inFlight.values()),
+        hostProblems,
+        leaving,
+        arrivals.list(),
+        leftovers.list());
+  }
+
+  long version() {
+    return version;
+  }
+
+  void version(long seen) {
+    version = seen;
+  }
+
+  boolean isLeaving() {
+    return leaving;
+  }
+
+  void leave() {
+    leaving = true;
+  }
+
+  // ---- commands on their way -------------------------------------------------------------------
+
+  void run(PlannedAction.Operation action, Step step) {
+    String id = commandIds.get();
+    began(new InFlight(id, term, step.wall(), action));
+    send(new ControllerMessage.RunOperation(term, id, action), step);
+  }
+
+  /**
+   * Takes back what is not wanted any more and has not arrived, as far as anybody knows. It counts
+   * as under way until its end is reported, cancelled or not: it may have begun.
+   */
+  void withdraw(Predicate<OperationKey> wanted, Step step) {
+    for (Sent sent : List.copyOf(unaccepted.values())) {
+      if (sent.command() instanceof ControllerMessage.RunOperation run
+          && !wanted.test(run.action().key())) {
+        unaccepted.remove(run.commandId());
+        send(new ControllerMessage.Withdraw(term, commandIds.get(), run), step);
+      }
+    }
+  }
+
+  void cancel(PlannedAction.CancelRecurring c, Step step) {
+    OperationKey key = new OperationKey(c.resource(), c.operation(), c.interval());
+    history.removeRecurring(key);
+    inFlight.values().stream()
+        .filter(f -> f.key().equals(key))
+        .map(InFlight::operationId)
+        .toList()
+        .forEach(this::ended);
+    send(
+        new ControllerMessage.CancelRecurring(
+            term, commandIds.get(), c.resource(), c.operation(), c.interval()),
+        step);
+  }
+
+  void forget(ResourceId resource, Step step) {
+    leftovers.addIfActive(resource, history, arrivals);
+    history.forget(resource);
+    arrivals.forget(resource);
+    send(new ControllerMessage.Forget(term, commandIds.get(), resource), step);
+  }
+
+  void expect(IncomingMigration arrival, Step step) {
+    send(new ControllerMessage.ExpectArrival(term, commandIds.get(), arrival), step);
+  }
+
+  /** Announces a migration that is already running to a daemon that has restarted since. */
+  void expectAgain(IncomingMigration arrival, Step step) {
+    if (!arrivals.expects(arrival.resource())) {
+      arrivals.expect(arrival);
+      history.forget(arrival.resource());
+      announcedLate.add(arrival.resource());
+      expect(arrival, step);
+    }
+  }
+
+  private void send(ControllerMessage.MemberCommand command, Step step) {
+    unaccepted.put(command.commandId(), new Sent(command, step.mono()));
+    step.send(node, command);
+  }
+
+  /** The command with that number has arrived. */
+  public void accepted(String commandId) {
+    Sent sent = unaccepted.remove(commandId);
+    if (sent != null
+        && sent.command() instanceof ControllerMessage.ExpectArrival e
+        && !announcedLate.remove(e.resource())) {
+      arrivals.expect(e.arrival());
+      history.undate(e.resource());
+      prepared.add(e.resource());
+    }
+  }
+
+  /** Says again what was not heard of. */
+  void resend(Step step) {
+    for (Sent sent : List.copyOf(unaccepted.values())) {
+      if (step.mono().since(sent.at()).compareTo(RESEND) >= 0) {
+        send(sent.command(), step);
+      }
+    }
+  }
+
+  /** Whether something is on its way that must not be overtaken by an operation. */
+  boolean isAwaited(ResourceId resource) {
+    return unaccepted.values().stream()
+        .map(Sent::command)
+        .anyMatch(command -> command.resource().base().equals(resource.base()));
+  }
+
+  // ---- operations ----------------------------------------------------------------------------
+
+  private void began(InFlight operation) {
+    count(operation, 1);
+    count(inFlight.put(operation.operationId(), operation), -1);
+  }
+
+  private void count(@Nullable InFlight operation, int more) {
+    looks += operation != null && PreparedPlan.isMonitor(operation.operation()) ? more : 0;
+  }
+
+  Optional<InFlight> inFlight(String operationId) {
+    return Optional.ofNullable(inFlight.get(operationId));
+  }
+
+  /**
+   * Whether it can be given one more of that kind. Changes do not wait for looks, of which there
+   * are many at once after a boot.
+   */
+  boolean hasRoomFor(boolean look) {
+    return (look ? looks : inFlight.size() - looks) < MOST_AT_ONCE;
+  }
+
+  /** Whether something is being done to it whose result will say how it is. */
+  boolean isBusyWith(ResourceId resource) {
+    return inFlight.values().stream()
+        .anyMatch(f -> f.resource().equals(resource) && f.interval().isZero());
+  }
+
+  void ended(String operationId) {
+    count(inFlight.remove(operationId), -1);
+    unaccepted.remove(operationId);
+  }
+}

@@ -1,0 +1,182 @@
+package ha.daemon.controller.leader;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.plan.PlanInputs;
+import ha.daemon.controller.event.PendingPlans;
+import ha.daemon.controller.state.Now;
+import ha.daemon.controller.state.DaemonAbsence;
+import ha.daemon.controller.state.FenceRequests;
+
+import ha.membership.ledger.Electorate;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Term;
+import ha.model.definition.NodeDefinition;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.NodeFact;
+import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.Position;
+import ha.model.plan.Decision;
+import ha.model.plan.Placement;
+import ha.model.plan.Plan;
+import ha.model.snapshot.Standing;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+
+/** Lifts overrides that have done their work or have expired; a move leaves nothing behind. */
+public final class OverrideExpiry {
+  private Optional<Seen> judged = Optional.empty();
+
+  /** What a judgement on moves rests on; while it is the same, so is the judgement. */
+  private record Seen(Term term, long decisions, Position position) {}
+
+  public void keep(Leadership leadership, ControllerView view, PendingPlans pendingPlans, Step step) {
+    if (pendingPlans.isWaiting(this)
+        || !view.isDefined()
+        || !step.mayAct()
+        || !leadership.entries().isEmpty()) {
+      return;
+    }
+    Seen seen = seen(leadership, view);
+    boolean news = leadership.isSettled() && !judged.equals(Optional.of(seen));
+    if (news) {
+      judged = Optional.of(seen);
+    }
+    List<LedgerEntry> entries = new ArrayList<>();
+    for (OverrideFact fact : view.record().overrides()) {
+      reasonToLift(fact, leadership, view, step.now())
+          .ifPresent(why -> entries.add(lifted(fact, why, step.now())));
+    }
+    if (!entries.isEmpty()) {
+      leadership.entries().append(entries, step);
+    } else if (news) {
+      for (OverrideFact fact : view.record().overrides()) {
+        if (fact.override() instanceof OperatorOverride.Move move
+            && !mayBePulledBack(move, leadership, view)) {
+          Supplier<PlanInputs> without = leadership.inputs(view, Optional.of(fact), step.wall());
+          pendingPlans.ask(this, without, judge(fact, move, seen, leadership), step);
+        }
+      }
+    }
+  }
+
+  private static Seen seen(Leadership leadership, ControllerView view) {
+    return new Seen(leadership.term(), leadership.decisions(), view.record().position());
+  }
+
+  private static LedgerEntry lifted(OverrideFact fact, String why, Now now) {
+    return new LedgerEntry.OverrideLifted(now.wall(), fact.override().key(), "cluster", why);
+  }
+
+  /** Who is away draws nothing, and may do so again when it is back. */
+  private static boolean mayBePulledBack(
+      OperatorOverride.Move move, Leadership leadership, ControllerView view) {
+    return view.definitions().nodes().values().stream()
+        .filter(node -> node.hasLinks() && node.kind() != NodeDefinition.Kind.WITNESS)
+        .map(NodeDefinition::name)
+        .anyMatch(node ->
+            !leadership.members().containsKey(node) && !move.to().equals(Optional.of(node)));
+  }
+
+  /** A move has done its work once everything stays where it is without it. */
+  private static PendingPlans.Then judge(
+      OverrideFact fact, OperatorOverride.Move move, Seen seen, Leadership leadership) {
+    return (without, view, step) -> {
+      if (step.mayAct() && seen.equals(seen(leadership, view)) && stays(without.plan())) {
+        String why = arrived(move, leadership.plan());
+        leadership.entries().append(lifted(fact, why, step.now()), step);
+      }
+    };
+  }
+
+  private static Optional<String> reasonToLift(
+      OverrideFact fact, Leadership leadership, ControllerView view, Now now) {
+    if (!fact.override().isInForce(now.wall())) {
+      return DaemonAbsence.isBoundedBy(fact.override(), view.record())
+          ? Optional.empty()
+          : Optional.of("expired");
+    }
+    return switch (fact.override()) {
+      case OperatorOverride.Restart restart ->
+          leadership.areStopsSettled() && isStopped(restart.resource(), leadership.prepared(), view)
+              ? Optional.of("stopped everywhere, starting again")
+              : Optional.empty();
+      case OperatorOverride.FenceWanted _ when FenceRequests.isInterruptedTest(view.record(), fact, now.wall()) ->
+          Optional.of("another node was lost or has joined during the test");
+      case OperatorOverride.FenceWanted wanted when isImpossible(wanted, leadership, view) ->
+          Optional.of("the other nodes have no quorum without " + wanted.node());
+      case OperatorOverride.FenceWanted wanted ->
+          FenceRequests.isFulfilled(view.record(), wanted.node(), fact)
+              ? Optional.of("the life of the node that was meant is over")
+              : Optional.empty();
+      case OperatorOverride.ReplicaBehind behind ->
+          hasCaughtUp(behind, view)
+              ? Optional.of("the replica on " + behind.node() + " has caught up")
+              : Optional.empty();
+      case OperatorOverride ignored -> Optional.empty();
+    };
+  }
+
+  /** The votes or the leader have changed since the request. It would block every takeover. */
+  private static boolean isImpossible(
+      OperatorOverride.FenceWanted wanted, Leadership leadership, ControllerView view) {
+    return wanted.node().equals(leadership.self())
+        && Electorate.of(view.definitions()).dependsOn(wanted.node());
+  }
+
+  /** Whether the node has seen its replica in sync after it was declared to be behind. */
+  private static boolean hasCaughtUp(OperatorOverride.ReplicaBehind behind, ControllerView view) {
+    SortedMap<String, String> said = view.record().attributes().get(behind.node());
+    return said != null
+        && Long.toString(behind.epoch()).equals(said.get("replica-" + behind.resource()));
+  }
+
+  private static boolean stays(Plan plan) {
+    return plan.decisions().stream()
+        .allMatch(d ->
+            d.kind() == Decision.Kind.STAY
+                || d.kind() == Decision.Kind.REMAIN_STOPPED
+                || d.blocked());
+  }
+
+  private static String arrived(OperatorOverride.Move move, Plan plan) {
+    if (plan.placement().stream().noneMatch(p -> isOf(move.resource(), p))) {
+      return move.resource() + " stays where it is without it"; // A group has no place of its own.
+    }
+    return plan.placement().stream()
+        .filter(p -> isOf(move.resource(), p) && p.role().isActive())
+        .flatMap(p -> p.node().stream())
+        .findFirst()
+        .map(node -> move.resource() + " is on " + node)
+        .orElse(move.resource() + " could not be placed");
+  }
+
+  /**
+   * Of what has parts, such as a group, some will do: the rest is not to stay down for a member
+   * that nobody may touch.
+   */
+  private static boolean isStopped(ResourceId resource, PreparedPlan plan, ControllerView view) {
+    boolean runs = false;
+    boolean stopped = false;
+    for (Primitive part : view.indexed().orElseThrow().primitivesOf(resource)) {
+      runs |= plan.leavesActive(part.id());
+      stopped |= plan.leavesStopped(part.id());
+    }
+    return !plan.leavesActive(resource) && (stopped || !runs);
+  }
+
+  private static boolean isOf(ResourceId resource, Placement placement) {
+    return placement.resource().equals(resource)
+        || placement.base().equals(resource)
+        || placement.resource().base().equals(resource.value());
+  }
+}

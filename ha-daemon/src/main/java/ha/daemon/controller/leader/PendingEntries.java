@@ -1,0 +1,43 @@
+package ha.daemon.controller.leader;
+import ha.daemon.controller.event.Step;
+
+import ha.model.Term;
+import ha.model.ledger.LedgerEntry;
+import java.util.List;
+import java.util.TreeSet;
+
+/** Entries of one leadership that are on their way into the ledger. */
+public final class PendingEntries {
+  private final TreeSet<Long> tokens = new TreeSet<>();
+  private long lastToken;
+
+  PendingEntries(Term term) {
+    lastToken = term.number() << 20;
+  }
+
+  public void append(LedgerEntry entry, Step step) {
+    append(List.of(entry), step);
+  }
+
+  public void append(List<LedgerEntry> entries, Step step) {
+    if (!entries.isEmpty()) {
+      tokens.add(step.append(++lastToken, entries));
+    }
+  }
+
+  /** Entries from which no plan follows, so that none waits for them. */
+  void note(List<LedgerEntry> entries, Step step) {
+    if (!entries.isEmpty()) {
+      var _ = step.append(++lastToken, entries);
+    }
+  }
+
+  /** Whether these were entries of this leadership. */
+  boolean ended(long token) {
+    return tokens.remove(token);
+  }
+
+  boolean isEmpty() {
+    return tokens.isEmpty();
+  }
+}

@@ -1,0 +1,79 @@
+package ha.daemon.controller.leader;
+import ha.daemon.controller.state.IndexedDefinitions;
+
+import ha.model.definition.AgentRef;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
+import ha.model.definition.OperationDefinition;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ClusterRecord.FailureFact;
+import ha.model.ledger.LedgerEntry;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Failures that say nothing any more, because what failed is defined in another way by now. */
+public final class RedefinedFailures {
+  private RedefinedFailures() {}
+
+  /** What an agent is asked for, and how; where that is written does not matter. */
+  private record Asked(
+      AgentRef agent, List<AttributeSet> parameters, Map<String, List<AttributeSet>> operations) {
+    static Asked by(Primitive primitive) {
+      Map<String, List<AttributeSet>> operations = new TreeMap<>();
+      for (OperationDefinition o : primitive.operations()) {
+        operations.put(o.name() + " " + o.interval() + " options", o.options());
+        operations.put(o.name() + " " + o.interval() + " parameters", o.parameters());
+      }
+      return new Asked(primitive.agent(), primitive.parameters(), operations);
+    }
+  }
+
+  /** What is recorded by itself once {@code next} takes the place of {@code now}. */
+  public static List<LedgerEntry> forgets(
+      Definitions now, Definitions next, ClusterRecord record, Instant at) {
+    return forgets(new IndexedDefinitions(now), new IndexedDefinitions(next), record, at);
+  }
+
+  /** A stop that failed is a matter of what may still run. */
+  public static List<LedgerEntry> forgets(
+      IndexedDefinitions before, IndexedDefinitions now, ClusterRecord record, Instant at) {
+    return record.failures().stream()
+        .filter(f -> f.fenced().isEmpty() && isAnother(f, before, now) && !hasFailedStop(f, record))
+        .<LedgerEntry>map(f ->
+            new LedgerEntry.FailuresCleared(
+                at,
+                f.resource(),
+                Optional.of(f.node()),
+                Execution.AUTHOR,
+                "what failed is defined in another way now"))
+        .distinct()
+        .toList();
+  }
+
+  private static boolean isAnother(
+      FailureFact failure, IndexedDefinitions before, IndexedDefinitions now) {
+    Optional<Asked> then = before.primitive(failure.resource()).map(Asked::by);
+    return then.isPresent()
+        && (!then.equals(now.primitive(failure.resource()).map(Asked::by))
+            || !defaults(before).equals(defaults(now)));
+  }
+
+  /** Those with rules are for certain agents, and also grow with the agents in use. */
+  private static List<AttributeSet> defaults(IndexedDefinitions indexed) {
+    return indexed.definitions().operationDefaults().stream()
+        .filter(set -> set.rule().isEmpty())
+        .toList();
+  }
+
+  private static boolean hasFailedStop(FailureFact failure, ClusterRecord record) {
+    return record.failures().stream()
+        .anyMatch(f ->
+            f.operation().equals("stop")
+                && f.resource().equals(failure.resource())
+                && f.node().equals(failure.node()));
+  }
+}

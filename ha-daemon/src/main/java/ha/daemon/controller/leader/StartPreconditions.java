@@ -1,0 +1,184 @@
+package ha.daemon.controller.leader;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.plan.Transition;
+import ha.daemon.controller.state.IndexedDefinitions;
+import ha.daemon.controller.state.InFlight;
+import ha.daemon.controller.state.DeferredAction;
+import ha.daemon.controller.state.IncomingMigration;
+
+import ha.daemon.controller.plan.Transition.Progress;
+import ha.model.NodeName;
+import ha.model.ledger.ClusterRecord;
+import ha.model.plan.PlannedAction;
+import ha.model.snapshot.Standing;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/**
+ * Last look before something is brought up, or looked at. The plan's order says all of this
+ * already, or so one should think; this does not trust it (safety rules S1, S3, S7).
+ */
+final class StartPreconditions {
+  private final IndexedDefinitions indexed;
+  private final ClusterRecord record;
+  private final Transition transition;
+  private final RemovedResources removed;
+  private final SortedMap<NodeName, MemberState> members;
+
+  /** Found once, for all that may begin in one step: what begins is of the plan. */
+  private Optional<String> unplanned = Optional.empty();
+
+  private boolean looked;
+
+  StartPreconditions(ControllerView view, Transition transition, SortedMap<NodeName, MemberState> members) {
+    this.indexed = view.indexed().orElseThrow();
+    this.removed = new RemovedResources(view, members);
+    this.record = view.record();
+    this.transition = transition;
+    this.members = members;
+  }
+
+  /** Why it must not begin yet; empty if it may. */
+  Optional<DeferredAction> objection(PlannedAction.Operation action) {
+    // A stop only waits for a live migration, which a cleanup would not end.
+    String remedy =
+        action.operation().equals("stop")
+            ? "hactl status"
+            : "hactl cleanup " + action.base().base();
+    return why(action)
+        .map(why -> new DeferredAction(action, why, remedy))
+        .or(() -> removed.objection(action));
+  }
+
+  private Optional<String> why(PlannedAction.Operation action) {
+    return switch (action.operation()) {
+      case "start" ->
+          unplanned().or(() -> isOfCopies(action) ? Optional.empty() : elsewhere(action));
+      case "promote" -> unplanned().or(() -> unseen(action)).or(() -> tooMany(action));
+      case "migrate_to" -> unplanned();
+      case "stop" -> stillArriving(action);
+      case "monitor" -> isStill(action) ? Optional.empty() : Optional.of("it is being changed");
+      case String ignored -> Optional.empty();
+    };
+  }
+
+  private Stream<Map.Entry<NodeName, MemberState>> others(PlannedAction.Operation action) {
+    return members.entrySet().stream().filter(e -> !e.getKey().equals(action.node()));
+  }
+
+  /**
+   * What is going down, or up, without this plan knowing of it: the plan was made as if it were as
+   * it was before. The one after its end will know.
+   */
+  private Optional<String> unplanned() {
+    if (!looked) {
+      looked = true;
+      unplanned = findUnplanned();
+    }
+    return unplanned;
+  }
+
+  private Optional<String> findUnplanned() {
+    return members.entrySet().stream()
+        .filter(e ->
+            e.getValue().inFlight().stream()
+                .anyMatch(f -> changesState(f) && !transition.isRunning(e.getKey(), f.key())))
+        .findFirst()
+        .map(e -> "something else is under way on " + e.getKey());
+  }
+
+  /** A look at what is just being changed would say how it was, or how it is not yet. */
+  private boolean isStill(PlannedAction.Operation action) {
+    MemberState member = members.get(action.node());
+    return member == null
+        || member.inFlight().stream()
+            .filter(f -> f.resource().equals(action.resource()))
+            .allMatch(f -> !changesState(f) || transition.isRunning(action.node(), f.key()));
+  }
+
+  private static boolean changesState(InFlight operation) {
+    return switch (operation.operation()) {
+      case "start", "stop", "promote", "demote", "migrate_to", "migrate_from" -> true;
+      case String ignored -> false;
+    };
+  }
+
+  // ---- stop ----------------------------------------------------------------------------------
+
+  /** A stop on the target proves nothing while a live migration can still bring the resource. */
+  private Optional<String> stillArriving(PlannedAction.Operation action) {
+    return Optional.ofNullable(members.get(action.node()))
+        .flatMap(target -> target.arrivals().of(action.resource()))
+        .filter(this::maySend)
+        .map(arrival -> "a live migration from " + arrival.source() + " may still be running");
+  }
+
+  private boolean maySend(IncomingMigration arrival) {
+    MemberState source = members.get(arrival.source());
+    return source == null
+        ? record.node(arrival.source()).standing() == Standing.LOST
+        : source.isSending(arrival.resource());
+  }
+
+  // ---- start ---------------------------------------------------------------------------------
+
+  private boolean isOfCopies(PlannedAction.Operation action) {
+    return transition.prepared().isOfCopies(action.resource());
+  }
+
+  private Optional<String> elsewhere(PlannedAction.Operation action) {
+    return others(action)
+        .filter(e -> !isClear(action, e.getValue()))
+        .findFirst()
+        .map(e -> "it may still run on " + e.getKey());
+  }
+
+  private static boolean isClear(PlannedAction.Operation action, MemberState other) {
+    boolean active = other.history().active().contains(action.resource());
+    boolean inFlight =
+        other.inFlight().stream()
+            .anyMatch(f ->
+                f.resource().equals(action.resource())
+                    && f.interval().isZero()
+                    && !f.operation().equals("monitor"));
+    return !active && !inFlight;
+  }
+
+  // ---- promote -------------------------------------------------------------------------------
+
+  /** A probe that may find another one promoted is still to come. */
+  private Optional<String> unseen(PlannedAction.Operation action) {
+    for (int i : transition.prepared().operationsOn(action.base())) {
+      boolean probe =
+          transition.action(i) instanceof PlannedAction.Operation o
+              && o.key().probes()
+              && o.base().base().equals(action.base().base())
+              && !o.node().equals(action.node());
+      if (probe && transition.progress(i) != Progress.DONE) {
+        return Optional.of("another copy has not been looked at");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> tooMany(PlannedAction.Operation action) {
+    List<String> promoted =
+        others(action)
+            .filter(e -> isPromoted(action, e.getValue()))
+            .map(e -> e.getKey().value())
+            .toList();
+    return promoted.size() < indexed.promotedMax(action.base().base())
+        ? Optional.empty()
+        : Optional.of("it is promoted on " + String.join(", ", promoted) + ", or nobody can tell");
+  }
+
+  private static boolean isPromoted(PlannedAction.Operation action, MemberState other) {
+    return other.history().isPromoted(action.resource())
+        || other.inFlight().stream()
+            .anyMatch(
+                f -> f.operation().equals("promote") && f.resource().equals(action.resource()));
+  }
+}

@@ -1,0 +1,408 @@
+package ha.daemon.controller.member;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.state.ResultText;
+import ha.daemon.controller.state.OperationNote;
+import ha.daemon.controller.state.Now;
+import ha.daemon.controller.state.NodeReport;
+import ha.daemon.controller.state.NodeHistory;
+import ha.daemon.controller.state.OrphanTracker;
+import ha.daemon.controller.state.OrphanedResource;
+import ha.daemon.controller.state.InterruptedOperation;
+import ha.daemon.controller.state.IndexedDefinitions;
+import ha.daemon.controller.state.InFlight;
+import ha.daemon.controller.state.NodeActivity;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.ControllerMessage;
+import ha.daemon.controller.state.IncomingMigrations;
+
+import ha.agents.executor.OperationRequest;
+import ha.daemon.controller.event.ControllerMessage.Change;
+import ha.model.Incarnation;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.OperationKey;
+import ha.model.ResourceId;
+import ha.model.Term;
+import ha.model.ledger.LastingAttributes;
+import ha.model.plan.PlannedAction;
+import ha.model.snapshot.OperationRecord;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The side of a controller that every member has: runs what the leader of its own term commands,
+ * keeps the history of this incarnation, and reports each change until the leader has it.
+ */
+public final class LocalNode {
+  private static final Duration RESEND = Duration.ofMillis(500);
+  private static final int REMEMBERED_COMMANDS = 2000;
+
+  /**
+   * Changes that are said again with each new one, so that one that was lost costs no time. Few: a
+   * leader that is behind reads each of them so often, and falls further behind.
+   */
+  private static final int SAID_AGAIN = 3;
+
+  private static final int LONGEST_REPORT = 500;
+
+  private final NodeName self;
+  private final NodeHistory history = new NodeHistory(List.of());
+
+  /** What former lives of this daemon knew and nobody has looked at since. */
+  private final NodeHistory former = new NodeHistory(List.of());
+
+  private final OrphanTracker leftovers = new OrphanTracker(List.of());
+
+  /** Resources whose history was dropped while they may have been active, until the next result. */
+  private final SortedSet<ResourceId> forgotten = new TreeSet<>();
+
+  private final Map<String, InFlight> inFlight = new LinkedHashMap<>();
+  private final LinkedHashSet<String> known = new LinkedHashSet<>();
+  private final Deque<Change> unacknowledged = new ArrayDeque<>();
+  private final LocalAttributes attributes = new LocalAttributes();
+  private final IncomingMigrations arrivals = new IncomingMigrations(List.of());
+  private final ProbeCoverage probed = new ProbeCoverage();
+  private Incarnation incarnation;
+  private Term term = Term.NONE;
+  private Optional<NodeName> leader = Optional.empty();
+
+  /** When the oldest change was said, or the leader got on with them. */
+  private MonoTime waitingSince = new MonoTime(0);
+
+  private long version;
+  private int calls;
+  private long retreats;
+  private boolean leaving;
+
+  public LocalNode(NodeName self, Incarnation incarnation) {
+    this.self = self;
+    this.incarnation = incarnation;
+  }
+
+  /** Whether this is the life that the node leads now. */
+  public boolean isLife(@Nullable Incarnation life) {
+    return incarnation.equals(life);
+  }
+
+  /** A term began; what was commanded in earlier ones and has not begun is dropped. */
+  public void follow(Term newTerm, NodeName newLeader, Step step) {
+    term = newTerm;
+    leader = Optional.of(newLeader);
+    step.add(new CoreEffect.CancelQueued());
+    attributes
+        .unsettled()
+        .forEach((name, value) -> {
+          attributes.say(name, value, ++version);
+          unacknowledged.add(new Change.AttributeSet(version, name, value));
+        });
+    report(step);
+  }
+
+  public void suspend(Step step) {
+    leader = Optional.empty();
+    step.add(new CoreEffect.CancelQueued());
+  }
+
+  /**
+   * Goes on as a new life. What was known is forgotten, so that everything here is probed before
+   * anything is decided (safety rule S3). A probe cannot show that a stop is still owed or that a
+   * migration may still arrive, so these facts are kept.
+   */
+  public void reborn(Incarnation next) {
+    incarnation = next;
+    history.records().forEach(former::add);
+    List<OperationRecord> unresolved = new ArrayList<>();
+    for (ResourceId resource : history.active()) {
+      OperationRecord last = history.latest(resource).getLast();
+      if (InterruptedOperation.needsStop(last)) {
+        unresolved.add(new InterruptedOperation(resource, last.agent(), last.operation()).asFailedProbe());
+      } else if (InterruptedOperation.isRecordedBy(last)) {
+        unresolved.add(last);
+      } else {
+        leftovers.add(new OrphanedResource(resource, last.agent()));
+      }
+    }
+    history.clear();
+    unresolved.forEach(this::restore);
+    attributes.reborn();
+    unacknowledged.clear();
+  }
+
+  /** Takes over the state that an earlier daemon left, before this one joins a term. */
+  public void inherit(CoreEvent.Inherited inherited, Step step) {
+    inherited.leftovers().forEach(leftovers::add);
+    for (InterruptedOperation one : inherited.interrupted()) {
+      step.say(
+          one.operation()
+              + " of "
+              + one.resource()
+              + " did not complete before had restarted; the resource must be stopped");
+      restore(one.asFailedProbe());
+    }
+  }
+
+  private void restore(OperationRecord record) {
+    remember(record.numbered(++calls));
+  }
+
+  private void remember(OperationRecord result) {
+    history.add(result);
+    former.forget(result.resource());
+    leftovers.ended(result);
+    forgotten.remove(result.resource());
+  }
+
+  public boolean isLeaving() {
+    return leaving;
+  }
+
+  /** Number of the newest change here. */
+  long version() {
+    return version;
+  }
+
+  boolean isIdle() {
+    return inFlight.isEmpty();
+  }
+
+  /** What may run here, by all that was ever known. */
+  SortedSet<ResourceId> active() {
+    if (former.isEmpty()) {
+      return history.active();
+    }
+    TreeSet<ResourceId> active = new TreeSet<>(former.active());
+    active.addAll(history.active());
+    return active;
+  }
+
+  /**
+   * What may run here, now or soon: only its source knows whether a live migration still brings it,
+   * and this node can say goodbye but once (safety rule S2).
+   */
+  SortedSet<ResourceId> activeOrExpected() {
+    SortedSet<ResourceId> all = new TreeSet<>(active());
+    arrivals.list().forEach(arrival -> all.add(arrival.resource()));
+    return all;
+  }
+
+  /** What may run here although it was told to stop. */
+  public SortedSet<ResourceId> stopFailed() {
+    return history.stopFailed();
+  }
+
+  /** How often it has changed what is known here, or active. */
+  long changes() {
+    return history.changes() + former.changes();
+  }
+
+  /** What may run here, by what this life knows. */
+  public NodeActivity holding(Optional<IndexedDefinitions> indexed) {
+    boolean changing = inFlight.values().stream().anyMatch(f -> !f.operation().equals("monitor"));
+    if (changing || !active().isEmpty()) {
+      return NodeActivity.SOMETHING;
+    }
+    if (!arrivals.isEmpty() || !forgotten.isEmpty() || !leftovers.isEmpty()) {
+      return NodeActivity.UNVERIFIED;
+    }
+    return probed.isAll(history, indexed) ? NodeActivity.NOTHING : NodeActivity.UNKNOWN;
+  }
+
+  /** What this daemon knows to its own ends; others are told only what this life knows. */
+  List<OperationRecord> evidence() {
+    List<OperationRecord> all = new ArrayList<>(former.records());
+    all.addAll(history.records());
+    return all;
+  }
+
+  /** Carries a command out, once; says each time that it arrived. */
+  public void take(ControllerMessage.MemberCommand command, Step step) {
+    if (isNews(command)) {
+      switch (command) {
+        case ControllerMessage.RunOperation o -> begin(o.commandId(), o.action(), false, step);
+        case ControllerMessage.Withdraw o -> {
+          if (isNews(o.command())) {
+            refuse(o.command(), step);
+          }
+        }
+        case ControllerMessage.CancelRecurring o -> cancelRecurring(o, step);
+        case ControllerMessage.Forget o -> forget(o.resource(), step);
+        case ControllerMessage.ExpectArrival o -> {
+          forget(o.resource(), step);
+          arrivals.expect(o.arrival());
+        }
+      }
+    }
+    send(new ControllerMessage.CommandAccepted(term, command.commandId()), step);
+  }
+
+  private boolean isNews(ControllerMessage.MemberCommand command) {
+    boolean news = known.add(command.commandId());
+    if (known.size() > REMEMBERED_COMMANDS) {
+      known.removeFirst();
+    }
+    return news;
+  }
+
+  /** It never begins; the leader hears that as it does of what the executor refused. */
+  private void refuse(ControllerMessage.RunOperation command, Step step) {
+    OperationRecord never = OperationRecord.cancelled(command.action(), "").numbered(++calls);
+    changed(new Change.OperationEnded(++version, Optional.of(command.commandId()), never), step);
+  }
+
+  /** Runs what no leader commanded, because there is none: looks, or stops. */
+  void runWithoutLeader(PlannedAction.Operation action, Step step) {
+    retreats++;
+    begin("retreat." + incarnation + "." + retreats, action, true, step);
+  }
+
+  private void begin(
+      String operationId, PlannedAction.Operation action, boolean withoutLeader, Step step) {
+    inFlight.put(operationId, new InFlight(operationId, term, step.wall(), action));
+    step.add(
+        new CoreEffect.RunAgent(new OperationRequest(operationId, term, action, withoutLeader)));
+  }
+
+  public void ended(CoreEvent.OperationEnded event, Step step) {
+    // What a recurring operation says after its first answer is news, and answers no command.
+    Optional<String> answered = event.operationId().filter(id -> inFlight.remove(id) != null);
+    if (answered.isEmpty() && history.hasOutlivedPromotion(event.result())) {
+      return;
+    }
+    OperationRecord result = event.result().numbered(++calls);
+    if (result.status() != OperationRecord.Status.CANCELLED) {
+      arrivals.ended(result);
+      result = arrivals.dated(result);
+      remember(result);
+    }
+    changed(new Change.OperationEnded(++version, answered, result), step);
+  }
+
+  public void remarked(OperationNote remark, Step step) {
+    changed(new Change.Remarked(++version, remark), step);
+  }
+
+  /** Says what is at stake while there is time to do something about it. */
+  public void forced(ResourceId resource, String why, Step step) {
+    List<String> others =
+        active().stream().filter(other -> !other.equals(resource)).map(ResourceId::value).toList();
+    String text =
+        why
+            + "; now by force. If that fails too, the node may be fenced"
+            + (others.isEmpty() ? "" : ", which takes down " + ResultText.few(others, ", "));
+    remarked(new OperationNote.Unusual(resource, "stop", text), step);
+  }
+
+  public void attribute(CoreEvent.AttributeSet set, Step step) {
+    if (attributes.isNews(set.attribute(), set.value())) {
+      attributes.say(set.attribute(), set.value(), ++version);
+      changed(new Change.AttributeSet(version, set.attribute(), set.value()), step);
+    }
+  }
+
+  /**
+   * The record holds another value for an attribute of that life of this node. What was said of an
+   * earlier one, which a daemon hears again when it starts, is over.
+   */
+  public void recorded(Incarnation life, String attribute, Optional<String> value) {
+    if (life.equals(incarnation)) {
+      attributes.recorded(attribute, value);
+    }
+  }
+
+  /** Not kept here: whoever leads knows it, or it was not taken, which the agent sees. */
+  public void order(CoreEvent.AttributeOrdered order, Step step) {
+    version++;
+    if (order.node().equals(self) && !LastingAttributes.is(order.attribute())) {
+      attributes.say(order.attribute(), order.value(), version);
+    }
+    changed(
+        new Change.AttributeOrdered(version, order.node(), order.attribute(), order.value()), step);
+  }
+
+  public void leave(Step step) {
+    if (!leaving) {
+      leaving = true;
+      changed(new Change.LeaveAsked(++version), step);
+    }
+  }
+
+  private void cancelRecurring(ControllerMessage.CancelRecurring command, Step step) {
+    OperationKey key =
+        new OperationKey(command.resource(), command.operation(), command.interval());
+    history.removeRecurring(key);
+    inFlight.values().removeIf(f -> f.key().equals(key));
+    step.add(new CoreEffect.CancelRecurring(key));
+  }
+
+  private void forget(ResourceId resource, Step step) {
+    // Without its history no plan would cancel a monitor, and it would report a failure later.
+    history.monitors(resource).forEach(key -> step.add(new CoreEffect.CancelRecurring(key)));
+    leftovers.addIfActive(resource, history, arrivals);
+    if (arrivals.expects(resource)) {
+      forgotten.add(resource);
+    }
+    forgotten.addAll(history.forget(resource));
+    arrivals.forget(resource);
+  }
+
+  private void changed(Change change, Step step) {
+    unacknowledged.add(change);
+    if (unacknowledged.size() <= SAID_AGAIN) {
+      report(step);
+    } else {
+      send(new ControllerMessage.Report(term, incarnation, List.of(change)), step);
+    }
+  }
+
+  public void tick(Step step) {
+    if (!unacknowledged.isEmpty() && step.mono().since(waitingSince).compareTo(RESEND) >= 0) {
+      report(step);
+    }
+  }
+
+  /**
+   * Whoever leads has all changes up to a version; {@code record} is what it holds of this node.
+   */
+  public void acknowledged(long upTo, SortedMap<String, String> record, Now now) {
+    attributes.acknowledged(upTo, record);
+    while (!unacknowledged.isEmpty() && unacknowledged.peek().version() <= upTo) {
+      unacknowledged.remove();
+      waitingSince = now.mono();
+    }
+  }
+
+  private void report(Step step) {
+    if (!unacknowledged.isEmpty()) {
+      waitingSince = step.mono();
+      List<Change> first = unacknowledged.stream().limit(LONGEST_REPORT).toList();
+      send(new ControllerMessage.Report(term, incarnation, first), step);
+    }
+  }
+
+  private void send(ControllerMessage message, Step step) {
+    leader.ifPresent(to -> step.send(to, message));
+  }
+
+  public NodeReport nodeReport() {
+    return new NodeReport(
+        version,
+        history.reported(),
+        new ArrayList<>(inFlight.values()),
+        attributes.all(),
+        leaving,
+        arrivals.list(),
+        leftovers.list());
+  }
+}

@@ -1,0 +1,28 @@
+package ha.daemon.controller.member;
+import ha.daemon.controller.state.NodeHistory;
+import ha.daemon.controller.state.IndexedDefinitions;
+
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Whether all that is defined was looked for on a node. Asked all the time, so the answer is kept
+ * until something changes.
+ */
+final class ProbeCoverage {
+  private Optional<IndexedDefinitions> indexed = Optional.empty();
+  private long changes = -1;
+  private boolean all;
+
+  boolean isAll(NodeHistory history, Optional<IndexedDefinitions> defined) {
+    if (changes != history.changes() || !indexed.equals(defined)) {
+      changes = history.changes();
+      indexed = defined;
+      TreeSet<String> unseen = new TreeSet<>();
+      defined.ifPresent(d -> unseen.addAll(d.names()));
+      history.records().forEach(record -> unseen.remove(record.resource().base()));
+      all = unseen.isEmpty();
+    }
+    return all;
+  }
+}

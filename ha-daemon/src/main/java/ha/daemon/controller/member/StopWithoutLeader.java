@@ -1,0 +1,194 @@
+package ha.daemon.controller.member;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.plan.Transition;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.plan.SnapshotBuilder;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.plan.PlanInputs;
+import ha.daemon.controller.event.PendingPlans;
+import ha.daemon.controller.plan.EffectiveConfig;
+import ha.daemon.controller.state.Now;
+import ha.daemon.controller.event.ControllerEffect;
+import ha.daemon.controller.plan.NoQuorumPolicy;
+
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
+import ha.model.definition.OptionNames;
+import ha.model.detection.Detection;
+import ha.model.plan.PlannedAction;
+import ha.model.snapshot.NodeState;
+import ha.model.snapshot.Snapshot;
+import ha.model.snapshot.Standing;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/**
+ * What a node does that has no leader and has promised itself to none: looks what runs here, and
+ * stops or demotes it, in order, when the policy says so or when it is asked to leave. That is
+ * always safe; nothing else is ever done here. While there is a leader this is for the leader to
+ * do: two that give orders for one resource cross each other. What is in maintenance is left alone
+ * here as well (safety rule S11).
+ */
+public final class StopWithoutLeader {
+  /**
+   * Detection times for an agreement, or for fencing the peer, before resources pay for the lost
+   * quorum.
+   */
+  private static final int GRACE = 10;
+
+  /** Between looks that found nothing that can be stopped. */
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private Optional<MonoTime> since = Optional.empty();
+  private MonoTime nextLook = new MonoTime(0);
+  private boolean left;
+  private boolean disowned;
+
+  public void begin(MonoTime now) {
+    since = Optional.of(now);
+  }
+
+  public void end() {
+    since = Optional.empty();
+  }
+
+  /** The leader has let this node go: nothing runs here, and goodbye is being said. */
+  public void released() {
+    left = true;
+  }
+
+  /** What runs here may run elsewhere too: no maintenance is a reason to let it. */
+  public void disowned() {
+    disowned = true;
+  }
+
+  /** What keeps this node from leaving while it has no leader. */
+  public SortedSet<ResourceId> keeps(LocalNode local) {
+    return left ? Collections.emptySortedSet() : local.activeOrExpected();
+  }
+
+  public void consider(LocalNode local, ControllerView view, NodeName self, PendingPlans pendingPlans, Step step) {
+    boolean wanted =
+        local.isLeaving() || (isOverdue(view, step.mono()) && NoQuorumPolicy.releasesResources(view.definitions()));
+    if (!wanted || left || !local.isIdle() || step.mono().before(nextLook)) {
+      return;
+    }
+    if (!view.isDefined()) {
+      nothingToDo(local, step);
+    } else if (!pendingPlans.isWaiting(this)) {
+      long known = local.version();
+      PlanInputs inputs = inputs(local, view, self, step.now());
+      pendingPlans.ask(
+          this,
+          () -> inputs,
+          (plan, _, then) -> {
+            // What was found out since may say something else: it is asked anew.
+            if (known == local.version() && local.isIdle() && !then.now().pledged()) {
+              goOn(local, self, plan, then);
+            }
+          },
+          step);
+    }
+  }
+
+  private void nothingToDo(LocalNode local, Step step) {
+    nextLook = step.mono().plus(PAUSE);
+    if (keeps(local).isEmpty() && local.isLeaving()) {
+      left = true;
+      step.say("nothing runs here and there is no quorum to say goodbye to: leaving");
+      step.add(new ControllerEffect.Leave());
+    }
+  }
+
+  private boolean isOverdue(ControllerView view, MonoTime now) {
+    if (since.isEmpty() || !view.isDefined()) {
+      return false;
+    }
+    Duration grace =
+        new Detection(view.definitions().cluster(), view.record().experience())
+            .inForce()
+            .multipliedBy(GRACE);
+    return now.since(since.get()).compareTo(grace) >= 0;
+  }
+
+  /**
+   * What is next is to be found out. A daemon that has just begun has not looked yet, and must not
+   * say that nothing runs here (S3).
+   */
+  private PlanInputs inputs(LocalNode local, ControllerView view, NodeName self, Now now) {
+    Definitions definitions = view.definitions();
+    SortedMap<String, String> attributes = new TreeMap<>();
+    if (!disowned) {
+      definitions = EffectiveConfig.apply(definitions, view.record().overrides(), now.wall());
+      attributes = new SnapshotBuilder(definitions, view.record(), now.wall()).attributes(self);
+    }
+    boolean onlyDemotes = !local.isLeaving() && NoQuorumPolicy.onlyDemotes(view.definitions());
+    // The policy says itself what is demoted; for all else everything is to be stopped.
+    Definitions meant = NoQuorumPolicy.withoutQuorum(definitions, !onlyDemotes);
+    Snapshot alone = alone(local, self, attributes, !onlyDemotes);
+    return new PlanInputs(meant, alone, now.wall());
+  }
+
+  private void goOn(LocalNode local, NodeName self, PreparedPlan plan, Step step) {
+    List<PlannedAction.Operation> next = firstSteps(plan, self);
+    next.forEach(action -> {
+      step.say("without quorum: " + action.operation() + " " + action.resource());
+      local.runWithoutLeader(action, step);
+    });
+    if (next.isEmpty()) {
+      nothingToDo(local, step);
+    }
+  }
+
+  /**
+   * Probes, stops and demotions that wait for nothing else; the rest follows when these are done.
+   */
+  private static List<PlannedAction.Operation> firstSteps(PreparedPlan plan, NodeName self) {
+    Transition transition = new Transition(plan);
+    List<PlannedAction.Operation> found = new ArrayList<>();
+    boolean progressed = true;
+    while (progressed) {
+      progressed = false;
+      for (int index : transition.ready().stream().toArray()) {
+        switch (transition.action(index)) {
+          case PlannedAction.Operation o -> {
+            transition.running(index);
+            if (o.node().equals(self) && isSafe(o)) {
+              found.add(o);
+            }
+          }
+          case PlannedAction ignored -> {
+            transition.done(index);
+            progressed = true;
+          }
+        }
+      }
+    }
+    return found;
+  }
+
+  private static boolean isSafe(PlannedAction.Operation action) {
+    return switch (action.operation()) {
+      case "stop", "demote" -> true;
+      case "monitor" -> action.interval().isZero();
+      case String ignored -> false;
+    };
+  }
+
+  private static Snapshot alone(
+      LocalNode local, NodeName self, SortedMap<String, String> attributes, boolean quorate) {
+    NodeState state =
+        new NodeState(self, Standing.MEMBER, attributes, local.evidence(), List.of(), false);
+    return new Snapshot(quorate, new TreeMap<>(Map.of(self, state)), new TreeMap<>());
+  }
+}

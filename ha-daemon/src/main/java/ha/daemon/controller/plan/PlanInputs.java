@@ -1,0 +1,75 @@
+package ha.daemon.controller.plan;
+import ha.daemon.controller.state.MemberFacts;
+import ha.daemon.controller.state.LeaderView;
+
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.plan.Plan;
+import ha.model.snapshot.Snapshot;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What a plan is made from: facts as they were at one moment. Immutable, so any thread can decide
+ * on them.
+ *
+ * @param definitions with what operators ordered laid over them
+ */
+public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at) {
+
+  /** What the leader would decide on with that record and those definitions; without witnesses. */
+  public static PlanInputs of(
+      Definitions definitions, ClusterRecord record, LeaderView leading, Instant at) {
+    SortedMap<NodeName, MemberFacts> members = new TreeMap<>();
+    leading.members().forEach((node, report) -> members.put(node, MemberFacts.of(report)));
+    PlanInputs all = of(definitions, record, members, Optional.empty(), at);
+    return new PlanInputs(
+        all.definitions.withoutWitnesses(), all.snapshot.without(all.definitions.witnesses()), at);
+  }
+
+  /**
+   * Of a leader.
+   *
+   * @param without an order that is to be left out, to see whether anything depends on it
+   */
+  public static PlanInputs of(
+      Definitions definitions,
+      ClusterRecord record,
+      SortedMap<NodeName, MemberFacts> members,
+      Optional<OverrideFact> without,
+      Instant at) {
+    List<OverrideFact> orders =
+        EffectiveConfig.overrides(definitions, record).stream()
+            .filter(order -> !without.equals(Optional.of(order)))
+            .toList();
+    Definitions overlaid = EffectiveConfig.apply(definitions, orders, at);
+    return new PlanInputs(overlaid, new SnapshotBuilder(overlaid, record, at).build(members), at);
+  }
+
+  /** The plan; the same whoever makes it, and wherever. */
+  public Plan decide(Decider decider) {
+    return decider.decide(definitions, snapshot, at);
+  }
+
+  /**
+   * What nodes go by that have been without quorum for a while; empty if they leave all as it is.
+   *
+   * @param all the definitions, with the witnesses
+   */
+  public Optional<PlanInputs> withoutQuorum(Definitions all) {
+    if (!NoQuorumPolicy.releasesResources(all)) {
+      return Optional.empty();
+    }
+    boolean stopsAll = !NoQuorumPolicy.onlyDemotes(all);
+    return Optional.of(
+        new PlanInputs(
+            NoQuorumPolicy.withoutQuorum(definitions, stopsAll),
+            new Snapshot(stopsAll, snapshot.nodes(), snapshot.tickets()),
+            at));
+  }
+}

@@ -1,0 +1,170 @@
+package ha.daemon.controller.plan;
+import ha.daemon.controller.state.ResultText;
+
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.plan.Placement;
+import ha.model.plan.Plan;
+import ha.model.plan.PlannedAction;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * A plan, and what is looked up in it for each operation, found once where the plan is made.
+ * Immutable.
+ */
+public final class PreparedPlan {
+  private final Plan plan;
+  private final String summary;
+  private final int[][] successors;
+  private final int[] predecessors;
+  private final List<NodeName> nodes = new ArrayList<>();
+  private final int[] place;
+  private final Map<String, int[]> operations = new HashMap<>();
+  private final Set<ResourceId> copied = new HashSet<>();
+  private final Set<String> active = new HashSet<>();
+  private final Set<String> stopped = new HashSet<>();
+  private final int[] operationsOnStopped;
+  private final SortedSet<NodeName> fenced = new TreeSet<>();
+
+  public PreparedPlan(Plan plan) {
+    this.plan = plan;
+    this.summary = ResultText.describe(plan);
+    int size = plan.actions().size();
+    this.predecessors = new int[size];
+    this.successors = successors(plan, predecessors);
+    this.place = new int[size];
+    Map<NodeName, Integer> numbers = new HashMap<>();
+    Map<String, List<Integer>> found = new HashMap<>();
+    for (int i = 0; i < size; i++) {
+      place[i] = -1;
+      if (plan.actions().get(i) instanceof PlannedAction.Fence f) {
+        fenced.add(f.node());
+      }
+      if (plan.actions().get(i) instanceof PlannedAction.Operation o) {
+        int node = numbers.computeIfAbsent(o.node(), this::number);
+        place[i] = 2 * node + (isMonitor(o.operation()) ? 1 : 0);
+        found.computeIfAbsent(o.resource().base(), _ -> new ArrayList<>()).add(i);
+      }
+    }
+    found.forEach(
+        (name, all) -> operations.put(name, all.stream().mapToInt(Integer::intValue).toArray()));
+    for (Placement placement : plan.placement()) {
+      if (!placement.resource().equals(placement.base())) {
+        copied.add(placement.base());
+      }
+      (placement.role() == Role.STOPPED ? stopped : active).add(placement.resource().base());
+    }
+    this.operationsOnStopped =
+        IntStream.range(0, size)
+            .filter(i ->
+                plan.actions().get(i) instanceof PlannedAction.Operation o
+                    && leavesStopped(o.resource()))
+            .toArray();
+  }
+
+  private int number(NodeName name) {
+    nodes.add(name);
+    return nodes.size() - 1;
+  }
+
+  private static int[][] successors(Plan plan, int[] predecessors) {
+    int[] counts = new int[predecessors.length];
+    for (Plan.Ordering ordering : plan.orders()) {
+      predecessors[ordering.after()]++;
+      counts[ordering.before()]++;
+    }
+    int[][] successors = new int[counts.length][];
+    Arrays.setAll(successors, i -> new int[counts[i]]);
+    for (Plan.Ordering ordering : plan.orders()) {
+      int before = ordering.before();
+      successors[before][successors[before].length - counts[before]--] = ordering.after();
+    }
+    return successors;
+  }
+
+  /** The plan itself. */
+  public Plan plan() {
+    return plan;
+  }
+
+  /** One sentence on what it changes. */
+  public String summary() {
+    return summary;
+  }
+
+  /** Actions that come right after this one. */
+  int[] successors(int action) {
+    return successors[action];
+  }
+
+  /** How many actions come right before each. */
+  int[] predecessors() {
+    return predecessors.clone();
+  }
+
+  /** Where operations take place. */
+  public List<NodeName> nodes() {
+    return nodes;
+  }
+
+  /**
+   * For an operation, twice the number of its node among {@link #nodes}, and one more if it only
+   * looks; -1 for any other action.
+   */
+  public int place(int action) {
+    return place[action];
+  }
+
+  /** Operations on a resource, or on any instance of it, in the plan's order. */
+  public int[] operationsOn(ResourceId resource) {
+    return operations.getOrDefault(resource.base(), new int[0]);
+  }
+
+  /** Whether a primitive, or any instance of it, is active in the end. */
+  public boolean leavesActive(ResourceId resource) {
+    return active.contains(resource.base());
+  }
+
+  /** Whether a primitive, or any instance of it, is stopped in the end. */
+  public boolean leavesStopped(ResourceId resource) {
+    return stopped.contains(resource.base());
+  }
+
+  /** Operations on all that it {@link #leavesStopped}. */
+  int[] operationsOnStopped() {
+    return operationsOnStopped;
+  }
+
+  /** Nodes that it wants fenced. */
+  public SortedSet<NodeName> fenced() {
+    return fenced;
+  }
+
+  /** Copies of an anonymous clone go by one name and may run on several nodes. */
+  public boolean isOfCopies(ResourceId resource) {
+    return copied.contains(resource);
+  }
+
+  /**
+   * The name that a node knows an instance by. It runs one copy of an anonymous clone at most,
+   * whatever number the engine gives it today.
+   */
+  public ResourceId nameOnNode(ResourceId instance) {
+    ResourceId plain = new ResourceId(instance.base());
+    return isOfCopies(plain) ? plain : instance;
+  }
+
+  public static boolean isMonitor(String operation) {
+    return operation.equals("monitor");
+  }
+}

@@ -1,0 +1,20 @@
+package ha.daemon.controller.state;
+
+import ha.model.definition.Definitions;
+import ha.model.ledger.ClusterRecord;
+import java.util.Optional;
+
+/** The record, and the definitions in force as it holds them. */
+public record ControllerView(ClusterRecord record, Optional<IndexedDefinitions> indexed) {
+  public boolean isDefined() {
+    return indexed.isPresent();
+  }
+
+  public Optional<Definitions> defined() {
+    return indexed.map(IndexedDefinitions::definitions);
+  }
+
+  public Definitions definitions() {
+    return indexed.orElseThrow().definitions();
+  }
+}

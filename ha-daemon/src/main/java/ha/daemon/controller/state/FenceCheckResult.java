@@ -1,0 +1,93 @@
+package ha.daemon.controller.state;
+
+import ha.daemon.identity.SharedEvidence;
+import ha.fencing.device.Cause;
+import ha.model.DeviceId;
+import ha.model.NodeName;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * What one member found when it asked a device whether it could fence a node. Every member asks the
+ * devices of all others from time to time, ahead of the day on which they have to work; the result
+ * is an attribute of the member that asked.
+ *
+ * @param by the member that asked
+ * @param at when (UTC, whole seconds)
+ * @param detail what came of it; holds no secret
+ */
+public record FenceCheckResult(
+    NodeName by, DeviceId device, NodeName target, boolean good, Instant at, String detail) {
+  /** So long after a failure the device is asked again. */
+  public static final Duration AGAIN_AFTER_FAILURE = Duration.ofMinutes(1);
+
+  private static final String PREFIX = "#fence-check/";
+  private static final String GOOD = "ok";
+  private static final String BAD = "failed";
+  private static final int LONGEST_DETAIL = 300;
+
+  public FenceCheckResult {
+    at = at.truncatedTo(ChronoUnit.SECONDS);
+    String line = detail.lines().findFirst().orElse("");
+    detail = line.length() <= LONGEST_DETAIL ? line : line.substring(0, LONGEST_DETAIL) + "…";
+  }
+
+  /** The detail without the name of its cause, which {@code hactl fence test} tells. */
+  public String sentence() {
+    return detail.replaceFirst("^[A-Z_]+ \\((.*)\\)$", "$1");
+  }
+
+  /** Name of the attribute that holds it. */
+  public String attribute() {
+    return PREFIX + device + "/" + target;
+  }
+
+  /** True if the device rejected the password. */
+  public boolean isBadPassword() {
+    return !good && detail.startsWith(Cause.BAD_PASSWORD.name());
+  }
+
+  /** True if the attribute holds a check result or evidence from checks. No plan depends on it. */
+  public static boolean isAttribute(String attribute) {
+    return attribute.startsWith(PREFIX) || SharedEvidence.isAttribute(attribute);
+  }
+
+  /** Value of the attribute. */
+  public String value() {
+    return (good ? GOOD : BAD) + " " + at + " " + detail;
+  }
+
+  /** All that is known of a device and a node, by whoever asked, in the order of the members. */
+  public static List<FenceCheckResult> of(
+      DeviceId device, NodeName target, SortedMap<NodeName, SortedMap<String, String>> attributes) {
+    List<FenceCheckResult> found = new ArrayList<>();
+    for (Map.Entry<NodeName, SortedMap<String, String>> member : attributes.entrySet()) {
+      Optional.ofNullable(member.getValue().get(PREFIX + device + "/" + target))
+          .flatMap(value -> parse(member.getKey(), device, target, value))
+          .ifPresent(found::add);
+    }
+    return found;
+  }
+
+  private static Optional<FenceCheckResult> parse(
+      NodeName by, DeviceId device, NodeName target, String value) {
+    String[] words = value.split(" ", 3);
+    if (words.length < 3 || !(words[0].equals(GOOD) || words[0].equals(BAD))) {
+      return Optional.empty();
+    }
+    try {
+      Instant at = Instant.parse(words[1]);
+      return Optional.of(
+          new FenceCheckResult(by, device, target, words[0].equals(GOOD), at, words[2]));
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+}

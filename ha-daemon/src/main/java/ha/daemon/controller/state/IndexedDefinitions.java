@@ -1,0 +1,110 @@
+package ha.daemon.controller.state;
+
+import ha.model.ResourceId;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
+import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition;
+import ha.model.definition.ResourceDefinition.Clone;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.policy.options.AttributeSets;
+import ha.policy.options.RuleContext;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/**
+ * Definitions, with what is asked of them for each operation found once: how long it takes to look
+ * something up must not depend on how much is defined.
+ */
+public final class IndexedDefinitions {
+  private final Definitions definitions;
+  private final TreeMap<String, Primitive> primitives = new TreeMap<>();
+  private final Map<ResourceId, List<Primitive>> primitivesOf = new HashMap<>();
+  private final Map<String, Integer> promotedMax = new HashMap<>();
+  private final Priorities priorities;
+
+  /** By primitive: the options of itself, its group and its clone that set migration-threshold. */
+  private final Map<String, List<AttributeSet>> thresholds = new HashMap<>();
+
+  public IndexedDefinitions(Definitions definitions) {
+    this.definitions = definitions;
+    this.priorities = Priorities.in(definitions);
+    definitions.primitives().forEach(p -> primitives.putIfAbsent(p.id().value(), p));
+    for (ResourceDefinition resource : definitions.resources().values()) {
+      resource.withParts().forEach(part -> primitivesOf.put(part.id(), part.primitives()));
+      resource.withParts().forEach(this::indexThresholds);
+      if (resource instanceof Clone clone) {
+        int most = promotedMax(clone);
+        clone.child().primitives().forEach(p -> promotedMax.merge(p.id().base(), most, Math::max));
+      }
+    }
+  }
+
+  private void indexThresholds(ResourceDefinition part) {
+    for (AttributeSet set : part.options()) {
+      if (set.values().containsKey(OptionNames.Resource.MIGRATION_THRESHOLD)) {
+        part.primitives()
+            .forEach(
+                p -> thresholds.computeIfAbsent(p.id().value(), _ -> new ArrayList<>()).add(set));
+      }
+    }
+  }
+
+  /** Whether the configuration sets {@code migration-threshold} for the resource at that time. */
+  public boolean hasMigrationThreshold(ResourceId instance, Instant at) {
+    RuleContext context =
+        primitive(instance)
+            .map(p -> RuleContext.at(at).forAgent(p.agent()))
+            .orElseGet(() -> RuleContext.at(at));
+    Map<String, String> options = new TreeMap<>();
+    AttributeSets.addMissing(options, thresholds.getOrDefault(instance.base(), List.of()), context);
+    AttributeSets.addMissing(options, definitions.resourceDefaults(), context);
+    return options.containsKey(OptionNames.Resource.MIGRATION_THRESHOLD);
+  }
+
+  public Definitions definitions() {
+    return definitions;
+  }
+
+  public Priorities priorities() {
+    return priorities;
+  }
+
+  /** Names of all primitives, without numbers of instances. */
+  public SortedSet<String> names() {
+    return Collections.unmodifiableSortedSet(primitives.navigableKeySet());
+  }
+
+  /** The definition of what {@code instance} is one of. */
+  public Optional<Primitive> primitive(ResourceId instance) {
+    return Optional.ofNullable(primitives.get(instance.base()));
+  }
+
+  /** What a resource is made of; a primitive, of itself. */
+  public List<Primitive> primitivesOf(ResourceId resource) {
+    return primitivesOf.getOrDefault(resource, List.of());
+  }
+
+  /** How many of a primitive may be promoted, by the most generous rule; 1 if nothing is said. */
+  public int promotedMax(String primitive) {
+    return promotedMax.getOrDefault(primitive, 1);
+  }
+
+  private static int promotedMax(Clone clone) {
+    int most = 1;
+    for (AttributeSet options : clone.options()) {
+      String value = options.values().get(OptionNames.Resource.PROMOTED_MAX);
+      if (value != null && value.matches("[0-9]{1,6}")) {
+        most = Math.max(most, Integer.parseInt(value));
+      }
+    }
+    return most;
+  }
+}

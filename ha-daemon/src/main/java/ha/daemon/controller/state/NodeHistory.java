@@ -1,0 +1,205 @@
+package ha.daemon.controller.state;
+
+import ha.model.OperationKey;
+import ha.model.ResourceId;
+import ha.model.history.InstanceHistory;
+import ha.model.history.OperationOutcome;
+import ha.model.snapshot.OcfExitCode;
+import ha.model.snapshot.OperationRecord;
+import ha.model.snapshot.OperationRecord.Status;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Latest result of each operation on one node. What is asked again and again is kept by resource,
+ * so that one more result costs the same however many resources there are.
+ */
+public final class NodeHistory {
+  private final TreeMap<ResourceId, InstanceHistory> resources;
+  private final TreeSet<ResourceId> active;
+  private final TreeSet<ResourceId> stopFailed;
+  private long changes;
+
+  /** Kept until something changes: it is asked for with each call of the API. */
+  private @Nullable List<OperationRecord> reported;
+
+  public NodeHistory(Collection<OperationRecord> records) {
+    resources = new TreeMap<>();
+    active = new TreeSet<>();
+    stopFailed = new TreeSet<>();
+    records.forEach(this::add);
+  }
+
+  private NodeHistory(NodeHistory other) {
+    resources = new TreeMap<>(other.resources);
+    active = new TreeSet<>(other.active);
+    stopFailed = new TreeSet<>(other.stopFailed);
+  }
+
+  /** As it is now, for others; shares what is known of each resource. */
+  NodeHistory copy() {
+    return new NodeHistory(this);
+  }
+
+  public void add(OperationRecord record) {
+    change(record.resource(), known -> known.with(record));
+  }
+
+  private InstanceHistory of(ResourceId resource) {
+    return resources.getOrDefault(resource, InstanceHistory.NOTHING);
+  }
+
+  private void change(ResourceId resource, UnaryOperator<InstanceHistory> change) {
+    reported = null;
+    InstanceHistory next = change.apply(of(resource));
+    boolean news =
+        next.isEmpty() ? resources.remove(resource) != null : resources.put(resource, next) == null;
+    news |= keep(active, resource, next.state().mayRun());
+    changes += news ? 1 : 0;
+    keep(stopFailed, resource, next.hasFailedToStop());
+  }
+
+  private static boolean keep(Set<ResourceId> set, ResourceId resource, boolean isIn) {
+    return isIn ? set.add(resource) : set.remove(resource);
+  }
+
+  public void clear() {
+    changes++;
+    reported = null;
+    resources.clear();
+    active.clear();
+    stopFailed.clear();
+  }
+
+  public boolean isEmpty() {
+    return resources.isEmpty();
+  }
+
+  public void removeRecurring(OperationKey key) {
+    change(key.resource(), known -> known.unwatched(key));
+  }
+
+  /**
+   * Forgets {@code resource}; with a base name, all of its instances.
+   *
+   * @return those of them that were active
+   */
+  public List<ResourceId> forget(ResourceId resource) {
+    List<ResourceId> wereActive = activeInstances(resource);
+    instances(resource).forEach(id -> change(id, _ -> InstanceHistory.NOTHING));
+    return wereActive;
+  }
+
+  /** The recurring monitors of a resource and of its numbered instances. */
+  public List<OperationKey> monitors(ResourceId resource) {
+    return instances(resource).stream()
+        .flatMap(id -> latest(id).stream())
+        .filter(result -> !result.interval().isZero())
+        .map(OperationRecord::key)
+        .toList();
+  }
+
+  List<ResourceId> activeInstances(ResourceId resource) {
+    return instances(resource).stream().filter(active::contains).toList();
+  }
+
+  private List<ResourceId> instances(ResourceId resource) {
+    return resources.tailMap(resource, true).keySet().stream()
+        .takeWhile(id -> id.value().startsWith(resource.value()))
+        .filter(id -> id.equals(resource) || id.base().equals(resource.value()))
+        .toList();
+  }
+
+  /**
+   * What was found of it before a live migration brings it here does not say that it has left
+   * since, however far this node's clock is ahead of the source's (safety rule S2).
+   */
+  public void undate(ResourceId resource) {
+    change(resource, known -> known.changed(OperationRecord::undated));
+  }
+
+  /** Monitors that were failing when their resource was stopped, and no start came since. */
+  List<OperationRecord> failingAtStop() {
+    return inOrder(List.of(InstanceHistory::failingAtStop));
+  }
+
+  /** Oldest first. */
+  public List<OperationRecord> records() {
+    return inOrder(List.of(InstanceHistory::latest));
+  }
+
+  /** All from which another history comes to know the same; oldest first. */
+  public List<OperationRecord> reported() {
+    List<OperationRecord> known = reported;
+    if (known == null) {
+      known = inOrder(List.of(InstanceHistory::latest, InstanceHistory::failingAtStop));
+      reported = known;
+    }
+    return known;
+  }
+
+  private List<OperationRecord> inOrder(
+      List<Function<InstanceHistory, List<OperationRecord>>> parts) {
+    return parts.stream()
+        .flatMap(part -> resources.values().stream().map(part).flatMap(List::stream))
+        .sorted(Comparator.comparingInt(OperationRecord::callId))
+        .toList();
+  }
+
+  /** How often it has changed which resources are known, or active. */
+  public long changes() {
+    return changes;
+  }
+
+  /** Instances that the history shows started (or promoted) and not stopped since; a view. */
+  public SortedSet<ResourceId> active() {
+    return Collections.unmodifiableSortedSet(active);
+  }
+
+  /**
+   * Active instances whose newest stop did not succeed, and that were not started since; a view.
+   */
+  public SortedSet<ResourceId> stopFailed() {
+    return Collections.unmodifiableSortedSet(stopFailed);
+  }
+
+  /** Instances of which some newest result is a failure. */
+  public SortedSet<ResourceId> failed() {
+    return resources.entrySet().stream()
+        .filter(e -> e.getValue().hasFailed())
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The latest result of each operation of the resource, oldest first. */
+  public List<OperationRecord> latest(ResourceId resource) {
+    return of(resource).latest();
+  }
+
+  /** Whether it is promoted, or nobody can tell. */
+  public boolean isPromoted(ResourceId resource) {
+    return of(resource).state().mayBePromoted();
+  }
+
+  /**
+   * Whether a monitor was to watch what is promoted, and has found it after its demotion, as it
+   * should be. It goes on until the plan ends it, or promotes the resource again.
+   */
+  public boolean hasOutlivedPromotion(OperationRecord result) {
+    return result.expectedExitCode() == OcfExitCode.RUNNING_PROMOTED
+        && result.status() == Status.DONE
+        && OperationOutcome.exitCode(result) == OcfExitCode.OK
+        && !isPromoted(result.resource());
+  }
+}

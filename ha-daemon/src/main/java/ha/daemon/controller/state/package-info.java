@@ -1,0 +1,5 @@
+/** What the controller knows about nodes, resources and failures. The leader and the members share these types. */
+@NullMarked
+package ha.daemon.controller.state;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,158 @@
+package ha.daemon.http;
+
+import ha.api.ApiSocket;
+import ha.api.ExitReasonFile;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.fencing.watchdog.RealTimePriority;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.eclipse.jetty.io.EofException;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.handler.GracefulHandler;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves the API. No thread waits, neither for a client nor for an answer: however many ask for
+ * news, whoever comes next is heard at once.
+ */
+public final class ApiServer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
+
+  private static final int THREADS = 8;
+  private static final Duration STOPPING = Duration.ofSeconds(2);
+
+  private final Server server;
+  private final Path socket;
+
+  private ApiServer(Server server, Path socket) {
+    this.server = server;
+    this.socket = socket;
+  }
+
+  /**
+   * Begins to listen.
+   *
+   * @param socket created, or taken over from a daemon that is gone; mode 0600
+   * @param node name appended to callers' user names
+   * @param loop answers a call
+   * @throws IOException if the socket cannot be made; the message says why
+   */
+  public static ApiServer start(
+      Path socket, String node, Function<ApiCall, CompletableFuture<ApiReply>> loop)
+      throws IOException {
+    return start(
+        socket, new SocketUsers(node), threads -> new ApiHttpHandler(loop, ApiHttpHandler.PATIENCE, threads));
+  }
+
+  /**
+   * As {@link #start(Path, String, Function)}.
+   *
+   * @param doors creates the handler of requests for the server's thread pool
+   */
+  static ApiServer start(Path socket, SocketUsers users, Function<Executor, ApiHttpHandler> doors)
+      throws IOException {
+    checkPlace(socket);
+    Files.deleteIfExists(socket);
+    QueuedThreadPool threads =
+        new QueuedThreadPool(
+            THREADS,
+            2,
+            Math.toIntExact(ApiHttpHandler.PATIENCE.toMillis()),
+            -1,
+            null,
+            null,
+            RealTimePriority.preferredThreads("api"));
+    Server server = new Server(threads);
+    HttpConfiguration http = new HttpConfiguration();
+    http.setSendServerVersion(false);
+    http.setSendDateHeader(false);
+    LimitedConnector connector =
+        new LimitedConnector(server, new HttpConnectionFactory(http), users::isRoot);
+    connector.setUnixDomainPath(socket);
+    connector.setIdleTimeout(ApiHttpHandler.PATIENCE.multipliedBy(2).toMillis());
+    server.addConnector(connector);
+    ApiHttpHandler door = doors.apply(threads);
+    Handler handler =
+        new Handler.Abstract.NonBlocking() {
+          @Override
+          public boolean handle(Request request, Response response, Callback callback) {
+            String login =
+                Objects.requireNonNullElse(request.getHeaders().get(ApiSocket.LOGIN), "");
+            connector
+                .uid(request)
+                .ifPresentOrElse(
+                    uid -> door.take(request, users.visitor(uid, login), response, callback),
+                    () -> callback.failed(new EofException("the connection is closed")));
+            return true;
+          }
+        };
+    // Who waits when the daemon ends is told so.
+    server.setHandler(new GracefulHandler(handler));
+    server.setStopTimeout(STOPPING.toMillis());
+    try {
+      server.start();
+    } catch (Exception e) {
+      throw new IOException("cannot listen on " + socket + ": " + e.getMessage(), e);
+    }
+    ApiServer started = new ApiServer(server, socket);
+    started.admit(false);
+    ExitReasonFile.forget(socket);
+    return started;
+  }
+
+  /** Whether users may connect who are not root; each call is held against their role. */
+  void admit(boolean others) throws IOException {
+    Files.setPosixFilePermissions(
+        socket, PosixFilePermissions.fromString(others ? "rw-rw-rw-" : "rw-------"));
+  }
+
+  private static void checkPlace(Path socket) throws IOException {
+    int length = socket.toString().getBytes(StandardCharsets.UTF_8).length;
+    if (length > ApiSocket.LONGEST_PATH) {
+      throw new IOException(
+          "the path of the API's socket has "
+              + length
+              + " bytes, Linux takes "
+              + ApiSocket.LONGEST_PATH
+              + " at most: "
+              + socket
+              + "; choose a shorter 'socket' in the configuration file");
+    }
+    Path directory = socket.toAbsolutePath().getParent();
+    if (directory == null || !Files.isDirectory(directory)) {
+      throw new IOException(
+          "there is no directory for the API's socket " + socket + "; make it, or change 'socket'");
+    }
+    if (Files.getPosixFilePermissions(directory).contains(PosixFilePermission.OTHERS_WRITE)) {
+      LOG.warn("every user may write into {}, where the API's socket is: chmod o-w it", directory);
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      server.stop();
+      Files.deleteIfExists(socket);
+    } catch (Exception e) {
+      LOG.debug("closing the API", e);
+    }
+  }
+}

@@ -1,0 +1,253 @@
+package ha.daemon.http;
+
+import ha.api.ApiError;
+import ha.api.AuditEntry;
+import ha.api.AuditEntry.Result;
+import ha.api.AuditPage;
+import ha.api.Endpoints;
+import ha.api.Queries;
+import ha.api.QueryString;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.model.NodeName;
+import ha.model.definition.AccessRole;
+import ha.model.json.Json;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes down who changed something through this node's doors, and who was refused. It is the
+ * node's own, so that it needs no quorum, and no refusal costs the ledger anything.
+ *
+ * <p>Changes of the cluster are all written, into a file of their own. What anybody can cause at
+ * will goes into another one, and only so much of it a minute. Thread-safe; nobody waits for the
+ * disk.
+ */
+public final class Audit implements AutoCloseable {
+  /** The logger that repeats each entry in the log of the daemon. */
+  public static final String LOGGER = "audit";
+
+  private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
+
+  /** Of one user and result in a {@link #WINDOW}; what comes beyond is counted. */
+  static final int MOST_ATTEMPTS = 20;
+
+  private static final Duration WINDOW = Duration.ofMinutes(1);
+  private static final Duration FAREWELL = Duration.ofSeconds(1);
+  private static final long LARGEST_FILE_BYTES = 1 << 20;
+  private static final int LONGEST_TEXT = 300;
+
+  private final NodeName node;
+  private final Function<ApiCall, Optional<AccessRole>> roles;
+  private final InstantSource clock;
+  private final AuditFile changes;
+  private final AuditFile attempts;
+  private final Map<Source, Flood> floods = new HashMap<>();
+  private final ScheduledThreadPoolExecutor thread =
+      new ScheduledThreadPoolExecutor(
+          1,
+          Thread.ofPlatform().daemon().name("audit").factory(),
+          new ThreadPoolExecutor.DiscardPolicy());
+
+  private record Source(String user, Result result) {}
+
+  /** How many came in the present window. */
+  private record Flood(int count, AuditEntry last) {}
+
+  /**
+   * Keeps it in {@code directory}, which is made when there is something to keep.
+   *
+   * @param roles tells the caller's
+   */
+  public Audit(
+      Path directory,
+      NodeName node,
+      Function<ApiCall, Optional<AccessRole>> roles,
+      InstantSource clock) {
+    this.node = node;
+    this.roles = roles;
+    this.clock = clock;
+    this.changes = new AuditFile(directory.resolve("changes"), LARGEST_FILE_BYTES);
+    this.attempts = new AuditFile(directory.resolve("attempts"), LARGEST_FILE_BYTES);
+    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+  }
+
+  /** Has {@code loop} answer a call, and records it if it has an effect or is refused. */
+  public CompletableFuture<ApiReply> watched(
+      ApiCall call, Function<ApiCall, CompletableFuture<ApiReply>> loop) {
+    AuditAction deed = AuditAction.of(call);
+    Optional<AccessRole> role = roles.apply(call);
+    BiConsumer<Result, String> note =
+        (result, detail) -> {
+          AuditEntry entry = entry(call.user(), call.browser(), role, deed, result, detail);
+          if (result == Result.ALLOWED
+              && deed.effect() == AuditAction.Effect.CHANGE
+              && !call.isTo(Endpoints.CONSOLE)) {
+            thread.execute(() -> write(changes, entry));
+          } else {
+            attempted(entry);
+          }
+        };
+    CompletableFuture<ApiReply> answer = loop.apply(call);
+    // The loop's thread only hands its answer over.
+    CompletableFuture<ApiReply> noted =
+        answer.thenCompose(reply ->
+            deed.effect() != AuditAction.Effect.NONE || result(reply) == Result.REFUSED
+                ? CompletableFuture.runAsync(() -> note.accept(result(reply), detail(reply)))
+                    .thenApply(_ -> reply)
+                : CompletableFuture.completedFuture(reply));
+    var _ =
+        noted.whenComplete((_, failure) -> {
+          if (failure != null && answer.cancel(false) && deed.effect() != AuditAction.Effect.NONE) {
+            note.accept(Result.FAILED, "no answer; it may have been done");
+          }
+        });
+    return noted;
+  }
+
+  private static Result result(ApiReply reply) {
+    return reply.succeeded()
+        ? Result.ALLOWED
+        : reply.status() == ApiError.Kind.DENIED.httpStatus() ? Result.REFUSED : Result.FAILED;
+  }
+
+  private static String detail(ApiReply reply) {
+    return reply.succeeded() ? "" : Json.read(reply.body(), ApiError.class).message();
+  }
+
+  /** What a door has done, or has refused for that reason, without asking the loop. */
+  public void atTheDoor(ApiCall call, String what, Optional<String> refusal) {
+    attempted(
+        entry(
+            call.user(),
+            call.browser(),
+            roles.apply(call),
+            new AuditAction(what, "", AuditAction.Effect.NONE),
+            refusal.isPresent() ? Result.REFUSED : Result.ALLOWED,
+            refusal.orElse("")));
+  }
+
+  private AuditEntry entry(
+      String user,
+      Optional<String> browser,
+      Optional<AccessRole> role,
+      AuditAction deed,
+      Result result,
+      String detail) {
+    return new AuditEntry(
+        clock.instant(),
+        node,
+        user,
+        browser,
+        role,
+        plain(deed.what()),
+        plain(deed.reason()),
+        result,
+        plain(detail));
+  }
+
+  /** Callers choose these texts: they fill no disk, and forge no line of the log. */
+  private static String plain(String text) {
+    String cut = text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) + "..." : text;
+    return cut.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ");
+  }
+
+  private synchronized void attempted(AuditEntry entry) {
+    if (floods.isEmpty()) {
+      var _ = thread.schedule(this::endWindow, WINDOW.toMillis(), TimeUnit.MILLISECONDS);
+    }
+    Flood flood =
+        floods.merge(
+            new Source(entry.user(), entry.result()),
+            new Flood(1, entry),
+            (before, _) -> new Flood(before.count() + 1, entry));
+    if (flood.count() <= MOST_ATTEMPTS) {
+      thread.execute(() -> write(attempts, entry));
+    }
+  }
+
+  private synchronized void endWindow() {
+    counted().forEach(entry -> thread.execute(() -> write(attempts, entry)));
+    floods.clear();
+  }
+
+  /** One entry for each flood of the present window. */
+  private synchronized List<AuditEntry> counted() {
+    return floods.values().stream()
+        .filter(flood -> flood.count() > MOST_ATTEMPTS)
+        .map(flood -> {
+          AuditEntry e = flood.last();
+          String what = (flood.count() - MOST_ATTEMPTS) + " more, the last: " + e.what();
+          return new AuditEntry(
+              e.at(),
+              node,
+              e.user(),
+              e.browser(),
+              e.role(),
+              what,
+              e.reason(),
+              e.result(),
+              e.detail());
+        })
+        .toList();
+  }
+
+  private static void write(AuditFile file, AuditEntry entry) {
+    LOG.info("{}", Json.text(entry));
+    try {
+      file.add(entry);
+    } catch (IOException e) {
+      LOG.warn("the audit stands in this log only: {}", e.toString());
+    }
+  }
+
+  /** Answers {@link Endpoints#AUDIT}. */
+  public CompletableFuture<ApiReply> answer(ApiCall call) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try {
+            return ApiReply.ok(page(QueryString.read(call.query(), Queries.OfAudit.class)));
+          } catch (IOException e) {
+            return ApiReply.failed(
+                ApiError.Kind.INTERNAL, "the audit cannot be read: " + e, "journalctl -u had");
+          }
+        },
+        thread);
+  }
+
+  private AuditPage page(Queries.OfAudit query) throws IOException {
+    return AuditPage.newest(
+        Stream.of(changes.entries(), attempts.entries(), counted())
+            .flatMap(List::stream)
+            .filter(entry -> query.since().filter(entry.at()::isBefore).isEmpty()),
+        query.limit().orElse(AuditPage.USUAL_LIMIT));
+  }
+
+  @Override
+  public void close() {
+    endWindow();
+    thread.shutdown();
+    try {
+      if (!thread.awaitTermination(FAREWELL.toMillis(), TimeUnit.MILLISECONDS)) {
+        LOG.warn("the disk is too slow for the end of the audit");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,123 @@
+package ha.daemon.http;
+
+import ha.api.ServerCertificate;
+import ha.model.NodeName;
+import ha.model.system.PrivateFiles;
+import ha.model.system.SecretFile;
+import ha.model.system.TextFile;
+import ha.model.yaml.HostName;
+import ha.model.yaml.NodeConfig;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.cert.CertificateParsingException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * By what a browser knows the console: its certificate, and the host in its links.
+ *
+ * @param own where the certificate is kept that the daemon makes, if the operator names none
+ */
+record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
+  /** Apple's systems refuse a certificate that lasts longer than 825 days. */
+  private static final Duration LIFE = Duration.ofDays(800);
+
+  private static final Duration RENEWED_BEFORE = Duration.ofDays(7);
+
+  /** Of a subject's alternative name (RFC 5280, 4.2.1.6). */
+  private static final Integer DNS_NAME = 2;
+
+  /**
+   * The certificate as it is on disk now.
+   *
+   * @throws IOException that says where, and what to do
+   */
+  ServerCertificate certificate() throws IOException {
+    if (config.certificate().isPresent()) {
+      Path file = config.certificate().get();
+      return read(file, config.key().orElse(file));
+    }
+    if (Files.exists(own)) {
+      ServerCertificate kept = read(own, own);
+      Instant end = kept.certificate().getNotAfter().toInstant();
+      // A certificate that was created while the clock was ahead is not valid yet.
+      boolean valid = !kept.certificate().getNotBefore().toInstant().isAfter(Instant.now());
+      if (valid && Instant.now().plus(RENEWED_BEFORE).isBefore(end)) {
+        return kept;
+      }
+    }
+    ServerCertificate made = ServerCertificate.create("had on " + node, LIFE);
+    PrivateFiles.replaceForGood(own, made.pem().getBytes(StandardCharsets.US_ASCII));
+    return made;
+  }
+
+  private static ServerCertificate read(Path certificate, Path key) throws IOException {
+    String where = key.equals(certificate) ? key.toString() : certificate + " with " + key;
+    try {
+      SecretFile.check(key);
+      String chain = key.equals(certificate) ? "" : TextFile.readAny(certificate);
+      return ServerCertificate.read(chain + "\n" + TextFile.readAny(key));
+    } catch (SecretFile.Unusable e) {
+      throw new IOException(e.getMessage(), e);
+    } catch (NoSuchFileException e) {
+      throw new IOException(e.getFile() + " does not exist (console-certificate)", e);
+    } catch (IOException e) {
+      throw new IOException(where + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** As browsers and openssl show it. */
+  static String fingerprint(ServerCertificate shown) {
+    return HexFormat.ofDelimiter(":")
+        .withUpperCase()
+        .formatHex(ServerCertificate.fingerprint(shown.certificate()));
+  }
+
+  /**
+   * How a browser may get here, the best guess first.
+   *
+   * @param links this node's addresses, offered where nothing but the machine's name is known
+   * @throws IllegalArgumentException if {@code reachedAt} is no address
+   */
+  List<String> hosts(ServerCertificate shown, Optional<String> reachedAt, List<String> links) {
+    InetAddress bound = config.address().getAddress();
+    Optional<InetAddress> address =
+        bound.isAnyLocalAddress() ? reachedAt.map(InetAddress::ofLiteral) : Optional.of(bound);
+    return name(shown)
+        .or(() -> address.map(InetAddress::getHostAddress).map(ConsoleIdentity::inLink))
+        .map(List::of)
+        .orElseGet(() ->
+            Stream.concat(Stream.of(machine()), links.stream().map(ConsoleIdentity::inLink))
+                .toList());
+  }
+
+  private static Optional<String> name(ServerCertificate shown) {
+    try {
+      return Stream.ofNullable(shown.certificate().getSubjectAlternativeNames())
+          .flatMap(Collection::stream)
+          .filter(name -> DNS_NAME.equals(name.getFirst()))
+          .map(name -> name.get(1).toString())
+          .filter(name -> !name.contains("*"))
+          .findFirst();
+    } catch (CertificateParsingException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static String inLink(String figures) {
+    return figures.contains(":") ? "[" + figures + "]" : figures;
+  }
+
+  private String machine() {
+    return HostName.read().map(HostName::value).orElse(node.value());
+  }
+}

@@ -1,0 +1,122 @@
+package ha.daemon.http;
+
+import ha.api.ApiError;
+import ha.daemon.call.ApiReply;
+import ha.model.json.Json;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+/** All who read {@code /v1/events}. They hold no thread; one sees to them all. */
+final class EventStreams implements AutoCloseable {
+  static final Duration BEAT = Duration.ofSeconds(2);
+
+  /** Of one user, so that none takes all. */
+  static final int MOST = 100;
+
+  /** A reader that takes nothing for so many beats is dropped; a browser comes again by itself. */
+  private static final int MOST_MISSED = 5;
+
+  private final ScheduledExecutorService thread =
+      new ScheduledThreadPoolExecutor(
+          1,
+          Thread.ofPlatform().daemon().name("console-events").factory(),
+          new ThreadPoolExecutor.DiscardPolicy());
+  private final List<Reader> readers = new ArrayList<>();
+  private final StatusWatch watch;
+  private Optional<ByteBuffer> newest = Optional.empty();
+  private Optional<Instant> confirmed = Optional.empty();
+
+  /** A stream, and whether it may go on. */
+  private record Reader(
+      String user, EventStream stream, Supplier<CompletableFuture<Boolean>> allowed) {}
+
+  /** When the status was last found to be as it was sent (UTC, by this node's clock). */
+  private record Beat(Optional<Instant> at) {}
+
+  EventStreams(ListenerBackend backend, Duration beat) {
+    watch = new StatusWatch(backend, thread, this);
+    var _ =
+        thread.scheduleWithFixedDelay(
+            this::beat, beat.toMillis(), beat.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * From any thread: answers with a stream.
+   *
+   * @param allowed is asked with each beat
+   */
+  void add(
+      String user,
+      Supplier<CompletableFuture<Boolean>> allowed,
+      Response response,
+      Callback callback) {
+    thread.execute(() -> {
+      if (readers.stream().filter(reader -> reader.user().equals(user)).count() >= MOST) {
+        String message = user + " reads " + MOST + " streams already";
+        ApiHttpHandler.send(
+            ApiReply.failed(ApiError.Kind.REFUSED, message, "close some tabs"), response, callback);
+        return;
+      }
+      EventStream stream = new EventStream(response, callback, thread);
+      readers.add(new Reader(user, stream, allowed));
+      newest.ifPresent(stream::status);
+      watch.begin();
+    });
+  }
+
+  boolean hasReaders() {
+    readers.removeIf(reader -> reader.stream().isOver());
+    if (readers.isEmpty()) {
+      newest = Optional.empty();
+      confirmed = Optional.empty();
+    }
+    return !readers.isEmpty();
+  }
+
+  /** The status is so now, as JSON. */
+  void found(String status, boolean changed) {
+    ByteBuffer event = EventStream.event("status", status);
+    if (changed || newest.isEmpty()) {
+      readers.forEach(reader -> reader.stream().status(event));
+    }
+    newest = Optional.of(event);
+    confirmed = Optional.of(Instant.now());
+  }
+
+  private void beat() {
+    ByteBuffer event = EventStream.event("beat", Json.text(new Beat(confirmed)));
+    for (Reader reader : readers) {
+      if (reader.stream().beat(event) >= MOST_MISSED) {
+        reader.stream().end();
+      }
+      var _ =
+          reader
+              .allowed()
+              .get()
+              .whenCompleteAsync(
+                  (allowed, _) -> {
+                    if (!Boolean.TRUE.equals(allowed)) {
+                      reader.stream().end();
+                    }
+                  },
+                  thread);
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

@@ -1,0 +1,103 @@
+package ha.daemon.http;
+
+import ha.api.Endpoint;
+import ha.api.Endpoints;
+import ha.daemon.api.AccessControl;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.model.definition.Definitions;
+import ha.model.yaml.NodeConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The ways by which people reach a daemon, and the audit of what they do there. Thread-safe. */
+public final class Listeners implements AutoCloseable {
+  private static final List<Endpoint<?, ?>> OWN =
+      List.of(Endpoints.AUDIT, Endpoints.CONSOLE, Endpoints.CLOSE_CONSOLE);
+
+  private final NodeConfig config;
+  private final ListenerBackend backend;
+  private final ApiServer socket;
+  private volatile Definitions definitions;
+
+  /** Made when it is first wanted: a daemon whose console nobody opens loads nothing of it. */
+  private @Nullable WebConsole console;
+
+  /**
+   * Begins to listen.
+   *
+   * @param loop answers a call
+   */
+  public Listeners(
+      NodeConfig config, Definitions first, Function<ApiCall, CompletableFuture<ApiReply>> loop)
+      throws IOException {
+    this.config = config;
+    this.definitions = first;
+    Audit audit =
+        new Audit(
+            config.stateDirectory().resolve("audit"),
+            config.node(),
+            call -> AccessControl.role(call, Optional.of(definitions)),
+            InstantSource.system());
+    backend = new ListenerBackend(config.node(), loop, () -> definitions, new Callers(), audit);
+    socket =
+        ApiServer.start(
+            config.socket(),
+            new SocketUsers(config.node().value()),
+            threads -> new ApiHttpHandler(backend::ask, backend::role, ApiHttpHandler.Timeouts.SOCKET, threads));
+    admit();
+    if (config.console().opening() == NodeConfig.Opening.ALWAYS
+        || Files.exists(config.stateDirectory().resolve(WebConsole.SESSIONS))) {
+      var _ = console();
+    }
+  }
+
+  /** These are in force from now on; waits for nothing. */
+  public void know(Definitions next) {
+    definitions = next;
+  }
+
+  /** Lets users who are not root to the socket if any of them may have a role. */
+  public void admit() throws IOException {
+    socket.admit(!definitions.access().isEmpty());
+  }
+
+  /** Whether a call is about the doors themselves. */
+  public static boolean takes(ApiCall call) {
+    return call.endpoint().filter(OWN::contains).isPresent();
+  }
+
+  /** Answers such a call, which the core has allowed; waits for nothing. */
+  public void answer(ApiCall call, Consumer<ApiReply> core) {
+    CompletableFuture<ApiReply> answer =
+        call.isTo(Endpoints.AUDIT)
+            ? backend.audit().answer(call)
+            : CompletableFuture.supplyAsync(this::console).thenCompose(c -> c.answer(call));
+    var _ = answer.exceptionally(ApiHttpHandler::failed).thenAccept(core);
+  }
+
+  private synchronized WebConsole console() {
+    if (console == null) {
+      console =
+          new WebConsole(
+              config.console(), config.stateDirectory(), backend, InstantSource.system());
+    }
+    return console;
+  }
+
+  @Override
+  public synchronized void close() {
+    if (console != null) {
+      console.close();
+    }
+    socket.close();
+    backend.audit().close();
+  }
+}

@@ -1,0 +1,94 @@
+package ha.daemon.http;
+
+import ha.api.ApiError;
+import ha.daemon.call.ApiReply;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpMethod;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
+
+/** The console's own files, from the class path. They hold nothing of a cluster. Thread-safe. */
+final class Pages {
+  private static final String ROOT = "/ha/console";
+
+  /** No part begins with a dot, so none leads out. */
+  private static final Pattern PATH =
+      Pattern.compile("(/[\\w-][\\w.-]*){1,8}\\.(?<type>[a-z0-9]+)");
+
+  private static final Map<String, String> TYPES =
+      Map.of(
+          "html", "text/html;charset=utf-8",
+          "css", "text/css;charset=utf-8",
+          "js", "text/javascript;charset=utf-8",
+          "mjs", "text/javascript;charset=utf-8",
+          "txt", "text/plain;charset=utf-8",
+          "json", "application/json",
+          "svg", "image/svg+xml",
+          "png", "image/png",
+          "ico", "image/x-icon",
+          "woff2", "font/woff2");
+
+  private final Map<String, Served> found = new ConcurrentHashMap<>();
+
+  private record Served(String type, ByteBuffer content, String tag) {}
+
+  void serve(Request request, Response response, Callback callback) {
+    String path = Request.getPathInContext(request);
+    boolean reads =
+        HttpMethod.GET.is(request.getMethod()) || HttpMethod.HEAD.is(request.getMethod());
+    Served file =
+        reads ? found.computeIfAbsent(path.equals("/") ? "/index.html" : path, Pages::read) : null;
+    if (file == null) {
+      ApiHttpHandler.send(
+          ApiReply.failed(ApiError.Kind.NOT_FOUND, "no such page", "begin at /"),
+          response,
+          callback);
+      return;
+    }
+    // Asked for each time: after an upgrade the pages are those of the new daemon.
+    response
+        .getHeaders()
+        .put(HttpHeader.CACHE_CONTROL, "no-cache")
+        .put(HttpHeader.ETAG, file.tag());
+    if (file.tag().equals(request.getHeaders().get(HttpHeader.IF_NONE_MATCH))) {
+      response.setStatus(HttpStatus.NOT_MODIFIED_304);
+      callback.succeeded();
+      return;
+    }
+    response.getHeaders().put(HttpHeader.CONTENT_TYPE, file.type());
+    response.getHeaders().put(HttpHeader.CONTENT_LENGTH, file.content().remaining());
+    response.write(true, file.content().slice(), callback);
+  }
+
+  private static @Nullable Served read(String path) {
+    Matcher parts = PATH.matcher(path);
+    String type = parts.matches() ? TYPES.get(parts.group("type")) : null;
+    if (type == null) {
+      return null;
+    }
+    try (InputStream in = Pages.class.getResourceAsStream(ROOT + path)) {
+      if (in == null) {
+        return null;
+      }
+      byte[] content = in.readAllBytes();
+      CRC32C sum = new CRC32C();
+      sum.update(content);
+      return new Served(
+          type, ByteBuffer.wrap(content), "\"" + content.length + "-" + sum.getValue() + "\"");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

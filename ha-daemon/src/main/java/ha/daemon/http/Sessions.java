@@ -1,0 +1,159 @@
+package ha.daemon.http;
+
+import ha.model.Sha256;
+import ha.model.json.Json;
+import ha.model.system.PrivateFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Who may come in: links that were given out, and the sessions that they were exchanged for. Of a
+ * secret only its hash is kept. Sessions are on disk, so that a page goes on after a restart of the
+ * daemon or the machine. Thread-safe.
+ */
+final class Sessions {
+  private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
+
+  static final Duration LINK_LIFE = Duration.ofMinutes(5);
+
+  /** A shift. */
+  static final Duration SESSION_LIFE = Duration.ofHours(12);
+
+  /** Of links, and of sessions, that one user has; one more ends the oldest. */
+  static final int MOST = 64;
+
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+  private static final int SECRET_BYTES = 32;
+
+  private final Path file;
+  private final InstantSource clock;
+  private final SecureRandom random = new SecureRandom();
+  private final Map<String, Pass> links = new ConcurrentHashMap<>();
+  private final Map<String, Pass> sessions = new ConcurrentHashMap<>();
+
+  /**
+   * What a secret stands for.
+   *
+   * @param user as in an author
+   * @param root may do everything; else the definitions say what
+   * @param until UTC
+   */
+  record Pass(String hash, String user, boolean root, Instant until) {}
+
+  /** A pass, with the secret that is handed out for it. */
+  record Granted(String secret, Pass pass) {}
+
+  /** With the sessions that {@code file} holds; it is there only while there are any. */
+  Sessions(Path file, InstantSource clock) {
+    this.file = file;
+    this.clock = clock;
+    try {
+      if (Files.exists(file)) {
+        for (Pass pass : Json.readList(Files.readAllBytes(file), Pass.class)) {
+          sessions.put(pass.hash(), pass);
+        }
+      }
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("the console's sessions have ended, for {} cannot be read: {}", file, e.toString());
+    }
+  }
+
+  /** The token of a link. */
+  synchronized Granted link(String user, boolean root) {
+    return grant(links, user, root, LINK_LIFE);
+  }
+
+  /** A session for the token of a link, which is no good any more. */
+  synchronized Optional<Granted> logIn(String token) {
+    Optional<Granted> session =
+        Optional.ofNullable(links.remove(hash(token)))
+            .filter(this::isGood)
+            .map(link -> grant(sessions, link.user(), link.root(), SESSION_LIFE));
+    session.ifPresent(_ -> keep());
+    return session;
+  }
+
+  private Granted grant(Map<String, Pass> passes, String user, boolean root, Duration life) {
+    passes.values().stream()
+        .filter(pass -> pass.user().equals(user))
+        .sorted(Comparator.comparing(Pass::until).reversed())
+        .skip(MOST - 1)
+        .forEach(oldest -> passes.remove(oldest.hash()));
+    byte[] bytes = new byte[SECRET_BYTES];
+    random.nextBytes(bytes);
+    String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    Pass pass = new Pass(hash(secret), user, root, clock.instant().plus(life));
+    passes.put(pass.hash(), pass);
+    return new Granted(secret, pass);
+  }
+
+  /** The session that a cookie stands for. */
+  Optional<Pass> of(String secret) {
+    return Optional.ofNullable(sessions.get(hash(secret))).filter(this::isGood);
+  }
+
+  boolean goesOn(Pass session) {
+    return sessions.containsKey(session.hash()) && isGood(session);
+  }
+
+  synchronized void logOut(Pass session) {
+    sessions.remove(session.hash());
+    keep();
+  }
+
+  /** Forgets what is over; whether anything is left. */
+  synchronized boolean anyLeft() {
+    links.values().removeIf(pass -> !isGood(pass));
+    if (sessions.values().removeIf(pass -> !isGood(pass))) {
+      keep();
+    }
+    return !links.isEmpty() || !sessions.isEmpty();
+  }
+
+  /** Ends all links and sessions; how many of these there were. */
+  synchronized int endAll() {
+    int ended = (int) sessions.values().stream().filter(this::isGood).count();
+    links.clear();
+    sessions.clear();
+    keep();
+    return ended;
+  }
+
+  private boolean isGood(Pass pass) {
+    // Setting the clock back must not prolong a link or a session beyond its lifetime.
+    Duration life = sessions.containsKey(pass.hash()) ? SESSION_LIFE : LINK_LIFE;
+    Duration left = Duration.between(clock.instant(), pass.until());
+    return left.isPositive() && left.compareTo(life.plus(CLOCK_TOLERANCE)) <= 0;
+  }
+
+  /** On a full disk people get in all the same; but no session that has ended comes back. */
+  private void keep() {
+    try {
+      PrivateFiles.deleteForGood(file);
+      if (!sessions.isEmpty()) {
+        PrivateFiles.replaceForGood(file, Json.bytes(List.copyOf(sessions.values())));
+      }
+    } catch (IOException e) {
+      LOG.warn("the console's sessions are not kept in {}: {}", file, e.toString());
+    }
+  }
+
+  private static String hash(String secret) {
+    return HexFormat.of().formatHex(Sha256.of(secret.getBytes(StandardCharsets.UTF_8)));
+  }
+}

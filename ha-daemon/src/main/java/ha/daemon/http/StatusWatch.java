@@ -1,0 +1,104 @@
+package ha.daemon.http;
+
+import ha.api.Endpoints;
+import ha.api.ProgressPage;
+import ha.api.Queries;
+import ha.api.QueryString;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.model.json.Json;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Follows the cluster's status for all who look on, so that many cost no more than one, and nobody
+ * costs nothing. It is asked for whenever there is progress, and each second for what is no
+ * progress, such as a link. One thread.
+ */
+final class StatusWatch {
+  private static final Duration AT_THE_LATEST = Duration.ofSeconds(1);
+  private static final Duration LEAST_PAUSE = Duration.ofMillis(200);
+
+  /** The pause after a status is so many times what that took: a large cluster has other work. */
+  private static final int REST = 3;
+
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  /** What differs from one status to the next although nothing has changed. */
+  private static final Pattern MOMENT = Pattern.compile("^\\{\"at\":\"[^\"]*\",");
+
+  private final Function<ApiCall, CompletableFuture<ApiReply>> loop;
+  private final HttpCaller self;
+  private final ScheduledExecutorService thread;
+  private final EventStreams streams;
+  private Optional<String> cursor = Optional.empty();
+  private String last = "";
+  private boolean watching;
+
+  StatusWatch(ListenerBackend backend, ScheduledExecutorService thread, EventStreams streams) {
+    this.loop = backend.loop();
+    this.self = new HttpCaller("console@" + backend.node(), Optional.empty(), Optional.empty());
+    this.thread = thread;
+    this.streams = streams;
+  }
+
+  /** Watches until nobody looks on any more. */
+  void begin() {
+    if (!watching) {
+      watching = true;
+      look();
+    }
+  }
+
+  private void look() {
+    if (!streams.hasReaders()) {
+      watching = false;
+      return;
+    }
+    long began = System.nanoTime();
+    ask(
+        self.call(Endpoints.STATUS),
+        status -> {
+          status.ifPresent(this::found);
+          long pause =
+              Math.clamp(
+                  REST * (System.nanoTime() - began),
+                  LEAST_PAUSE.toNanos(),
+                  LONGEST_PAUSE.toNanos());
+          var _ = thread.schedule(this::awaitProgress, pause, TimeUnit.NANOSECONDS);
+        });
+  }
+
+  private void found(String status) {
+    String timeless = MOMENT.matcher(status).replaceFirst("");
+    streams.found(status, !timeless.equals(last));
+    last = timeless;
+  }
+
+  private void awaitProgress() {
+    String query = QueryString.of(new Queries.OfProgress(cursor, cursor.map(_ -> AT_THE_LATEST)));
+    ask(
+        self.call(Endpoints.PROGRESS.method().name(), Endpoints.PROGRESS.path(), query, ""),
+        progress -> {
+          cursor = progress.map(json -> Json.read(json, ProgressPage.class).cursor());
+          look();
+        });
+  }
+
+  /** Empty if there is no answer, as when the leader is lost over it. */
+  private void ask(ApiCall call, Consumer<Optional<String>> then) {
+    var _ =
+        loop.apply(call)
+            .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+            .handle((reply, _) ->
+                Optional.ofNullable(reply).filter(ApiReply::succeeded).map(ApiReply::body))
+            .thenAcceptAsync(then, thread);
+  }
+}

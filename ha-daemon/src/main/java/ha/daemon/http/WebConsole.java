@@ -1,0 +1,188 @@
+package ha.daemon.http;
+
+import ha.api.ApiError.Kind;
+import ha.api.ConsoleClosed;
+import ha.api.ConsoleLink;
+import ha.api.ConsoleRequest;
+import ha.api.Endpoints;
+import ha.api.ServerCertificate;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.model.definition.AccessRole;
+import ha.model.yaml.NodeConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens and closes a node's console. Its port is open while a link or a session is good, or always
+ * if the node's configuration says so. It needs no other node, and no quorum. Thread-safe.
+ */
+public final class WebConsole implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger("console");
+
+  /** In the state directory; there only while there are sessions. */
+  public static final String SESSIONS = "console-sessions";
+
+  private static final String CERTIFICATE = "console-certificate.pem";
+  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(15);
+  private static final Duration FAREWELL = Duration.ofSeconds(2);
+
+  private final NodeConfig.Console config;
+  private final ListenerBackend backend;
+  private final Duration beat;
+  private final Sessions sessions;
+  private final ConsoleIdentity identity;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("console-port").factory());
+
+  /** These two are of {@link #thread}. */
+  private Optional<Open> open = Optional.empty();
+
+  private String lastTrouble = "";
+
+  private record Open(ConsoleServer server, ServerCertificate certificate) {}
+
+  /** Opens the port soon if it is to be open. */
+  public WebConsole(
+      NodeConfig.Console config, Path stateDirectory, ListenerBackend backend, InstantSource clock) {
+    this(config, stateDirectory, backend, clock, EventStreams.BEAT);
+  }
+
+  /** With another time between two beats of a stream. */
+  WebConsole(
+      NodeConfig.Console config,
+      Path stateDirectory,
+      ListenerBackend backend,
+      InstantSource clock,
+      Duration beat) {
+    this.beat = beat;
+    this.config = config;
+    this.backend = backend;
+    this.sessions = new Sessions(stateDirectory.resolve(SESSIONS), clock);
+    this.identity =
+        new ConsoleIdentity(backend.node(), config, stateDirectory.resolve(CERTIFICATE));
+    var _ =
+        thread.scheduleWithFixedDelay(
+            this::look, 0, BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Answers {@link Endpoints#CONSOLE} or {@link Endpoints#CLOSE_CONSOLE}, which was allowed. */
+  public CompletableFuture<ApiReply> answer(ApiCall call) {
+    return CompletableFuture.supplyAsync(
+        () -> call.isTo(Endpoints.CONSOLE) ? link(call) : endAll(), thread);
+  }
+
+  private ApiReply link(ApiCall call) {
+    if (config.opening() == NodeConfig.Opening.NEVER) {
+      return ApiReply.failed(
+          Kind.REFUSED,
+          backend.node() + " has no console: its had.yaml says 'console: never'",
+          "ask on another node, or take that line out and restart had");
+    }
+    try {
+      ConsoleRequest request = call.read(ConsoleRequest.class);
+      Open now = opened();
+      List<String> hosts = identity.hosts(now.certificate(), request.reachedAt(), ownLinks());
+      Sessions.Granted link = sessions.link(call.user(), call.groups().isEmpty());
+      String rest = ":" + now.server().port() + "/#" + link.secret();
+      List<String> links = hosts.stream().map(host -> "https://" + host + rest).toList();
+      return ApiReply.ok(
+          new ConsoleLink(
+              links.getFirst(),
+              links.subList(1, links.size()),
+              link.pass().until(),
+              ConsoleIdentity.fingerprint(now.certificate()),
+              backend.node(),
+              call.user(),
+              backend.role(call).orElse(AccessRole.VIEWER)));
+    } catch (IllegalArgumentException e) {
+      return ApiReply.malformed(e);
+    } catch (IOException e) {
+      return ApiReply.failed(
+          Kind.REFUSED,
+          "the console of " + backend.node() + " does not open: " + e.getMessage(),
+          "mend that and ask again; a change of had.yaml takes a restart of had");
+    }
+  }
+
+  private ApiReply endAll() {
+    int ended = sessions.endAll();
+    shut();
+    look();
+    return ApiReply.ok(new ConsoleClosed(backend.node(), ended, open.isPresent()));
+  }
+
+  /** Also tries again: an address may come up after this daemon, and a certificate be renewed. */
+  private void look() {
+    if (config.opening() == NodeConfig.Opening.NEVER) {
+      sessions.endAll();
+    }
+    if (!sessions.anyLeft() && config.opening() != NodeConfig.Opening.ALWAYS) {
+      shut();
+      return;
+    }
+    try {
+      opened();
+      lastTrouble = "";
+    } catch (IOException | RuntimeException e) {
+      String trouble = String.valueOf(e.getMessage());
+      if (!trouble.equals(lastTrouble)) {
+        LOG.warn("the console: {}; this is tried again", trouble);
+      }
+      lastTrouble = trouble;
+    }
+  }
+
+  private List<String> ownLinks() {
+    var own = backend.definitions().get().nodes().get(backend.node());
+    return own == null ? List.of() : own.links();
+  }
+
+  /** The port, with the certificate that is on disk now. */
+  private Open opened() throws IOException {
+    ServerCertificate certificate = identity.certificate();
+    if (open.isEmpty()) {
+      ConsoleServer server =
+          ConsoleServer.open(config.address(), certificate, backend, sessions, beat);
+      LOG.info("the console is open at port {}", server.port());
+      open = Optional.of(new Open(server, certificate));
+    } else if (!open.get().certificate().certificate().equals(certificate.certificate())) {
+      open.get().server().show(certificate);
+      open = Optional.of(new Open(open.get().server(), certificate));
+    }
+    return open.get();
+  }
+
+  private void shut() {
+    open.ifPresent(was -> {
+      was.server().close();
+      LOG.info("the console is closed");
+    });
+    open = Optional.empty();
+  }
+
+  /** Sessions go on with the next daemon. */
+  @Override
+  public void close() {
+    thread.execute(this::shut);
+    thread.shutdown();
+    try {
+      if (!thread.awaitTermination(FAREWELL.toMillis(), TimeUnit.MILLISECONDS)) {
+        LOG.debug("the console is still closing");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package ha.daemon.runtime;
+import ha.daemon.runtime.loop.Loop;
+
+import ha.api.ApiError;
+import ha.api.Endpoints;
+import ha.api.NodeAlerts;
+import ha.daemon.alert.Alerting;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.core.NodeCore;
+import ha.model.definition.Definitions;
+import ha.model.yaml.NodeConfig;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Hands what happens to a thread that sees to alerts. That thread, and all that it needs, is there
+ * only once definitions name a recipient.
+ */
+final class AlertAdapter implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger("had");
+  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+  private static final Duration LEAST_BETWEEN = Duration.ofMillis(200);
+
+  /** For what a daemon that ends has still to say; the rest waits on its disk. */
+  private static final Duration LAST_WORDS = Duration.ofSeconds(3);
+
+  /** Happenings that may wait for the thread; each holds on to a record. */
+  private static final int FLOOD = 5000;
+
+  private final NodeConfig config;
+  private final Loop loop;
+  private final BlockingQueue<CoreEffect.ToTell> happened = new LinkedBlockingQueue<>(FLOOD);
+  private final BlockingQueue<ApiView> views = new LinkedBlockingQueue<>(1);
+  private final AtomicLong missed = new AtomicLong();
+  private final Semaphore news = new Semaphore(0);
+  private final CompletableFuture<Alerting> alerting = new CompletableFuture<>();
+  private volatile Definitions definitions;
+  private volatile Optional<Thread> thread = Optional.empty();
+  private volatile boolean wantsView;
+  private volatile boolean ending;
+
+  AlertAdapter(NodeConfig config, Definitions definitions, Loop loop) {
+    this.config = config;
+    this.definitions = definitions;
+    this.loop = loop;
+  }
+
+  /** By the loop's thread. */
+  void use(Definitions next) {
+    definitions = next;
+    news.release();
+  }
+
+  /** By the loop's thread. */
+  void tell(CoreEffect.ToTell told) {
+    if (happened.offer(told)) {
+      news.release();
+    } else {
+      missed.incrementAndGet();
+    }
+  }
+
+  /** By the loop's thread, with each tick. */
+  void loopIsAlive(NodeCore core) {
+    if (thread.isEmpty() && !definitions.alerts().isEmpty()) {
+      thread = Optional.of(Thread.ofPlatform().daemon().name("alerts").start(this::run));
+    } else if (thread.isEmpty()) {
+      happened.clear(); // Of definitions long ago, read again from the disk.
+    } else if (wantsView) {
+      wantsView = false;
+      views.clear();
+      views.add(core.situation());
+    }
+  }
+
+  static boolean takes(ApiCall call) {
+    return call.path().startsWith(Endpoints.NODE_ALERTS.path());
+  }
+
+  /** Any thread may call, and has to wait. */
+  ApiReply answer(ApiCall call) {
+    if (definitions.alerts().isEmpty()) {
+      return call.isTo(Endpoints.NODE_ALERTS)
+          ? ApiReply.ok(new NodeAlerts(config.node(), Instant.now(), false, List.of()))
+          : ApiReply.failed(
+              ApiError.Kind.NOT_FOUND,
+              "no alerts are defined",
+              "write them under 'alerts' in the definitions: docs/ALERTS.md");
+    }
+    try {
+      Alerting here = alerting.join();
+      here.use(definitions);
+      return here.answer(call);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return ApiReply.failed(ApiError.Kind.TIMED_OUT, "this daemon ends", "hactl status");
+    }
+  }
+
+  private void run() {
+    Alerting here =
+        Alerting.open(
+            config,
+            loop::call,
+            (name, value) -> loop.post(new CoreEvent.AttributeSet(name, value)),
+            news::release);
+    alerting.complete(here);
+    try {
+      while (!ending) {
+        news.drainPermits();
+        wantsView = !definitions.alerts().isEmpty();
+        Optional<ApiView> view =
+            wantsView
+                ? Optional.ofNullable(views.poll(BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS))
+                : Optional.empty();
+        look(here, view);
+        Thread.sleep(LEAST_BETWEEN);
+        var _ =
+            news.tryAcquire(BETWEEN_LOOKS.minus(LEAST_BETWEEN).toMillis(), TimeUnit.MILLISECONDS);
+      }
+      look(here, Optional.empty());
+      for (long end = System.nanoTime() + LAST_WORDS.toNanos();
+          !here.flush() && System.nanoTime() - end < 0; ) {
+        Thread.sleep(LEAST_BETWEEN);
+      }
+      here.close();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void look(Alerting here, Optional<ApiView> view) {
+    try {
+      here.use(definitions);
+      for (CoreEffect.ToTell told = happened.poll(); told != null; told = happened.poll()) {
+        here.take(told);
+      }
+      long count = missed.getAndSet(0);
+      if (count > 0) {
+        LOG.warn("too much happened at once: of {} events no alert is made on this node", count);
+      }
+      view.ifPresent(here::look);
+    } catch (RuntimeException e) {
+      LOG.error("Bug: alerts may be missing", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    ending = true;
+    news.release();
+    try {
+      if (thread.isPresent()) {
+        thread.get().join(LAST_WORDS.multipliedBy(3));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package ha.daemon.runtime;
+import ha.daemon.runtime.loop.WorkThread;
+import ha.daemon.runtime.host.StateDiskCheck;
+import ha.daemon.runtime.host.HostMonitor;
+
+import ha.daemon.controller.event.CoreEvent;
+import ha.fencing.watchdog.RealTimePriority;
+import ha.membership.agreement.AgreementEffect;
+import ha.membership.agreement.AgreementEvent;
+import ha.membership.ledger.DiskWrite;
+import ha.membership.ledger.LedgerStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries the core's writes to the disk, one after the other, on a thread that may wait. */
+final class DiskAdapter implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DiskAdapter.class);
+  private static final Duration SLOW = Duration.ofMillis(500);
+
+  private final LedgerStore store;
+  private final LastManMarker marker;
+  private final Consumer<CoreEvent> loop;
+  private final HostMonitor host;
+  private final WorkThread thread;
+
+  /** Why the last write failed, empty if it did not; of the disk's thread. */
+  private String trouble = "";
+
+  /**
+   * @param fatal told of what must not happen, such as a bug in the store
+   */
+  DiskAdapter(
+      LedgerStore store,
+      LastManMarker marker,
+      HostMonitor host,
+      Consumer<CoreEvent> loop,
+      Consumer<Throwable> fatal) {
+    this.store = store;
+    this.marker = marker;
+    this.host = host;
+    this.loop = loop;
+    this.thread = new WorkThread(RealTimePriority.threads("disk"), fatal);
+  }
+
+  void persist(AgreementEffect.Persist effect) {
+    thread.execute(() -> write(effect));
+  }
+
+  private void write(AgreementEffect.Persist effect) {
+    long began = System.nanoTime();
+    if (effect.write() instanceof DiskWrite.SaveMeta save) {
+      marker.update(save.meta().lastMan());
+    }
+    try {
+      store.perform(effect.write());
+      Duration took = Duration.ofNanos(System.nanoTime() - began);
+      if (took.compareTo(SLOW) > 0) {
+        LOG.warn("the disk took {} ms for a write of the ledger", took.toMillis());
+      }
+      loop.accept(new CoreEvent.ForAgreement(new AgreementEvent.Persisted(effect.ticket())));
+      if (!trouble.isEmpty()) {
+        LOG.info("the ledger can be written again");
+        trouble = "";
+        host.ledgerWritten(Optional.empty());
+      }
+    } catch (IOException e) {
+      host.ledgerWritten(Optional.of(e));
+      String cause = host.stateDirectory() + ": " + StateDiskCheck.reason(e);
+      if (!trouble.equals(cause)) {
+        LOG.error("the ledger cannot be written: {}; trying again until it can", cause);
+        trouble = cause;
+      }
+      loop.accept(
+          new CoreEvent.ForAgreement(new AgreementEvent.PersistFailed(effect.ticket(), cause)));
+    }
+  }
+
+  @Override
+  public void close() {
+    if (!thread.finish(Duration.ofSeconds(5))) {
+      LOG.warn("the disk still works on the ledger");
+    }
+    try {
+      store.close();
+    } catch (IOException e) {
+      LOG.warn("closing the ledger: {}", e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,230 @@
+package ha.daemon.runtime;
+import ha.daemon.runtime.logging.RecentLog;
+import ha.daemon.runtime.host.DaemonUnit;
+import ha.daemon.runtime.loop.Loop;
+import ha.daemon.runtime.host.InstalledVersion;
+
+import ha.api.ApiError;
+import ha.api.Endpoints;
+import ha.api.Here;
+import ha.api.NodeFacts;
+import ha.api.NodeLacks;
+import ha.api.NodeLacks.Lack;
+import ha.api.NodeNeeds;
+import ha.api.Product;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.blackbox.BlackBox;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.daemon.call.Considered;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.secret.SecretCalls;
+import ha.model.NodeName;
+import ha.model.json.Json;
+import ha.model.system.TextFile;
+import ha.model.yaml.NodeConfig;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.RuntimeMXBean;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gathers what only this node knows of itself, and asks other nodes what only they know; sees to
+ * this node's secrets, too.
+ */
+final class NodeFactsAdapter implements AutoCloseable {
+  private static final long MEBIBYTE = 1 << 20;
+  private static final Logger LOG = LoggerFactory.getLogger(NodeFactsAdapter.class);
+
+  /** With other nodes; longer than these take for what they can tell. */
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  private static final ApiReply SILENT = ApiReply.failed(ApiError.Kind.TIMED_OUT, "no answer", "");
+
+  private final NodeConfig config;
+  private final BlackBox blackBox;
+  private final Function<NodeNeeds, List<Lack>> agents;
+  private final SecretCalls secrets;
+  private final AlertAdapter alerts;
+  private final Loop loop;
+  private final RecentLog log;
+  private final Thread installed;
+
+  /**
+   * @param agents tells what this node lacks
+   */
+  NodeFactsAdapter(
+      NodeConfig config,
+      BlackBox blackBox,
+      Function<NodeNeeds, List<Lack>> agents,
+      SecretCalls secrets,
+      AlertAdapter alerts,
+      Loop loop) {
+    this.alerts = alerts;
+    this.config = config;
+    this.secrets = secrets;
+    this.blackBox = blackBox;
+    this.agents = agents;
+    this.loop = loop;
+    this.log = RecentLog.begin(config.stateDirectory());
+    this.installed =
+        InstalledVersion.watch(
+            version -> loop.post(new CoreEvent.AttributeSet(ApiView.INSTALLED, version)));
+  }
+
+  @Override
+  public void close() {
+    installed.interrupt();
+    log.end();
+  }
+
+  /**
+   * On a thread of its own: a disk may hang, and others may be silent. What viewers ask is in
+   * memory, and however many they are, the loop waits for no thread of the kernel to begin.
+   */
+  void find(CoreEffect.OfFacts wanted) {
+    boolean light =
+        wanted instanceof CoreEffect.GatherFacts(long _, ApiCall call)
+            && Endpoints.isForViewers(call.method(), call.path());
+    Thread.Builder thread = light ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
+    thread
+        .name("facts")
+        .start(() -> loop.post(new CoreEvent.FactsGathered(wanted.number(), reply(wanted))));
+  }
+
+  private ApiReply reply(CoreEffect.OfFacts wanted) {
+    try {
+      return switch (wanted) {
+        case CoreEffect.AskNodes(long _, Considered.Asking what) ->
+            ApiReply.ok(what.answer().apply(answers(what.needs())));
+        case CoreEffect.GatherFacts(long _, ApiCall call) -> answer(call);
+      };
+    } catch (RuntimeException e) {
+      return ApiReply.failed(
+          ApiError.Kind.INTERNAL, "the facts cannot be gathered: " + e, "journalctl -u had");
+    }
+  }
+
+  private ApiReply answer(ApiCall call) {
+    if (call.isTo(Endpoints.RESTART_DAEMON)) {
+      return restart(call);
+    } else if (SecretCalls.takes(call)) {
+      return secrets.answer(call);
+    } else if (AlertAdapter.takes(call)) {
+      return alerts.answer(call);
+    }
+    return ApiReply.ok(
+        call.isTo(Endpoints.NODE_LACKS)
+            ? new NodeLacks(config.node(), agents.apply(call.read(NodeNeeds.class)))
+            : new NodeFacts(config.node(), Instant.now(), facts(), log.linesFor(call), boxLines()));
+  }
+
+  private ApiReply restart(ApiCall call) {
+    LOG.info("{} has this daemon restarted", call.author());
+    try {
+      DaemonUnit.restart();
+      return ApiReply.ok(new Here(config.node()));
+    } catch (IOException e) {
+      return ApiReply.failed(
+          ApiError.Kind.REFUSED,
+          config.node() + " cannot restart its daemon: " + e.getMessage(),
+          "restart it there by hand");
+    }
+  }
+
+  /** All are asked at once. Who is silent, or too old to understand, is left out. */
+  private List<NodeLacks> answers(SortedMap<NodeName, NodeNeeds> needs) {
+    List<CompletableFuture<ApiReply>> asked = new ArrayList<>();
+    needs.forEach((node, all) ->
+        asked.add(
+            loop.call(ApiCall.toNode(node, Endpoints.NODE_LACKS, all, "had@" + config.node()))
+                .completeOnTimeout(SILENT, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)));
+    return asked.stream()
+        .map(CompletableFuture::join)
+        .filter(ApiReply::succeeded)
+        .map(reply -> Json.read(reply.body(), NodeLacks.class))
+        .toList();
+  }
+
+  private List<String> boxLines() {
+    try {
+      return blackBox.lines();
+    } catch (IOException e) {
+      return List.of("cannot be read: " + e.getMessage());
+    }
+  }
+
+  private SortedMap<String, String> facts() {
+    SortedMap<String, String> facts = new TreeMap<>();
+    RuntimeMXBean java = ManagementFactory.getRuntimeMXBean();
+    Runtime memory = Runtime.getRuntime();
+    facts.put("version", Product.version());
+    facts.put("version.installed", InstalledVersion.read());
+    facts.put("process", Long.toString(java.getPid()));
+    facts.put("process.up", Duration.ofMillis(java.getUptime()).toString());
+    facts.put("process.started", Instant.ofEpochMilli(java.getStartTime()).toString());
+    facts.put("java", java.getVmName() + " " + java.getVmVersion());
+    facts.put("java.flags", String.join(" ", java.getInputArguments()));
+    facts.put("java.heap-used-mib", mib(memory.totalMemory() - memory.freeMemory()));
+    facts.put("java.heap-most-mib", mib(memory.maxMemory()));
+    facts.put(
+        "java.threads", Integer.toString(ManagementFactory.getThreadMXBean().getThreadCount()));
+    facts.put("machine.processors", Integer.toString(memory.availableProcessors()));
+    facts.put("machine.kernel", first("/proc/version"));
+    facts.put("machine.system", found("/etc/os-release", "PRETTY_NAME="));
+    facts.put("machine.load", first("/proc/loadavg"));
+    facts.put("machine.up-s", first("/proc/uptime"));
+    facts.put("machine.memory", found("/proc/meminfo", "MemTotal:"));
+    facts.put("machine.memory-available", found("/proc/meminfo", "MemAvailable:"));
+    facts.put("machine.boot", first("/proc/sys/kernel/random/boot_id"));
+    facts.put("state.directory", config.stateDirectory().toString());
+    facts.put("state.room", room(config.stateDirectory()));
+    return facts;
+  }
+
+  private static String mib(long bytes) {
+    return Long.toString(bytes / MEBIBYTE);
+  }
+
+  private static String first(String file) {
+    return found(file, "");
+  }
+
+  /** What follows {@code key} in the first line that begins with it. */
+  private static String found(String file, String key) {
+    try {
+      return TextFile.readAny(Path.of(file))
+          .lines()
+          .filter(line -> line.startsWith(key))
+          .findFirst()
+          .map(line -> line.substring(key.length()).strip())
+          .orElse("");
+    } catch (IOException e) {
+      return "cannot be read: " + e.getMessage();
+    }
+  }
+
+  private static String room(Path directory) {
+    try {
+      FileStore store = Files.getFileStore(directory);
+      return "%s of %s MiB free, %s"
+          .formatted(mib(store.getUsableSpace()), mib(store.getTotalSpace()), store.type());
+    } catch (IOException e) {
+      return "cannot be read: " + e.getMessage();
+    }
+  }
+}

@@ -1,0 +1,236 @@
+package ha.daemon.runtime.agent;
+import ha.daemon.runtime.loop.WorkThread;
+import ha.daemon.runtime.loop.Loop;
+
+import ha.agents.AgentSettings;
+import ha.agents.Agents;
+import ha.agents.AgentsCatalog;
+import ha.agents.AttributeSink;
+import ha.agents.StartForecast;
+import ha.agents.executor.Executor;
+import ha.agents.executor.ExecutorSettings;
+import ha.agents.executor.OperationRequest;
+import ha.agents.executor.OperationResult;
+import ha.api.NodeLacks.Lack;
+import ha.api.NodeNeeds;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.OperationNote;
+import ha.fencing.watchdog.RealTimePriority;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Score;
+import ha.model.definition.Definitions;
+import ha.model.ledger.LastingAttributes;
+import ha.model.plan.Plan;
+import ha.model.plan.PlannedAction;
+import ha.model.snapshot.OperationRecord;
+import ha.model.snapshot.PromotionScore;
+import ha.model.snapshot.Snapshot;
+import ha.model.yaml.read.AgentCatalog;
+import ha.model.yaml.NodeConfig;
+import ha.policy.whatif.LookAhead;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs agents for the core and tells it what came of it. */
+public final class AgentAdapter implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(AgentAdapter.class);
+
+  private final NodeName node;
+  private final Executor executor;
+
+  /** The executor looks through all that waits, and nobody who beats may wait for that. */
+  private final WorkThread requests;
+
+  private final AgentCatalog catalog;
+  private final StartForecast goodStarts;
+  private final ReloadableParameters reloadable;
+  private final StartParameters startParameters;
+  private final OperationJournal journal;
+  private final Consumer<CoreEvent> loop;
+
+  /** Platform threads: a validation reads files, and that can hang. */
+  private final ScheduledThreadPoolExecutor validating =
+      new ScheduledThreadPoolExecutor(
+          4,
+          Thread.ofPlatform().daemon().name("prerequisites-", 0).factory(),
+          new ThreadPoolExecutor.DiscardPolicy());
+
+  private final Prerequisites prerequisites;
+  private final AtomicReference<Optional<Definitions>> newest =
+      new AtomicReference<>(Optional.empty());
+
+  /**
+   * Ends what operations an earlier daemon left running, then waits for requests.
+   *
+   * @param fatal told of what must not happen
+   * @throws IOException if it cannot be told what runs
+   */
+  public AgentAdapter(NodeConfig config, Loop core, Consumer<Throwable> fatal) throws IOException {
+    this.node = config.node();
+    this.loop = core::post;
+    this.requests = new WorkThread(RealTimePriority.threads("requests"), fatal);
+    AgentSettings settings =
+        AgentSettings.of(
+                config.runDirectory().resolve("agents"), config.stateDirectory().resolve("log"))
+            .with(new ClusterFacts(config.node(), core::call));
+    settings
+        .journal()
+        .endLeftovers()
+        .forEach(left -> LOG.warn("ended what an earlier daemon left running: {}", left));
+    Agents agents =
+        config
+            .agentDirectory()
+            .map(directory -> Agents.discover(settings, directory))
+            .orElseGet(() -> Agents.discover(settings));
+    catalog = AgentsCatalog.withoutScripts(agents);
+    goodStarts = new StartForecast(agents);
+    reloadable = new ReloadableParameters(agents);
+    startParameters =
+        new StartParameters(config.runDirectory().resolve("agents").resolve("started-with"));
+    journal = new OperationJournal(config.runDirectory().resolve("agents").resolve("unfinished"));
+    loop.accept(new CoreEvent.Inherited(journal.interrupted(), startParameters.leftovers()));
+    prerequisites = new Prerequisites(need -> validations().validate(need), validating, loop);
+    executor =
+        new Executor(
+            new ExecutorSettings(
+                agents,
+                config.node(),
+                new Attributes(loop),
+                config.directory(),
+                ExecutorSettings.USUAL_LIMIT,
+                request -> request.withoutLeader() || core.permits(request.term()),
+                startParameters::parametersOf,
+                this::told),
+            request -> journal.beginning(request.action()));
+    long seconds = Prerequisites.RECHECK.toSeconds();
+    var _ =
+        validating.scheduleWithFixedDelay(
+            prerequisites::recheck, seconds, seconds, TimeUnit.SECONDS);
+  }
+
+  /** Follows a new configuration. Returns immediately. */
+  public void use(Definitions definitions) {
+    newest.set(Optional.of(definitions));
+    validating.execute(() -> {
+      synchronized (newest) {
+        newest.get().ifPresent(prerequisites::use);
+      }
+    });
+  }
+
+  private Validations validations() {
+    return new Validations(executor, node);
+  }
+
+  /** What the agents of this node take; runs nothing. */
+  public AgentCatalog catalog() {
+    return catalog;
+  }
+
+  /** What would be done, with what follows from what agents say once something has started. */
+  public Plan lookAhead(Definitions definitions, Snapshot snapshot, Instant at) {
+    return new LookAhead(definitions, at, goodStarts::attributes).plan(snapshot);
+  }
+
+  /** What this node lacks of what resources need, as its agents find out in a short time. */
+  public List<Lack> lacks(NodeNeeds needs) {
+    List<Lack> lacks = validations().lacks(needs);
+    prerequisites.previewed(needs, lacks);
+    return lacks;
+  }
+
+  /** Has the executor told something, after all that it was told before. */
+  public void tell(Consumer<Executor> what) {
+    requests.execute(() -> what.accept(executor));
+  }
+
+  public void run(OperationRequest request) {
+    requests.execute(() -> {
+      if (!request.action().key().recurs()) {
+        Thread.startVirtualThread(() -> reloadable.ask(request.action().agent()));
+      }
+      executor.run(request);
+    });
+  }
+
+  private void told(OperationResult result) {
+    CoreEvent event =
+        switch (result) {
+          case OperationResult.Forcing f ->
+              new CoreEvent.StopForced(f.request().action().resource(), f.why());
+          case OperationResult.Excused e ->
+              new CoreEvent.OperationRemarked(
+                  new OperationNote.TimedOut(
+                      e.request().action().resource(), e.result().reason()));
+          case OperationResult.Finished f ->
+              new CoreEvent.OperationEnded(Optional.of(f.request().operationId()), noted(f));
+          case OperationResult.Refused r ->
+              new CoreEvent.OperationEnded(Optional.of(r.request().operationId()), r.record());
+          case OperationResult.Unsolicited u ->
+              new CoreEvent.OperationEnded(Optional.empty(), u.record());
+        };
+    if (result instanceof OperationResult.Finished f) {
+      prerequisites.ended(f.request().action(), f.result(), () -> loop.accept(event));
+    } else {
+      loop.accept(event);
+    }
+  }
+
+  /** What history keeps of it; what was unusual is told first. */
+  private OperationRecord noted(OperationResult.Finished end) {
+    PlannedAction.Operation action = end.request().action();
+    Optional.of(end.remark())
+        .filter(remark -> !remark.isEmpty())
+        .or(() -> FailureOutput.of(end.result(), end.output()))
+        .map(text -> new OperationNote.Unusual(action.resource(), action.operation(), text))
+        .ifPresent(remark -> loop.accept(new CoreEvent.OperationRemarked(remark)));
+    startParameters.ended(action, end.result());
+    journal.ended(end.record());
+    return reloadable.noted(action, startParameters.checked(action, end.record()));
+  }
+
+  public void cancelQueued() {
+    requests.execute(
+        () -> executor.cancelQueued("this node's authority changed before its turn came"));
+  }
+
+  @Override
+  public void close() {
+    requests.finish(Duration.ZERO);
+    validating.shutdownNow();
+    executor.close();
+  }
+
+  /** What agents say of this node. */
+  private record Attributes(Consumer<CoreEvent> loop) implements AttributeSink {
+    @Override
+    public void set(String name, Optional<String> value) {
+      loop.accept(new CoreEvent.AttributeSet(name, value));
+    }
+
+    @Override
+    public void order(NodeName node, String name, Optional<String> value, boolean lasting) {
+      loop.accept(
+          new CoreEvent.AttributeOrdered(
+              node, lasting ? LastingAttributes.named(name) : name, value));
+    }
+
+    @Override
+    public void promotionScore(ResourceId resource, Optional<Score> score) {
+      loop.accept(
+          new CoreEvent.AttributeSet(
+              PromotionScore.attribute(resource), score.map(Score::toString)));
+    }
+  }
+}

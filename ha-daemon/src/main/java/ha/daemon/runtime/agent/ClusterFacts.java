@@ -1,0 +1,189 @@
+package ha.daemon.runtime.agent;
+
+import ha.agents.ClusterPicture;
+import ha.agents.ClusterView;
+import ha.api.ApiError;
+import ha.api.ClusterStatus;
+import ha.api.Endpoint;
+import ha.api.Endpoints;
+import ha.api.FencePeerAnswer;
+import ha.api.FencePeerRequest;
+import ha.api.NodeAttributes;
+import ha.api.NodeStatus;
+import ha.api.ResourceStatus;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.json.Json;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.LastingAttributes;
+import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.snapshot.Standing;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/**
+ * What agents may know of the cluster: the status that everybody else is given, too. Without an
+ * answer in time nothing is known.
+ */
+record ClusterFacts(NodeName self, Function<ApiCall, CompletableFuture<ApiReply>> api)
+    implements ClusterView {
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  @Override
+  public Facts facts() {
+    return ask(Endpoints.STATUS).map(this::facts).orElse(Facts.UNKNOWN);
+  }
+
+  @Override
+  public Optional<ClusterPicture> picture() {
+    Optional<ClusterStatus> status = ask(Endpoints.STATUS).filter(s -> s.leader().isPresent());
+    return status.isEmpty()
+        ? Optional.empty()
+        : ask(Endpoints.ATTRIBUTES).map(a -> picture(status.get(), a));
+  }
+
+  private <T> Optional<T> ask(Endpoint<?, T> endpoint) {
+    return ask(endpoint, "")
+        .filter(ApiReply::succeeded)
+        .map(reply -> Json.read(reply.body(), endpoint.answer()));
+  }
+
+  private Optional<ApiReply> ask(Endpoint<?, ?> endpoint, String body) {
+    ApiCall call = ApiCall.to(endpoint, body, "agent@" + self.value());
+    try {
+      return Optional.of(api.apply(call).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    } catch (ExecutionException | TimeoutException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static ClusterPicture picture(ClusterStatus status, NodeAttributes attributes) {
+    // Scripts know only Pacemaker's words, and take who is gone and not unclean for off.
+    SortedMap<NodeName, Standing> nodes = nodes(status, Standing.LOST);
+    TreeMap<NodeName, SortedMap<String, String>> plain = new TreeMap<>();
+    attributes
+        .nodes()
+        .forEach((node, recorded) -> plain.put(node, LastingAttributes.plain(recorded)));
+    List<ClusterPicture.Copy> copies = new ArrayList<>();
+    for (ResourceStatus resource : status.allResources()) {
+      for (ResourceStatus.Instance instance : resource.instances()) {
+        instance
+            .node()
+            .flatMap(node -> copy(resource.agent(), instance, node))
+            .ifPresent(copies::add);
+      }
+    }
+    return new ClusterPicture(nodes, status.leader(), status.quorum().held(), plain, copies);
+  }
+
+  private static Optional<ClusterPicture.Copy> copy(
+      String agent, ResourceStatus.Instance instance, NodeName node) {
+    ResourceId base = new ResourceId(instance.id().base());
+    return switch (instance.state()) {
+      case STOPPED -> Optional.empty();
+      case STARTED, UNPROMOTED ->
+          Optional.of(new ClusterPicture.Copy(base, agent, node, false, false));
+      case PROMOTED -> Optional.of(new ClusterPicture.Copy(base, agent, node, true, false));
+      case FAILED, UNKNOWN -> Optional.of(new ClusterPicture.Copy(base, agent, node, false, true));
+    };
+  }
+
+  /**
+   * How the nodes stand that can hold anything.
+   *
+   * @param away how one that left and keeps something running does: it may still write, so to an
+   *     agent it is not off
+   */
+  private static SortedMap<NodeName, Standing> nodes(ClusterStatus status, Standing away) {
+    TreeMap<NodeName, Standing> nodes = new TreeMap<>();
+    for (NodeStatus node : status.nodes()) {
+      boolean isAway = node.standing() == Standing.LEFT && !node.keeps().isEmpty();
+      nodes.put(node.name(), isAway ? away : node.standing());
+    }
+    nodes.keySet().removeAll(status.witnesses());
+    return nodes;
+  }
+
+  /** Of a status without a leader nothing is believed: who stands how is being decided. */
+  private Facts facts(ClusterStatus status) {
+    if (status.leader().isEmpty()) {
+      return Facts.UNKNOWN;
+    }
+    // Not lost, for it is not being fenced: nobody need wait for that.
+    SortedMap<NodeName, Standing> nodes = nodes(status, Standing.LEAVING);
+    List<ReplicaBehind> noted =
+        status.overrides().stream()
+            .map(OverrideFact::override)
+            .filter(ReplicaBehind.class::isInstance)
+            .map(ReplicaBehind.class::cast)
+            .toList();
+    TreeMap<ResourceId, Long> behind = new TreeMap<>();
+    noted.stream()
+        .filter(replica -> replica.node().equals(self))
+        .forEach(replica -> behind.put(replica.resource(), replica.epoch()));
+    return new Facts(nodes, behind, present(status, noted));
+  }
+
+  /** Where a copy is that may be written, or may come to be so: not one that is behind. */
+  private static SortedMap<ResourceId, Set<NodeName>> present(
+      ClusterStatus status, List<ReplicaBehind> noted) {
+    TreeMap<ResourceId, Set<NodeName>> present = new TreeMap<>();
+    for (ResourceStatus resource : status.allResources()) {
+      for (ResourceStatus.Instance instance : resource.instances()) {
+        ResourceId base = new ResourceId(instance.id().base());
+        if (instance.node().isPresent() && isPresent(instance, isNoted(noted, base, instance))) {
+          present.computeIfAbsent(base, r -> new TreeSet<>()).add(instance.node().get());
+        }
+      }
+    }
+    return present;
+  }
+
+  private static boolean isNoted(
+      List<ReplicaBehind> noted, ResourceId base, ResourceStatus.Instance instance) {
+    return noted.stream()
+        .anyMatch(b -> b.resource().equals(base) && instance.node().equals(Optional.of(b.node())));
+  }
+
+  private static boolean isPresent(ResourceStatus.Instance instance, boolean behind) {
+    boolean stopping = instance.running().filter(o -> o.operation().equals("stop")).isPresent();
+    return switch (instance.state()) {
+      case STOPPED, STARTED, UNPROMOTED -> !stopping && !behind;
+      case PROMOTED, FAILED, UNKNOWN -> true;
+    };
+  }
+
+  @Override
+  public Declaration declareBehind(
+      String device, NodeName peer, Optional<Long> epoch, Duration asking) {
+    FencePeerRequest request =
+        new FencePeerRequest(Optional.of(device), peer, epoch, Optional.of(asking));
+    Optional<ApiReply> reply = ask(Endpoints.FENCE_PEER, Json.text(request));
+    if (reply.isEmpty()) {
+      return new Declaration(epoch, false, "the cluster has not answered");
+    }
+    if (!reply.get().succeeded()) {
+      String why = Json.read(reply.get().body(), ApiError.class).message();
+      return new Declaration(Optional.empty(), false, why);
+    }
+    FencePeerAnswer answer = Json.read(reply.get().body(), FencePeerAnswer.class);
+    return new Declaration(
+        Optional.of(answer.epoch()), answer.word() != FencePeerAnswer.Word.WAIT, answer.text());
+  }
+}

@@ -1,0 +1,60 @@
+package ha.daemon.runtime.agent;
+
+import ha.agents.AgentMetadata;
+import ha.agents.AgentMetadata.Parameter;
+import ha.agents.Agents;
+import ha.agents.Operation;
+import ha.agents.ResourceAgent;
+import ha.model.definition.AgentRef;
+import ha.model.plan.PlannedAction;
+import ha.model.snapshot.Fingerprint;
+import ha.model.snapshot.OperationRecord;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Which parameters a resource can take over while it runs. That is noted with each result, so that
+ * whoever leads when the definitions change knows whether a reload is enough.
+ */
+final class ReloadableParameters {
+  private final Agents agents;
+  private final Map<AgentRef, AgentMetadata> known = new ConcurrentHashMap<>();
+
+  ReloadableParameters(Agents agents) {
+    this.agents = agents;
+  }
+
+  /** Asks what an agent can take over; a script may take its time, so no result waits for it. */
+  void ask(AgentRef agent) {
+    agents
+        .find(agent)
+        .map(ResourceAgent::describe)
+        .filter(AgentMetadata.class::isInstance)
+        .map(AgentMetadata.class::cast)
+        .ifPresent(metadata -> known.put(agent, metadata));
+  }
+
+  /** The result, with the parameters whose change needs a restart, if there are others. */
+  OperationRecord noted(PlannedAction.Operation action, OperationRecord result) {
+    AgentMetadata metadata = known.get(action.agent());
+    if (metadata == null || !action.interval().isZero() || !reloads(metadata)) {
+      return result;
+    }
+    TreeSet<String> fixed = new TreeSet<>(action.parameters().keySet());
+    metadata.parameters().forEach(parameter -> fixed.add(parameter.name()));
+    metadata.parameters().stream()
+        .filter(Parameter::reloadable)
+        .forEach(p -> fixed.remove(p.name()));
+    SortedMap<String, String> kept = new TreeMap<>(action.parameters());
+    kept.keySet().retainAll(fixed);
+    return result.restartingFor(fixed, Fingerprint.of(kept));
+  }
+
+  private static boolean reloads(AgentMetadata metadata) {
+    return metadata.actions().stream().anyMatch(a -> a.operation() == Operation.RELOAD)
+        && metadata.parameters().stream().anyMatch(Parameter::reloadable);
+  }
+}

@@ -1,0 +1,148 @@
+package ha.daemon.runtime.agent;
+
+import ha.agents.AgentResult;
+import ha.agents.ResourceNotes;
+import ha.daemon.controller.state.OrphanedResource;
+import ha.model.ResourceId;
+import ha.model.definition.AgentRef;
+import ha.model.json.Json;
+import ha.model.plan.PlannedAction;
+import ha.model.snapshot.OcfExitCode;
+import ha.model.snapshot.OperationRecord;
+import ha.policy.actions.Reloads;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * With which parameters each resource was started on this node. It has to be stopped with the same,
+ * though it may be defined otherwise by then, or not at all: its old address would stay where it
+ * is. Outlives the daemon, as what runs does, but not a reboot.
+ */
+final class StartParameters {
+  private static final Logger LOG = LoggerFactory.getLogger(StartParameters.class);
+
+  private final ResourceNotes remembered;
+
+  /**
+   * What was started.
+   *
+   * @param common what all operations were given
+   * @param own what only the one that started it was given
+   */
+  private record Started(
+      AgentRef agent, SortedMap<String, String> common, SortedMap<String, String> own) {}
+
+  StartParameters(Path directory) {
+    this.remembered = new ResourceNotes(directory);
+    // The first of its kind takes Jackson long, and on a node in reserve a takeover waits for it.
+    var _ = Json.text(new Started(AgentRef.parse("dummy"), new TreeMap<>(), new TreeMap<>()));
+  }
+
+  /**
+   * The resources that an earlier daemon started and did not stop.
+   *
+   * @throws IOException if the notes cannot be listed
+   */
+  List<OrphanedResource> leftovers() throws IOException {
+    return remembered.all().entrySet().stream()
+        .map(note ->
+            new OrphanedResource(note.getKey(), Json.read(note.getValue(), Started.class).agent()))
+        .toList();
+  }
+
+  /** What the agent is to be given; asked when the operation begins, on its thread. */
+  SortedMap<String, String> parametersOf(PlannedAction.Operation action) {
+    return switch (action.operation()) {
+      case "start", "migrate_from" -> {
+        remember(action);
+        yield action.parameters();
+      }
+      case "stop", "demote" -> asStarted(action);
+      case String ignored -> action.parameters();
+    };
+  }
+
+  /** What finds it running can stop it, too, whatever an earlier start was given. */
+  void ended(PlannedAction.Operation action, AgentResult result) {
+    boolean runs = result instanceof AgentResult.Ok || result instanceof AgentResult.Promoted;
+    boolean found = action.operation().equals("monitor") && action.interval().isZero();
+    if (runs && (found || action.operation().equals(Reloads.RELOAD))) {
+      remember(action);
+    } else if (action.operation().equals("stop") && result instanceof AgentResult.Ok) {
+      forget(action.base());
+    } else if (found && result instanceof AgentResult.NotRunning && isAsStarted(action)) {
+      forget(action.base());
+    }
+  }
+
+  /**
+   * A probe with new parameters may miss a resource that was started with the old ones. Such a
+   * result is turned into a failure, so that a stop with the old parameters follows.
+   */
+  OperationRecord checked(PlannedAction.Operation action, OperationRecord result) {
+    boolean missed =
+        action.key().probes()
+            && result.exitCode() == OcfExitCode.NOT_RUNNING
+            && action.resource().equals(action.base())
+            && !isAsStarted(action);
+    return missed
+        ? result.answered(
+            new OperationRecord.Answer(
+                OperationRecord.Status.DONE,
+                OcfExitCode.GENERIC_ERROR,
+                result.expectedExitCode(),
+                "it was started with other parameters and has not been stopped"))
+        : result;
+  }
+
+  /** Whether the operation addresses the very thing that was started, and not a sibling of it. */
+  private boolean isAsStarted(PlannedAction.Operation action) {
+    return action.resource().equals(action.base()) && asStarted(action).equals(action.parameters());
+  }
+
+  private void remember(PlannedAction.Operation action) {
+    SortedMap<String, String> common = new TreeMap<>(action.parameters());
+    common.keySet().removeAll(action.ownParameters().keySet());
+    try {
+      remembered.put(
+          action.base(), Json.text(new Started(action.agent(), common, action.ownParameters())));
+    } catch (IOException e) {
+      LOG.warn(
+          "With what {} is started cannot be noted, so it can only be stopped as it will be defined"
+              + " then: {}",
+          action.base(),
+          e.toString());
+    }
+  }
+
+  private SortedMap<String, String> asStarted(PlannedAction.Operation action) {
+    return remembered
+        .of(action.base())
+        .map(text -> Json.read(text, Started.class))
+        .filter(started -> started.agent().equals(action.agent()))
+        .map(started -> {
+          // What the start had of its own may have hidden what all are given: that is as it is
+          // defined now, or as it was where nothing is defined any more.
+          SortedMap<String, String> all =
+              new TreeMap<>(action.parameters().isEmpty() ? started.own() : action.parameters());
+          all.keySet().retainAll(started.own().keySet());
+          all.putAll(started.common());
+          all.putAll(action.ownParameters());
+          return all;
+        })
+        .orElse(action.parameters());
+  }
+
+  private void forget(ResourceId base) {
+    try {
+      remembered.forget(base);
+    } catch (IOException e) {
+      LOG.warn("With what {} was started cannot be forgotten: {}", base, e.toString());
+    }
+  }
+}

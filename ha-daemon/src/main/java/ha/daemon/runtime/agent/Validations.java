@@ -1,0 +1,90 @@
+package ha.daemon.runtime.agent;
+
+import ha.agents.AgentResult;
+import ha.agents.Operation;
+import ha.agents.executor.Executor;
+import ha.api.NodeLacks.Lack;
+import ha.api.NodeNeeds;
+import ha.api.NodeNeeds.Need;
+import ha.model.NodeName;
+import ha.model.plan.PlannedAction;
+import ha.model.plan.Reason;
+import ha.model.snapshot.OcfExitCode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/** Has agents of this node say whether resources could run here. */
+record Validations(Executor executor, NodeName node) {
+  private static final int AT_ONCE = 8;
+
+  /** What has no answer by then is not known. */
+  private static final Duration PATIENCE = Duration.ofMillis(2500);
+
+  List<Lack> lacks(NodeNeeds needs) {
+    // Not virtual ones: secrets are read from files, and one that hangs holds on to its carrier.
+    ExecutorService threads =
+        Executors.newFixedThreadPool(
+            AT_ONCE, Thread.ofPlatform().daemon().name("validation-", 0).factory());
+    try {
+      List<Callable<Optional<Lack>>> all =
+          needs.needs().stream().<Callable<Optional<Lack>>>map(need -> () -> lack(need)).toList();
+      return threads.invokeAll(all, PATIENCE.toMillis(), TimeUnit.MILLISECONDS).stream()
+          .filter(one -> one.state() == Future.State.SUCCESS)
+          .flatMap(one -> one.resultNow().stream())
+          .toList();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return List.of();
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
+  private Optional<Lack> lack(Need need) throws InterruptedException {
+    return lack(need, validate(need));
+  }
+
+  AgentResult validate(Need need) throws InterruptedException {
+    return executor.validate(
+        new PlannedAction.Operation(
+            need.resource(),
+            need.resource(),
+            need.agent(),
+            Operation.VALIDATE.wireName(),
+            node,
+            Duration.ZERO,
+            PATIENCE,
+            false,
+            OcfExitCode.OK,
+            need.parameters(),
+            new TreeMap<>(),
+            need.environment(),
+            Optional.empty(),
+            Optional.empty(),
+            0,
+            false,
+            Reason.of("validation", "somebody asks what this node lacks")));
+  }
+
+  static Optional<Lack> lack(Need need, AgentResult result) {
+    boolean prevents = result instanceof AgentResult.Failed failed && prevents(failed.kind());
+    boolean doubtful = result instanceof AgentResult.Ok ok && ok.degraded();
+    return prevents || doubtful
+        ? Optional.of(new Lack(need.resource(), prevents, result.reason()))
+        : Optional.empty();
+  }
+
+  private static boolean prevents(AgentResult.Kind kind) {
+    return switch (kind) {
+      case NOT_INSTALLED, INVALID_PARAMETER, INSUFFICIENT_PRIVILEGE, NOT_CONFIGURED -> true;
+      case GENERIC, UNIMPLEMENTED, PROMOTED -> false;
+    };
+  }
+}

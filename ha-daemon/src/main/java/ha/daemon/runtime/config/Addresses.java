@@ -1,0 +1,125 @@
+package ha.daemon.runtime.config;
+
+import ha.daemon.api.config.LinkChanges;
+import ha.model.FixedMap;
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Where this daemon listens and where it looks for the others. Both ends of a link keep what they
+ * began with: a node whose address is changed in the definitions goes on listening at the old one,
+ * so the others go on sending there until all were restarted. Nodes that come and go are followed
+ * at once.
+ *
+ * @param overrides take the place of configured addresses
+ * @param own addresses of this node
+ * @param peers addresses of the others
+ * @param needRestart what of the definitions is not in force, one sentence each
+ */
+public record Addresses(
+    NodeName self,
+    int port,
+    LinkOverrides overrides,
+    List<InetSocketAddress> own,
+    SortedMap<NodeName, List<InetSocketAddress>> peers,
+    List<String> needRestart) {
+  public Addresses {
+    own = List.copyOf(own);
+    peers = FixedMap.copyOf(peers);
+    needRestart = List.copyOf(needRestart);
+  }
+
+  /**
+   * What a daemon that begins with {@code definitions} uses.
+   *
+   * @throws IllegalArgumentException if the name service does not know a name that stands for an
+   *     address
+   */
+  public static Addresses at(Definitions definitions, NodeName self, LinkOverrides overrides) {
+    int port = definitions.cluster().port();
+    TreeMap<NodeName, List<InetSocketAddress>> all = all(definitions, port, overrides);
+    List<InetSocketAddress> own = all.getOrDefault(self, List.of());
+    all.remove(self);
+    return new Addresses(self, port, overrides, own, all, List.of());
+  }
+
+  /**
+   * What it uses after {@code definitions} came into force.
+   *
+   * @throws IllegalArgumentException as {@link #at}
+   */
+  public Addresses after(Definitions definitions) {
+    List<String> restart = new ArrayList<>();
+    if (definitions.cluster().port() != port) {
+      restart.add(
+          "the cluster's port is now "
+              + definitions.cluster().port()
+              + ", but all daemons go on with "
+              + port
+              + " until they were restarted: "
+              + LinkChanges.RESTART);
+    }
+    TreeMap<NodeName, List<InetSocketAddress>> next = new TreeMap<>();
+    all(definitions, port, overrides)
+        .forEach((node, wanted) -> {
+          List<InetSocketAddress> used = node.equals(self) ? own : peers.getOrDefault(node, wanted);
+          if (!used.equals(wanted)) {
+            restart.add(
+                "the links of "
+                    + node
+                    + " are defined anew, but those it began with stay in use until the daemons"
+                    + " were restarted: "
+                    + LinkChanges.RESTART);
+          }
+          next.put(node, used);
+        });
+    next.remove(self);
+    return new Addresses(self, port, overrides, own, next, restart);
+  }
+
+  private static TreeMap<NodeName, List<InetSocketAddress>> all(
+      Definitions d, int port, LinkOverrides overrides) {
+    TreeMap<NodeName, List<InetSocketAddress>> all = new TreeMap<>();
+    d.nodes()
+        .forEach((name, node) -> {
+          if (node.hasLinks()) {
+            List<String> links = overrides.linksOf(name, node.links());
+            all.put(name, links.stream().map(link -> address(name, link, port)).toList());
+          }
+        });
+    return all;
+  }
+
+  private static InetSocketAddress address(NodeName node, String link, int port) {
+    try {
+      InetAddress address = InetAddress.getByName(link);
+      if (address.isLoopbackAddress() && !link.equals(address.getHostAddress())) {
+        // Debian writes each machine's own name so into /etc/hosts: nobody else would reach it.
+        throw new IllegalArgumentException(
+            "'"
+                + link
+                + "', a link of "
+                + node
+                + ", is "
+                + address.getHostAddress()
+                + " here, which no other node reaches; write the address into the definitions");
+      }
+      return new InetSocketAddress(address, port);
+    } catch (UnknownHostException e) {
+      throw new IllegalArgumentException(
+          "nobody knows the address of '"
+              + link
+              + "', a link of "
+              + node
+              + "; write the address into the definitions, or the name into /etc/hosts",
+          e);
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package ha.daemon.runtime.config;
+
+import ha.agents.DefaultTimeouts;
+import ha.membership.ledger.Electorate;
+import ha.model.definition.Definitions;
+import ha.model.yaml.read.AgentCatalog;
+import ha.model.yaml.ReadResult;
+import ha.model.yaml.YamlReader;
+import ha.policy.options.QuartzCron;
+import java.util.Optional;
+
+/** Reads definitions as the daemon does everywhere. */
+public final class ConfigLoader {
+  private static final YamlReader READER = new YamlReader(new QuartzCron());
+  private static final DefaultTimeouts TIMES = new DefaultTimeouts();
+
+  private static final TextCache<Optional<Definitions>> RECORDED =
+      new TextCache<>(yaml -> readRecorded("cluster.yaml", yaml).definitions(), 1 << 20);
+
+  /** Small beside their texts, which the ledger holds anyway since its last snapshot. */
+  private static final TextCache<Optional<Electorate>> ELECTORATES =
+      new TextCache<>(yaml -> recorded(yaml).map(Electorate::of), YamlReader.LONGEST);
+
+  private ConfigLoader() {}
+
+  public static ReadResult read(String label, String yaml) {
+    return timed(READER.read(label, yaml));
+  }
+
+  /** Definitions that somebody wants to apply, held against the agents of this node. */
+  public static ReadResult read(String label, String yaml, AgentCatalog agents) {
+    return timed(READER.knowing(agents).read(label, yaml));
+  }
+
+  private static ReadResult timed(ReadResult read) {
+    return new ReadResult(read.definitions().map(TIMES::in), read.findings());
+  }
+
+  /**
+   * Definitions that were checked before they entered the ledger, perhaps by a daemon that knew
+   * fewer mistakes: what is wrong with them as a whole must not take them away.
+   */
+  public static Optional<Definitions> recorded(String yaml) {
+    return RECORDED.of(yaml);
+  }
+
+  /** Who votes by definitions that are in the ledger. */
+  public static Optional<Electorate> electorate(String yaml) {
+    return ELECTORATES.of(yaml);
+  }
+
+  /**
+   * Reads definitions that are about to be in the ledger, so that the thread that beats, which has
+   * to know what they say, finds them read.
+   */
+  public static void prepare(String yaml) {
+    Optional<Definitions> _ = recorded(yaml);
+    Optional<Electorate> _ = electorate(yaml);
+  }
+
+  static boolean isPrepared(String yaml) {
+    return RECORDED.known(yaml).isPresent() && ELECTORATES.known(yaml).isPresent();
+  }
+
+  public static ReadResult readRecorded(String label, String yaml) {
+    return timed(READER.lenient().read(label, yaml));
+  }
+}

@@ -1,0 +1,53 @@
+package ha.daemon.runtime.config;
+
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** What long texts say, so that each is read once; those asked for last are kept. Thread-safe. */
+final class TextCache<V> {
+  /** The definitions in force and the next ones, however long they are. */
+  private static final int AT_LEAST = 2;
+
+  private final Function<String, V> reader;
+  private final long mostCharacters;
+  private final Map<String, V> known = new LinkedHashMap<>(16, 0.75f, true);
+  private long characters;
+
+  /**
+   * @param reader a pure function
+   * @param mostCharacters of all texts together
+   */
+  TextCache(Function<String, V> reader, long mostCharacters) {
+    this.reader = reader;
+    this.mostCharacters = mostCharacters;
+  }
+
+  /** Reads it if it has not been read; nobody waits for what another one is reading. */
+  V of(String text) {
+    Optional<V> there = known(text);
+    if (there.isPresent()) {
+      return there.get();
+    }
+    V read = reader.apply(text);
+    keep(text, read);
+    return read;
+  }
+
+  synchronized Optional<V> known(String text) {
+    return Optional.ofNullable(known.get(text));
+  }
+
+  private synchronized void keep(String text, V read) {
+    if (known.put(text, read) == null) {
+      characters += text.length();
+    }
+    Iterator<String> oldest = known.keySet().iterator();
+    while (characters > mostCharacters && known.size() > AT_LEAST) {
+      characters -= oldest.next().length();
+      oldest.remove();
+    }
+  }
+}

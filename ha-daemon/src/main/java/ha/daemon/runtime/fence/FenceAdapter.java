@@ -1,0 +1,481 @@
+package ha.daemon.runtime.fence;
+
+import ha.agents.executor.Alarm;
+import ha.daemon.blackbox.BlackBox;
+import ha.daemon.controller.event.ControllerEvent;
+import ha.daemon.controller.event.ControllerEvent.FenceProgress.Failed;
+import ha.daemon.controller.event.ControllerEvent.FenceProgress.OnEnded;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.event.FenceOutcomes;
+import ha.daemon.controller.leader.Unfenced;
+import ha.daemon.core.NodeCore;
+import ha.daemon.identity.PowerLevel;
+import ha.daemon.secret.ChangingPassword;
+import ha.daemon.secret.FenceDevices;
+import ha.fencing.FenceHandle;
+import ha.fencing.FenceOutcome;
+import ha.fencing.FenceProgress;
+import ha.fencing.FenceRequest;
+import ha.fencing.FenceTopology;
+import ha.fencing.Fencer;
+import ha.fencing.FencerSettings;
+import ha.fencing.NodeCheck;
+import ha.fencing.device.Cause;
+import ha.fencing.device.Deadline;
+import ha.fencing.device.DeviceBuild;
+import ha.fencing.device.DeviceFactories;
+import ha.fencing.device.FenceDevice;
+import ha.fencing.device.FenceResult;
+import ha.fencing.device.Target;
+import ha.fencing.disk.DiskDeviceFactory;
+import ha.fencing.ipmi.IpmiDevice;
+import ha.fencing.ipmi.IpmiWarmUp;
+import ha.fencing.ipmi.MachineUuid;
+import ha.fencing.watchdog.WatchdogDeviceFactory;
+import ha.membership.agreement.AgreementEffect;
+import ha.membership.agreement.AgreementEvent;
+import ha.membership.agreement.AgreementView;
+import ha.model.DeviceId;
+import ha.model.Durations;
+import ha.model.Incarnation;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.OptionNames;
+import ha.model.detection.TimesInForce;
+import ha.model.plan.PlannedAction.FenceMode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Fences for the core with the devices that the definitions in force describe, and checks them. */
+public final class FenceAdapter implements FenceDevices, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(FenceAdapter.class);
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration UNFENCE_AGAIN = Duration.ofSeconds(5);
+
+  private static final Path PRODUCT_UUID = Path.of("/sys/class/dmi/id/product_uuid");
+
+  private final Alarm alarm = new Alarm("fence-check");
+  private final FenceCheckRounds rounds;
+  private final Fencer fencer;
+  private final DeviceIdentities identities;
+  private final SwapCheck swaps;
+  private final PowerOffGuard guard;
+  private final Path directory;
+  private final NodeName self;
+  private final Incarnation first;
+  private final Consumer<CoreEvent> loop;
+  private final Map<Long, FenceHandle> handles = new ConcurrentHashMap<>();
+  private volatile Predicate<NodeName> speaks = _ -> false;
+  private volatile Incarnation unfencing = Incarnation.UNKNOWN;
+  private volatile SortedMap<NodeName, CoreEffect.Watched> watched = new TreeMap<>();
+  private volatile Devices devices;
+  private volatile Supplier<MemberRole> cluster = () -> MemberRole.UNKNOWN;
+
+  /** Built devices, why others could not be, and the definitions that all are from. */
+  private record Devices(
+      Map<DeviceId, FenceDevice> built,
+      Map<DeviceId, String> broken,
+      Optional<Definitions> definitions,
+      PowerReadings readings,
+      PowerOffGuard guard) {
+    /** How long one attempt may last. */
+    Duration timeout() {
+      return definitions
+          .flatMap(d -> d.clusterOption(OptionNames.Cluster.FENCE_TIMEOUT))
+          .flatMap(Durations::read)
+          .orElse(DEFAULT_TIMEOUT);
+    }
+
+    /** Devices of a node that cannot be used at all. */
+    List<NodeCheck.DeviceCheck> unusable(NodeName node) {
+      List<NodeCheck.DeviceCheck> found = new ArrayList<>();
+      List<List<DeviceId>> levels =
+          definitions.map(d -> FenceTopology.levels(d, node)).orElse(List.of());
+      for (int i = 0; i < levels.size(); i++) {
+        for (DeviceId id : levels.get(i)) {
+          String why = broken.get(id);
+          if (why != null) {
+            FenceResult result = FenceResult.failed(Cause.BAD_CONFIGURATION, why);
+            found.add(new NodeCheck.DeviceCheck(i + 1, id, result, Duration.ZERO));
+          }
+        }
+      }
+      return found;
+    }
+
+    List<List<FenceDevice>> levels(NodeName node) {
+      List<List<FenceDevice>> levels = new ArrayList<>();
+      definitions.ifPresent(d ->
+          FenceTopology.levels(d, node)
+              .forEach(ids -> {
+                // A level with a device that cannot be used can never be complete.
+                if (built.keySet().containsAll(ids)) {
+                  levels.add(guard.around(d, node, ids.stream().map(built::get).toList()));
+                }
+              }));
+      return levels;
+    }
+
+    /** The power devices of a node's first level that has any, without their guard. */
+    List<FenceDevice> power(NodeName node) {
+      return definitions.stream()
+          .flatMap(d -> PowerLevel.of(d, node).stream())
+          .map(PowerLevel::devices)
+          .filter(built.keySet()::containsAll)
+          .findFirst()
+          .map(ids -> ids.stream().map(built::get).toList())
+          .orElse(List.of());
+    }
+  }
+
+  /**
+   * @param directory that relative file names in device definitions start from
+   * @param first the life with which this daemon began
+   */
+  public FenceAdapter(Path directory, NodeName self, Incarnation first, Consumer<CoreEvent> loop) {
+    this(directory, self, first, systemUuid(), loop);
+  }
+
+  public FenceAdapter(
+      Path directory,
+      NodeName self,
+      Incarnation first,
+      Optional<MachineUuid> uuid,
+      Consumer<CoreEvent> loop) {
+    this.directory = directory;
+    this.self = self;
+    this.first = first;
+    this.loop = loop;
+    this.rounds = new FenceCheckRounds(self, alarm::set, this::check, InstantSource.system(), loop);
+    this.fencer = new Fencer(FencerSettings.DEFAULT, rounds::attempted);
+    this.identities = new DeviceIdentities(self, uuid, rounds, loop);
+    Predicate<NodeName> online = node -> speaks.test(node);
+    this.swaps = new SwapCheck(self, identities.store(), this::power, online);
+    this.guard = new PowerOffGuard(identities.store(), swaps, online);
+    PowerReadings readings = new PowerReadings(fencer, online, identities);
+    this.devices = new Devices(Map.of(), Map.of(), Optional.empty(), readings, guard);
+  }
+
+  private static Optional<MachineUuid> systemUuid() {
+    try {
+      return MachineUuid.of(Files.readString(PRODUCT_UUID));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private List<FenceDevice> power(NodeName node) {
+    return devices.power(node);
+  }
+
+  /** Keeps the evidence about devices across restarts. Call this before the first {@link #use}. */
+  public void persistIn(Path stateDirectory, BlackBox blackBox) {
+    identities.store().open(stateDirectory.resolve("fence-evidence"));
+    blackBox.formerEnd().ifPresent(identities::after);
+    guard.recordIn(blackBox);
+  }
+
+  /** Called by the loop's thread with each tick. */
+  public void loopIsAlive(NodeCore core, MonoTime now) {
+    observe(() -> MemberRole.of(core, now), () -> heard(core), now);
+  }
+
+  /**
+   * @param state also queried when the loop's thread starts a fence
+   */
+  public void observe(Supplier<MemberRole> state, Supplier<Set<NodeName>> heard, MonoTime now) {
+    cluster = state;
+    identities.tick(state.get(), heard, now);
+  }
+
+  private static Set<NodeName> heard(NodeCore core) {
+    Set<NodeName> heard = new HashSet<>();
+    for (AgreementView.PeerView peer : core.agreement().view().peers()) {
+      if (peer.heard()) {
+        heard.add(peer.node());
+      }
+    }
+    return heard;
+  }
+
+  /**
+   * Goes through one fencing of a simulated BMC in this process: the first handshake of a cold JVM
+   * takes seconds on a busy machine, and it is wanted when the machine is busy.
+   */
+  public static void warmUp() {
+    Thread.ofVirtual()
+        .name("warm-up")
+        .start(() -> LOG.debug("warmed up: {}", IpmiWarmUp.warmUp(Duration.ofSeconds(30))));
+  }
+
+  /** Which watchdogs of other nodes can be counted on from now on. */
+  public void know(CoreEffect.WatchdogsKnown known) {
+    watched = known.nodes();
+    rounds.soon();
+  }
+
+  private Optional<Duration> resetWithin(Target target) {
+    return Optional.ofNullable(watched.get(target.node()))
+        .filter(w ->
+            target.incarnation().equals(Incarnation.UNKNOWN)
+                || target.incarnation().equals(w.incarnation()))
+        .map(CoreEffect.Watched::resetWithin);
+  }
+
+  public SwapCheck swaps() {
+    return swaps;
+  }
+
+  public FenceCheckRounds rounds() {
+    return rounds;
+  }
+
+  @Override
+  public Optional<Definitions> definitions() {
+    return devices.definitions();
+  }
+
+  @Override
+  public Path directory() {
+    return directory;
+  }
+
+  @Override
+  public DeviceBuild build(FenceDeviceDefinition definition) {
+    return definitions()
+        .map(d -> factories(d).build(definition, directory))
+        .orElseGet(() -> new DeviceBuild.Rejected(List.of("there are no definitions")));
+  }
+
+  private DeviceFactories factories(Definitions definitions) {
+    return DeviceFactories.load(
+        new WatchdogDeviceFactory(this::resetWithin, TimesInForce.longestLease(definitions)),
+        new DiskDeviceFactory(self, first, TimesInForce.longestLease(definitions)));
+  }
+
+  /** Builds the devices anew. */
+  public void use(Definitions definitions) {
+    DeviceFactories factories = factories(definitions);
+    Map<DeviceId, FenceDevice> built = new TreeMap<>();
+    Map<DeviceId, String> broken = new TreeMap<>();
+    Map<DeviceId, IpmiDevice> bmcs = new TreeMap<>();
+    definitions
+        .fenceDevices()
+        .forEach((id, definition) -> {
+          switch (factories.build(definition, directory)) {
+            case DeviceBuild.Built b -> {
+              b.warnings().forEach(LOG::warn);
+              if (b.device() instanceof IpmiDevice bmc) {
+                bmcs.put(id, bmc);
+              }
+              built.put(
+                  id, ChangingPassword.around(b.device(), definition, directory, this::build));
+            }
+            case DeviceBuild.Rejected r -> {
+              r.problems().forEach(LOG::error);
+              broken.put(id, String.join("; ", r.problems()));
+            }
+          }
+        });
+    Optional<List<PowerLevel>> own = devices.definitions().map(d -> PowerLevel.of(d, self));
+    PowerReadings readings = devices.readings().of(definitions, bmcs);
+    devices = new Devices(built, broken, Optional.of(definitions), readings, guard);
+    if (!own.equals(Optional.of(PowerLevel.of(definitions, self)))) {
+      swaps.reset();
+    }
+    unfencing = Incarnation.UNKNOWN;
+    rounds.use(definitions);
+    identities.checkAwaited();
+  }
+
+  public void fence(CoreEffect.Fence order) {
+    identities.store().observe(cluster.get());
+    Devices present = devices;
+    List<List<FenceDevice>> usable = present.levels(order.node());
+    List<List<FenceDevice>> levels = present.readings().believed(order.node(), usable);
+    if (levels.isEmpty()) {
+      String why =
+          usable.isEmpty()
+              ? "no usable fence device is defined for " + order.node() + "; define one"
+              : present.readings().objection(order.node(), usable.getFirst()).orElse("");
+      String confirm = "hactl fence confirm " + order.node() + " --reason \"...\"";
+      post(
+          order.request(),
+          order.mode() == FenceMode.ON
+              ? new OnEnded(false, why)
+              : new Failed("", why + "; if " + order.node() + " is certainly off: " + confirm));
+      return;
+    }
+    FenceRequest request =
+        new FenceRequest(
+            order.node(),
+            order.incarnation(),
+            order.mode(),
+            levels,
+            order.delay(),
+            order.turns(),
+            present.timeout().plus(order.delay()),
+            order.reason());
+    Progress progress = new Progress(order.request());
+    handles.put(order.request(), fencer.fence(request, progress));
+    if (progress.over) {
+      handles.remove(order.request());
+    }
+  }
+
+  /** This node is a member, as that life: lets itself in where devices wait for that. */
+  public void joined(Incarnation life) {
+    if (!life.equals(unfencing)) {
+      unfencing = life;
+      Thread.ofVirtual().name("unfence").start(() -> unfence(life));
+    }
+  }
+
+  private void unfence(Incarnation life) {
+    try {
+      while (life.equals(unfencing) && !unfenced(life)) {
+        Thread.sleep(UNFENCE_AGAIN);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean unfenced(Incarnation life) {
+    Devices present = devices;
+    List<DeviceId> ids =
+        present.definitions().map(d -> FenceTopology.unfencing(d, self)).orElse(List.of());
+    for (DeviceId id : ids) {
+      FenceDevice device = present.built().get(id);
+      FenceResult result =
+          device == null
+              ? FenceResult.failed(Cause.BAD_CONFIGURATION, "it cannot be used")
+              : device.on(new Target(self, life), Deadline.after(device.timeout()));
+      if (result.cause() != Cause.ON_CONFIRMED) {
+        LOG.warn("nothing starts here before {} lets this node in: {}", id, result);
+        return false;
+      }
+    }
+    if (!ids.isEmpty()) {
+      LOG.info("let in by {}", ids);
+      loop.accept(
+          new CoreEvent.AttributeSet(Unfenced.ATTRIBUTE, Optional.of(Unfenced.write(life))));
+    }
+    return true;
+  }
+
+  /** Asks all devices of a node whether they would fence it; empty if it has none. Blocks. */
+  private Optional<NodeCheck> check(NodeName node) {
+    Devices present = devices;
+    List<List<FenceDevice>> levels = present.levels(node);
+    List<NodeCheck.DeviceCheck> all = new ArrayList<>(present.unusable(node));
+    if (!present.power(node).isEmpty()) {
+      swaps.probe();
+    }
+    all.addAll(present.readings().check(node, levels));
+    return all.isEmpty() ? Optional.empty() : Optional.of(new NodeCheck(node, all));
+  }
+
+  /** The links are open: see {@link PowerReadings#PowerReadings}. */
+  public void hearBy(Predicate<NodeName> links) {
+    speaks = links;
+  }
+
+  public void read(AgreementEffect.ReadPower asked) {
+    Target target = new Target(asked.node(), asked.incarnation());
+    Devices present = devices;
+    Thread.ofVirtual()
+        .name("read-power")
+        .start(() -> {
+          List<List<FenceDevice>> levels = present.levels(asked.node());
+          if (!levels.isEmpty()
+              && present
+                  .readings()
+                  .isOff(target, levels.getFirst(), asked.sustained(), asked.within())) {
+            loop.accept(
+                new CoreEvent.ForAgreement(
+                    new AgreementEvent.PowerIsOff(asked.node(), asked.incarnation())));
+          }
+        });
+  }
+
+  public void checkPeer(AgreementEffect.CheckPeerPower asked) {
+    Devices present = devices;
+    NodeName node = asked.node();
+    Thread.ofVirtual()
+        .name("read-power")
+        .start(() -> {
+          var power = present.readings().power(node, present.levels(node));
+          loop.accept(new CoreEvent.ForAgreement(new AgreementEvent.PeerPowerChecked(node, power)));
+        });
+  }
+
+  public void cancel(CoreEffect.CancelFence order) {
+    FenceHandle handle = handles.get(order.request());
+    if (handle != null) {
+      boolean inTime = handle.cancel(order.back());
+      LOG.info("fencing called off{}: {}", inTime ? "" : " too late", order.reason());
+    }
+  }
+
+  public void breakOff(CoreEffect.BreakOffFence order) {
+    FenceHandle handle = handles.get(order.request());
+    if (handle != null) {
+      handle.breakOff(order.why());
+    }
+  }
+
+  private void post(long request, ControllerEvent.FenceProgress progress) {
+    loop.accept(new CoreEvent.FenceProgressed(request, progress));
+  }
+
+  @Override
+  public void close() {
+    alarm.close();
+    unfencing = Incarnation.UNKNOWN;
+    fencer.close();
+    identities.close();
+  }
+
+  /** Passes the fencer's news on. */
+  private final class Progress implements FenceProgress {
+    private final long request;
+    private volatile boolean over;
+
+    Progress(long request) {
+      this.request = request;
+    }
+
+    @Override
+    public void offConfirmed(FenceOutcome soFar) {
+      post(request, FenceOutcomes.offConfirmed(soFar));
+    }
+
+    @Override
+    public void finished(FenceOutcome outcome) {
+      over = true;
+      handles.remove(request);
+      post(request, FenceOutcomes.finished(outcome));
+    }
+  }
+}

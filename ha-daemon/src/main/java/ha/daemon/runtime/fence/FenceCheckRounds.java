@@ -1,0 +1,260 @@
+package ha.daemon.runtime.fence;
+
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.FenceCheckResult;
+import ha.fencing.FenceAttempt;
+import ha.fencing.NodeCheck;
+import ha.fencing.device.Cause;
+import ha.fencing.device.FenceResult;
+import ha.model.Durations;
+import ha.model.NodeName;
+import ha.model.definition.ClusterSettings;
+import ha.model.definition.Definitions;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the devices of all other nodes, round after round, whether they would fence. Members begin
+ * one after the other, for some devices let only one user in at a time. Thread-safe.
+ */
+public final class FenceCheckRounds implements DeviceIdentities.Checks {
+  private static final Logger LOG = LoggerFactory.getLogger(FenceCheckRounds.class);
+  private static final Duration FIRST = Duration.ofSeconds(3);
+  private static final Duration APART = Duration.ofSeconds(2);
+  private static final Duration AGAIN = Duration.ofHours(1);
+
+  /** So many members begin at once. What each finds is written on all, so the rest take an hour. */
+  private static final int PROMPT = 5;
+
+  private final NodeName self;
+  private final BiConsumer<Duration, Runnable> alarm;
+  private final Function<NodeName, Optional<NodeCheck>> check;
+  private final InstantSource wall;
+  private final Consumer<CoreEvent> loop;
+  private List<NodeName> others = List.of();
+  private int turn;
+  private boolean leads;
+  private boolean failed;
+  private volatile Instant toldAt = Instant.EPOCH;
+
+  /** Whether a round has begun since something changed. */
+  private boolean current;
+
+  /** How often something has changed that calls for a new round. */
+  private long changes;
+
+  /** The failures that were reported last, by device and node. */
+  private final Map<String, Cause> failing = new HashMap<>();
+
+  /** Good news of this round, unless something newer was told. */
+  private final Map<NodeName, NodeCheck> heldBack = new ConcurrentHashMap<>();
+
+  /**
+   * @param alarm runs a task after a delay, instead of the one that it was given before
+   * @param check asks all devices of a node; empty if it has none that can be used
+   */
+  FenceCheckRounds(
+      NodeName self,
+      BiConsumer<Duration, Runnable> alarm,
+      Function<NodeName, Optional<NodeCheck>> check,
+      InstantSource wall,
+      Consumer<CoreEvent> loop) {
+    this.self = self;
+    this.alarm = alarm;
+    this.check = node -> confirmed(check, node);
+    this.wall = wall;
+    this.loop = loop;
+  }
+
+  /**
+   * Repeats a check once before a wrong password is first reported, because one damaged reply looks
+   * the same. A known wrong password is not retried: failed logins can lock the account.
+   */
+  private Optional<NodeCheck> confirmed(
+      Function<NodeName, Optional<NodeCheck>> once, NodeName node) {
+    Optional<NodeCheck> first = once.apply(node);
+    return first.filter(this::hasNewBadPassword).isPresent() ? once.apply(node) : first;
+  }
+
+  private synchronized boolean hasNewBadPassword(NodeCheck checked) {
+    return checked.devices().stream()
+        .filter(device -> device.result().cause() == Cause.BAD_PASSWORD)
+        .anyMatch(
+            device -> failing.get(device.device() + "/" + checked.node()) != Cause.BAD_PASSWORD);
+  }
+
+  /** Devices or nodes may have changed: begins a round soon. */
+  synchronized void use(Definitions definitions) {
+    List<NodeName> nodes = new ArrayList<>(definitions.nodes().keySet());
+    turn = Math.max(0, nodes.indexOf(self));
+    nodes.remove(self);
+    nodes.removeAll(definitions.witnesses());
+    others = definitions.witnesses().contains(self) ? List.of() : nodes;
+    soon();
+  }
+
+  /** What devices know has changed: begins a round soon. */
+  @Override
+  public synchronized void soon() {
+    changes++;
+    current = false;
+    boolean prompt = turn < PROMPT || leads || failed;
+    schedule(
+        prompt
+            ? FIRST.plus(APART.multipliedBy(Math.min(turn, PROMPT)))
+            : AGAIN.multipliedBy(turn).dividedBy(others.size() + 1));
+  }
+
+  /** It is the leader that fences, so that does not wait for its turn. */
+  public synchronized void leads(boolean now) {
+    boolean begins = now && !leads;
+    leads = now;
+    if (begins && !current && turn >= PROMPT) {
+      soon();
+    }
+  }
+
+  /** Members that check at the same time may find a device busy, so that is not reported. */
+  @Override
+  public synchronized void early(NodeName node, boolean shared) {
+    if (others.contains(node) && (turn < PROMPT || leads || !shared)) {
+      boolean few = others.size() < ClusterSettings.FEW_NODES;
+      Thread.ofVirtual()
+          .name("fence-check-" + node)
+          .start(() ->
+              check
+                  .apply(node)
+                  .filter(found -> found.allWell() ? few : needsAPerson(found))
+                  .ifPresent(this::tell));
+    }
+  }
+
+  private static boolean needsAPerson(NodeCheck found) {
+    return found.devices().stream().anyMatch(device -> device.result().cause().lasting());
+  }
+
+  /** Asks the devices of one node at once. Does not wait. */
+  public void now(NodeName node) {
+    boolean mine;
+    synchronized (this) {
+      mine = others.contains(node);
+    }
+    if (mine) {
+      Thread.ofVirtual()
+          .name("fence-test-" + node)
+          .start(() -> check.apply(node).ifPresent(this::tellAsNew));
+    }
+  }
+
+  /** Who asked knows the answer by its time, which has whole seconds. */
+  private void tellAsNew(NodeCheck checked) {
+    Instant next = toldAt.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+    try {
+      Thread.sleep(Durations.min(Duration.between(wall.instant(), next), Duration.ofSeconds(1)));
+      tell(checked);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * What a fencing under way finds out of a device is as good as a check: told when that fails, in
+   * another way than before, and when it works again.
+   */
+  void attempted(NodeName node, FenceAttempt attempt) {
+    String which = attempt.device() + "/" + node;
+    FenceResult result = attempt.result();
+    boolean news;
+    synchronized (this) {
+      if (result.success()) {
+        news = failing.remove(which) != null;
+      } else {
+        news = failing.put(which, result.cause()) != result.cause();
+        changes++;
+        schedule(FenceCheckResult.AGAIN_AFTER_FAILURE);
+      }
+    }
+    if (news) {
+      tell(
+          new NodeCheck(
+              node,
+              List.of(
+                  new NodeCheck.DeviceCheck(
+                      attempt.level(), attempt.device(), result, attempt.took()))));
+    }
+  }
+
+  private void schedule(Duration delay) {
+    alarm.accept(delay, this::round);
+  }
+
+  private void round() {
+    List<NodeName> nodes;
+    long known;
+    synchronized (this) {
+      nodes = others;
+      known = changes;
+      current = true;
+    }
+    // Among many nodes good news waits for the end, so that the ledger takes it in one go.
+    boolean many = nodes.size() >= ClusterSettings.FEW_NODES;
+    boolean good = true;
+    for (NodeName node : nodes) {
+      Optional<NodeCheck> checked = check.apply(node);
+      boolean well = checked.map(NodeCheck::allWell).orElse(true);
+      checked.ifPresent(well && many ? c -> heldBack.put(node, c) : this::tell);
+      good &= well;
+    }
+    nodes.forEach(node -> Optional.ofNullable(heldBack.remove(node)).ifPresent(this::tell));
+    synchronized (this) {
+      failed = !good;
+      // For what changed meanwhile another round is on its way already.
+      if (changes == known) {
+        schedule(good ? AGAIN : FenceCheckResult.AGAIN_AFTER_FAILURE);
+      }
+    }
+  }
+
+  private synchronized void remember(NodeName node, NodeCheck.DeviceCheck found) {
+    String which = found.device() + "/" + node;
+    if (found.result().success()) {
+      failing.remove(which);
+    } else {
+      failing.put(which, found.result().cause());
+    }
+  }
+
+  private void tell(NodeCheck checked) {
+    heldBack.remove(checked.node());
+    Instant at = wall.instant();
+    toldAt = at;
+    for (NodeCheck.DeviceCheck each : checked.devices()) {
+      FenceCheckResult proof =
+          new FenceCheckResult(
+              self,
+              each.device(),
+              checked.node(),
+              each.result().success(),
+              at,
+              each.result().toString());
+      remember(checked.node(), each);
+      if (!proof.good()) {
+        LOG.warn("{} would not fence {} now: {}", each.device(), checked.node(), proof.detail());
+      }
+      loop.accept(new CoreEvent.AttributeSet(proof.attribute(), Optional.of(proof.value())));
+    }
+  }
+}

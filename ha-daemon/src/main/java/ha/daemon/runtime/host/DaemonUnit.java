@@ -1,0 +1,49 @@
+package ha.daemon.runtime.host;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The unit that systemd runs this daemon as. */
+public final class DaemonUnit {
+  private static final String NAME = "had.service";
+
+  private DaemonUnit() {}
+
+  /**
+   * Has systemd restart it. The order only joins systemd's queue, so that it is given before this
+   * daemon is asked to stop, and with {@code KillMode=process} nothing but the daemon ends.
+   *
+   * @throws IOException if this daemon is not run by systemd, or systemd refuses
+   */
+  public static void restart() throws IOException {
+    String main = systemctl("show", "--property=MainPID", "--value", NAME);
+    if (!main.equals(Long.toString(ProcessHandle.current().pid()))) {
+      throw new IOException("this daemon does not run as systemd's " + NAME);
+    }
+    systemctl("restart", "--no-block", NAME);
+  }
+
+  private static String systemctl(String... arguments) throws IOException {
+    List<String> command = new ArrayList<>(List.of("systemctl"));
+    command.addAll(List.of(arguments));
+    Process process =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectInput(new File("/dev/null"))
+            .start();
+    String output =
+        new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    try {
+      if (process.waitFor() != 0) {
+        throw new IOException("systemctl " + arguments[0] + " " + NAME + ": " + output);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    }
+    return output;
+  }
+}

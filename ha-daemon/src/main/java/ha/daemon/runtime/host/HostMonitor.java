@@ -1,0 +1,118 @@
+package ha.daemon.runtime.host;
+
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.HostProblem;
+import ha.daemon.controller.state.HostProblem.Kind;
+import ha.model.MonoTime;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the checks of this host and reports changes to the log and the core. Each check has its own
+ * thread, because a disk may hang.
+ */
+public final class HostMonitor implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger("had");
+  private static final Duration BOOT_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration DISK_INTERVAL = Duration.ofSeconds(5);
+
+  /** Shorter than the time for which the ledger may be unwritable, at the default settings. */
+  private static final Duration DESCRIPTOR_INTERVAL = Duration.ofSeconds(2);
+
+  private final StateDiskCheck disk;
+  private final Consumer<CoreEvent> loop;
+  private List<Thread> threads = List.of();
+  private volatile Optional<HostProblem> descriptors = Optional.empty();
+  private volatile Optional<HostProblem> boot = Optional.empty();
+  private volatile Optional<HostProblem> ledger = Optional.empty();
+
+  /** Owned by the loop's thread. */
+  private final Map<Kind, Optional<HostProblem>> logged = new EnumMap<>(Kind.class);
+
+  private final Map<Kind, Optional<HostProblem>> reported = new EnumMap<>(Kind.class);
+
+  public HostMonitor(StateDiskCheck disk, Consumer<CoreEvent> loop) {
+    this.disk = disk;
+    this.loop = loop;
+  }
+
+  public Path stateDirectory() {
+    return disk.directory();
+  }
+
+  public void start() {
+    threads =
+        List.of(
+            Thread.ofPlatform().daemon().name("disk-check").start(this::watchDisk),
+            Thread.ofPlatform().daemon().name("fd-check").start(this::watchDescriptors),
+            Thread.ofPlatform().daemon().name("boot-check").start(this::watchBoot));
+  }
+
+  private void watchDisk() {
+    repeat(DISK_INTERVAL, () -> disk.run(new MonoTime(System.nanoTime())));
+  }
+
+  private void watchBoot() {
+    BootCheck check = new BootCheck(Path.of("/"));
+    if (check.runsAsService()) {
+      repeat(BOOT_INTERVAL, () -> boot = check.run());
+    }
+  }
+
+  private void watchDescriptors() {
+    try (DescriptorCheck check = new DescriptorCheck()) {
+      repeat(DESCRIPTOR_INTERVAL, () -> descriptors = check.run());
+    }
+  }
+
+  private static void repeat(Duration interval, Runnable check) {
+    try {
+      while (true) {
+        check.run();
+        Thread.sleep(interval);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** From any thread: why the last write of the ledger failed, or empty if it succeeded. */
+  public void ledgerWritten(Optional<IOException> failure) {
+    ledger = failure.map(disk::unwritable);
+  }
+
+  /** From the loop's thread. It only reads the results of the checks. */
+  public void tick(int format, MonoTime now) {
+    update(Kind.FILE_DESCRIPTORS, descriptors, format);
+    update(Kind.START_AT_BOOT, boot, format);
+    update(Kind.STATE_DISK, ledger.or(() -> disk.problem(now)), format);
+  }
+
+  private void update(Kind kind, Optional<HostProblem> problem, int format) {
+    Optional<HostProblem> before = logged.getOrDefault(kind, Optional.empty());
+    if (!problem.equals(before)) {
+      logged.put(kind, problem);
+      problem.ifPresentOrElse(
+          p -> LOG.warn("{}; {}", p.text(), p.remedy()),
+          () -> LOG.info("resolved: {}", before.orElseThrow().text()));
+    }
+    if (format >= HostProblem.FORMAT
+        && !problem.equals(reported.getOrDefault(kind, Optional.empty()))) {
+      reported.put(kind, problem);
+      loop.accept(new CoreEvent.AttributeSet(kind.attribute(), problem.map(HostProblem::write)));
+    }
+  }
+
+  @Override
+  public void close() {
+    threads.forEach(Thread::interrupt);
+  }
+}

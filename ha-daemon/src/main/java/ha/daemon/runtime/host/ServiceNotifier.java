@@ -1,0 +1,131 @@
+package ha.daemon.runtime.host;
+
+import ha.model.Durations;
+import ha.model.MonoTime;
+import ha.model.definition.ClusterSettings;
+import ha.posix.SystemCall;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Tells systemd that the service is ready, how it is, that it lives and that it stops, over the
+ * datagram socket named in {@code NOTIFY_SOCKET} (sd_notify(3)). Never blocks. The JDK has no Unix
+ * datagram sockets, so the kernel is called directly. Does nothing where no socket is named.
+ */
+public final class ServiceNotifier {
+  private static final int AF_UNIX = 1;
+  private static final int SOCK_DGRAM_CLOEXEC = 2 | 0x80000;
+  private static final int MSG_DONTWAIT = 0x40;
+  private static final int LONGEST_PATH = 107;
+  private static final int LONGEST_NUMBER = 15;
+
+  /** Signs of life in the time that systemd waits for one. */
+  private static final int SIGNS = 4;
+
+  private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
+  private static final SystemCall SOCKET = SystemCall.of("socket", INT, INT, INT);
+  private static final SystemCall SEND =
+      SystemCall.ofBytes(
+          "sendto", INT, ValueLayout.ADDRESS, ValueLayout.JAVA_LONG, INT, ValueLayout.ADDRESS, INT);
+  private static final SystemCall CLOSE = SystemCall.of("close", INT);
+
+  private final Optional<String> socket;
+  private final Optional<Duration> patience;
+  private final Consumer<String> trouble;
+
+  /** Of the loop's thread. */
+  private Optional<MonoTime> nextSign = Optional.empty();
+
+  private volatile Duration minimumTimeout = Duration.ZERO;
+
+  /**
+   * @param environment of this process
+   * @param trouble told when nobody listens
+   */
+  public ServiceNotifier(Map<String, String> environment, Consumer<String> trouble) {
+    this.socket =
+        Optional.ofNullable(environment.get("NOTIFY_SOCKET"))
+            .filter(s -> !s.isEmpty() && s.length() <= LONGEST_PATH);
+    this.patience = patience(environment);
+    this.trouble = trouble;
+  }
+
+  /** As sd_watchdog_enabled(3) reads it: only if meant for this process. */
+  private static Optional<Duration> patience(Map<String, String> environment) {
+    String own = Long.toString(ProcessHandle.current().pid());
+    return environment.getOrDefault("WATCHDOG_PID", own).equals(own)
+        ? Optional.ofNullable(environment.get("WATCHDOG_USEC"))
+            .filter(text -> text.matches("[1-9][0-9]{0," + (LONGEST_NUMBER - 1) + "}"))
+            .map(text -> Duration.of(Long.parseLong(text), ChronoUnit.MICROS))
+        : Optional.empty();
+  }
+
+  /**
+   * Keeps systemd from killing the daemon during a pause that the cluster tolerates. The factor of
+   * two covers the time between the last keep-alive message and the start of the pause.
+   */
+  public void tolerate(ClusterSettings cluster) {
+    minimumTimeout = cluster.range().most().multipliedBy(2);
+  }
+
+  /** Passes the loop's sign of life on, where systemd kills a daemon that gives none. */
+  public void loopIsAlive(MonoTime now) {
+    if (patience.isPresent() && nextSign.filter(now::before).isEmpty()) {
+      nextSign = Optional.of(now.plus(patience.get().dividedBy(SIGNS)));
+      // The timeout is repeated in each message, because a message can be lost.
+      long micros = TimeUnit.MICROSECONDS.convert(Durations.max(patience.get(), minimumTimeout));
+      send("WATCHDOG_USEC=" + micros + "\nWATCHDOG=1", "no sign of life to systemd: ");
+    }
+  }
+
+  /** The service answers. */
+  public void ready(String status) {
+    send("READY=1\nSTATUS=" + status, "");
+  }
+
+  /** One line for {@code systemctl status}. */
+  public void status(String status) {
+    send("STATUS=" + status, "");
+  }
+
+  /** The service is on its way down. */
+  public void stopping(String status) {
+    send("STOPPING=1\nSTATUS=" + status, "");
+  }
+
+  private void send(String message, String ifUnheard) {
+    if (socket.isEmpty()) {
+      return;
+    }
+    byte[] name = socket.get().getBytes(StandardCharsets.UTF_8);
+    if (socket.get().startsWith("@")) {
+      name[0] = 0;
+    }
+    byte[] text = message.getBytes(StandardCharsets.UTF_8);
+    int file = (int) SOCKET.call(AF_UNIX, SOCK_DGRAM_CLOEXEC, 0).value();
+    try (Arena arena = Arena.ofConfined()) {
+      // struct sockaddr_un: family (2 bytes, native order), then the path.
+      MemorySegment address = arena.allocate(2L + LONGEST_PATH + 1);
+      address.set(ValueLayout.JAVA_SHORT, 0, (short) AF_UNIX);
+      MemorySegment.copy(name, 0, address, ValueLayout.JAVA_BYTE, 2, name.length);
+      MemorySegment data = arena.allocateFrom(ValueLayout.JAVA_BYTE, text);
+      long length = text.length;
+      if (file < 0
+          || SEND.call(file, data, length, MSG_DONTWAIT, address, 2 + name.length).value() < 0) {
+        trouble.accept(ifUnheard + "cannot tell systemd at " + socket.get());
+      }
+    } finally {
+      if (file >= 0) {
+        CLOSE.call(file);
+      }
+    }
+  }
+}

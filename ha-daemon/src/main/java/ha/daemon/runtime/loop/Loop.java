@@ -1,0 +1,244 @@
+package ha.daemon.runtime.loop;
+
+import ha.api.ApiError;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.core.NodeCore;
+import ha.membership.agreement.AgreementEvent;
+import ha.model.MonoTime;
+import ha.model.Term;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The one thread that owns the core: takes an event, steps, hands the effects to the edges. Ticks
+ * twice a heartbeat, however much else there is to do.
+ *
+ * <p>Being woken costs more than a step. So while nothing but beats come and the agreement is calm,
+ * it sleeps until its own beat is due, and takes the others' then, each at the moment it came.
+ */
+public final class Loop {
+  private static final Logger LOG = LoggerFactory.getLogger("had");
+
+  /** Events of other nodes that may wait; what comes beyond is dropped, and said again by them. */
+  private static final int FLOOD = 20_000;
+
+  /** Events that are taken before a tick: many more than gather in a pause that others outlast. */
+  private static final int GATHERED = 1_000;
+
+  /** Watchdogs are fed with the ticks, and may be set to two seconds. */
+  private static final Duration LONGEST_CALM = Duration.ofMillis(500);
+
+  /** Beats that may be put aside; a flood goes the ordinary way, and meets its limit there. */
+  private static final int MOST_UNHURRIED = 1_000;
+
+  private final Consumer<CoreEffect> edges;
+  private final LongSupplier nanos;
+  private final InstantSource wall;
+  private final BiConsumer<NodeCore, MonoTime> alive;
+
+  /** Empty: only somebody's question has come, or a beat as the calm ended. */
+  private final BlockingQueue<Optional<CoreEvent>> queue = new LinkedBlockingQueue<>();
+
+  /** What concerns calls of the API. It has every other turn, however much else there is. */
+  private final Queue<CoreEvent> questions = new ConcurrentLinkedQueue<>();
+
+  /** Beats that came while it was calm. */
+  private final Queue<Arrival> unhurried = new ConcurrentLinkedQueue<>();
+
+  private record Arrival(CoreEvent beat, MonoTime at) {}
+
+  private final Map<Long, CompletableFuture<ApiReply>> calls = new ConcurrentHashMap<>();
+  private final AtomicInteger waitingBeats = new AtomicInteger();
+  private final LoopLateness lateness = new LoopLateness();
+  private final AtomicLong callNumbers = new AtomicLong();
+  private volatile Duration tick;
+  private volatile long leaseUntilNanos;
+  private volatile Term term = Term.NONE;
+  private volatile boolean mayAct;
+  private volatile boolean stopped;
+  private volatile boolean calm;
+  private MonoTime steppedAt;
+
+  /**
+   * @param tick how often the core hears that time passes
+   * @param nanos monotonic clock
+   * @param alive told with each tick, by the loop's thread, that it runs; must not block
+   */
+  public Loop(
+      Duration tick,
+      LongSupplier nanos,
+      InstantSource wall,
+      BiConsumer<NodeCore, MonoTime> alive,
+      Consumer<CoreEffect> edges) {
+    this.tick = tick;
+    this.nanos = nanos;
+    this.wall = wall;
+    this.alive = alive;
+    this.edges = edges;
+    this.steppedAt = now();
+    this.leaseUntilNanos = steppedAt.nanos();
+  }
+
+  /** From any thread. Words of other nodes may be lost, and are when they come in floods. */
+  public void post(CoreEvent event) {
+    boolean repeated =
+        event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerSaid _)
+            || event instanceof CoreEvent.ControllerSaid;
+    if (calm && event.isBeat() && waitingBeats.incrementAndGet() < MOST_UNHURRIED) {
+      unhurried.add(new Arrival(event, now()));
+      if (!calm) {
+        queue.add(Optional.empty());
+      }
+    } else if (isOfCall(event)) {
+      questions.add(event);
+      queue.add(Optional.empty());
+    } else if (!repeated || queue.size() < FLOOD) {
+      queue.add(Optional.of(event));
+    }
+  }
+
+  private static boolean isOfCall(CoreEvent event) {
+    return event instanceof CoreEvent.Called
+        || event instanceof CoreEvent.CallForwarded
+        || event instanceof CoreEvent.CallConsidered
+        || event instanceof CoreEvent.CallAnswered;
+  }
+
+  /** From any thread: how often the core hears that time passes, from now on. */
+  public void tickEvery(Duration interval) {
+    tick = interval;
+  }
+
+  /** From any thread: whether this node holds its lease for {@code wanted} at this very moment. */
+  public boolean permits(Term wanted) {
+    return mayAct && wanted.equals(term) && nanos.getAsLong() - leaseUntilNanos < 0;
+  }
+
+  /** From any thread: asks the API of this node. */
+  public CompletableFuture<ApiReply> call(ApiCall call) {
+    long number = callNumbers.incrementAndGet();
+    CompletableFuture<ApiReply> answer = new CompletableFuture<>();
+    calls.put(number, answer);
+    var _ = answer.whenComplete((reply, failure) -> calls.remove(number));
+    post(new CoreEvent.Called(number, call));
+    return answer;
+  }
+
+  public void answer(CoreEffect.Answer answer) {
+    CompletableFuture<ApiReply> waiting = calls.remove(answer.number());
+    if (waiting != null) {
+      waiting.complete(answer.reply());
+    }
+  }
+
+  public void stop() {
+    stopped = true;
+    post(new CoreEvent.Tick());
+  }
+
+  /** From any thread: the newest term that this node took part in. */
+  public Term term() {
+    return term;
+  }
+
+  /** Runs until {@link #stop}; the calling thread is the core's. */
+  public void run(NodeCore core) throws InterruptedException {
+    try {
+      takeTurns(core);
+    } finally {
+      // Nobody will answer them any more, and the API waits for them before it closes.
+      ApiReply ended =
+          ApiReply.failed(ApiError.Kind.NO_QUORUM, "this daemon has ended", "hactl status");
+      calls.values().forEach(waiting -> waiting.complete(ended));
+    }
+  }
+
+  private void takeTurns(NodeCore core) throws InterruptedException {
+    MonoTime nextTick = now();
+    MonoTime calmUntil = nextTick;
+    while (!stopped) {
+      MonoTime due = calm ? calmUntil : nextTick;
+      long wait = due.nanos() - nanos.getAsLong();
+      Optional<CoreEvent> event = wait > 0 ? queue.poll(wait, TimeUnit.NANOSECONDS) : null;
+      calm = false;
+      takeUnhurried(core, now().max(due).since(due));
+      if (event != null) {
+        take(core, event);
+      }
+      if (!now().before(nextTick)) {
+        lateness.ticked(due.nanos(), nanos.getAsLong(), tick).ifPresent(LOG::warn);
+        nextTick = now().plus(tick);
+        drain(core);
+        step(core, new CoreEvent.Tick(), now());
+        alive.accept(core, now());
+        calmUntil = core.agreement().calmUntil().orElse(nextTick).min(now().plus(LONGEST_CALM));
+        calm = nextTick.before(calmUntil);
+      }
+    }
+  }
+
+  /** They seem later by as much as this thread is {@code late}, so that its pause stays one. */
+  private void takeUnhurried(NodeCore core, Duration late) {
+    waitingBeats.set(0);
+    for (Arrival next = unhurried.poll(); next != null; next = unhurried.poll()) {
+      step(core, next.beat(), next.at().plus(late).max(steppedAt).min(now()));
+    }
+  }
+
+  /**
+   * Takes what has gathered before time is judged: after a pause of this daemon its words lie in
+   * the queue, and whoever spoke meanwhile was not silent. What is said while that takes long, too;
+   * but time has its turn in a flood.
+   */
+  private void drain(NodeCore core) {
+    for (int i = 0; i < GATHERED && !stopped; i++) {
+      Optional<CoreEvent> event = queue.poll();
+      if (event == null) {
+        return;
+      }
+      take(core, event);
+    }
+  }
+
+  private void take(NodeCore core, Optional<CoreEvent> event) {
+    CoreEvent question = questions.poll();
+    if (question != null) {
+      step(core, question, now());
+    }
+    event.ifPresent(e -> step(core, e, now()));
+  }
+
+  private void step(NodeCore core, CoreEvent event, MonoTime now) {
+    long began = nanos.getAsLong();
+    steppedAt = now;
+    var effects = core.step(event, now, wall.instant());
+    leaseUntilNanos = core.leaseUntil().nanos();
+    mayAct = core.mayAct(now);
+    term = core.controller().term();
+    effects.forEach(edges);
+    lateness.stepped(event, began, nanos.getAsLong());
+  }
+
+  private MonoTime now() {
+    return new MonoTime(nanos.getAsLong());
+  }
+}

@@ -1,0 +1,63 @@
+package ha.daemon.runtime.messaging;
+
+import ha.model.limit.LimitExceededException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * Long answers in few bytes. The status of 5000 resources has 1.3 MB, which took the links up to
+ * 2.7 s while much else was said; packed it is a small part of that.
+ */
+final class Gzip {
+  /** What a node says that reads packed answers. */
+  static final String GZIP = "gzip";
+
+  /** A message of 16 MiB could otherwise expand to many times the size of the heap. */
+  static final int MAX_UNPACKED_BYTES = 32 << 20;
+
+  /** Bytes; less is on its way at once. */
+  private static final int WORTH_IT = 8 << 10;
+
+  /** Of every gzip file (RFC 1952), and of no JSON. */
+  private static final byte FIRST = 0x1f;
+
+  private Gzip() {}
+
+  static byte[] pack(byte[] json) {
+    if (json.length < WORTH_IT) {
+      return json;
+    }
+    ByteArrayOutputStream packed = new ByteArrayOutputStream(json.length / 8);
+    try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+      out.write(json);
+    } catch (IOException e) {
+      throw new UncheckedIOException("memory takes all", e);
+    }
+    return packed.toByteArray();
+  }
+
+  /**
+   * What was packed, or the same if it was not.
+   *
+   * @throws IllegalArgumentException if it is damaged or expands beyond the limit
+   */
+  static byte[] unpack(byte[] payload) {
+    if (payload.length == 0 || payload[0] != FIRST) {
+      return payload;
+    }
+    try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(payload))) {
+      byte[] json = in.readNBytes(MAX_UNPACKED_BYTES);
+      if (in.read() >= 0) {
+        throw new LimitExceededException(
+            "a message decompresses to more than " + MAX_UNPACKED_BYTES + " bytes");
+      }
+      return json;
+    } catch (IOException e) {
+      throw new IllegalArgumentException("not packed as it should be: " + e.getMessage(), e);
+    }
+  }
+}

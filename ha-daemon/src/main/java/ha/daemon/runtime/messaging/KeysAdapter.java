@@ -1,0 +1,126 @@
+package ha.daemon.runtime.messaging;
+
+import ha.api.NodeStatus.KeyOwner;
+import ha.api.NodeStatus.OtherKey;
+import ha.daemon.secret.NodeKeys;
+import ha.membership.links.KeyTrouble;
+import ha.membership.links.KnownKeys;
+import ha.membership.links.LinkStatus;
+import ha.membership.links.Links;
+import ha.membership.links.LinksException;
+import ha.membership.links.NodeKey;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.definition.ClusterSettings;
+import ha.model.json.Json;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Joins the nodes' own keys to the links, which are opened after the keys were read. */
+public final class KeysAdapter implements NodeKeys.Heard {
+  private final NodeName self;
+  private final NodeKeys keys;
+  private final CompletableFuture<Links> links = new CompletableFuture<>();
+
+  /** What each peer has been told since it was last heard anew. */
+  private final Map<NodeName, KnownKeys> told = new ConcurrentHashMap<>();
+
+  private final Map<NodeName, Incarnation> processes = new ConcurrentHashMap<>();
+
+  public KeysAdapter(NodeName self, Path stateDirectory) throws LinksException {
+    this.self = self;
+    keys = new NodeKeys(self, stateDirectory, this);
+  }
+
+  public NodeKeys keys() {
+    return keys;
+  }
+
+  void opened(Links open) {
+    links.complete(open);
+  }
+
+  /** It may have missed something. */
+  void heardAnew(NodeName peer) {
+    told.remove(peer);
+  }
+
+  /** A daemon may restart sooner than its link counts as down. */
+  void heard(NodeName peer, Incarnation process) {
+    if (!process.equals(processes.put(peer, process))) {
+      heardAnew(peer);
+    }
+  }
+
+  /** Once a second, on a thread that may wait for the disk. */
+  public void look() {
+    keys.look();
+    KnownKeys known = keys.known();
+    for (NodeName peer : toTell()) {
+      if (known.nodes().containsKey(peer)
+          && !known.equals(told.put(peer, known))
+          && !links.join().send(peer, Json.bytes(new DaemonMessage.Keys(known)))) {
+        told.remove(peer);
+      }
+    }
+  }
+
+  private List<NodeName> toTell() {
+    Set<NodeName> proven = proven().keySet();
+    if (proven.size() < ClusterSettings.FEW_NODES) {
+      return List.copyOf(proven);
+    }
+    TreeSet<NodeName> there = new TreeSet<>();
+    links.join().status().stream().filter(LinkStatus::up).forEach(link -> there.add(link.peer()));
+    return passingOn(self, there);
+  }
+
+  /**
+   * The first, second, fourth, eighth … after {@code self} by name, round the corner. They tell
+   * theirs, so news reaches 32 nodes in five steps with a sixth of the messages.
+   */
+  static List<NodeName> passingOn(NodeName self, NavigableSet<NodeName> others) {
+    List<NodeName> round = new ArrayList<>(others.tailSet(self, false));
+    round.addAll(others.headSet(self, false));
+    List<NodeName> some = new ArrayList<>();
+    for (int place = 1; place <= round.size(); place *= 2) {
+      some.add(round.get(place - 1));
+    }
+    return some;
+  }
+
+  static OtherKey inWordsOfApi(KeyTrouble trouble) {
+    return switch (trouble) {
+      case KeyTrouble.Refused r ->
+          new OtherKey(
+              r.peerIsHeard() ? KeyOwner.IMPOSTOR : KeyOwner.THAT_NODE,
+              r.shown().map(NodeKey::text),
+              r.from().getAddress().getHostAddress());
+      case KeyTrouble.Unwelcome u ->
+          new OtherKey(KeyOwner.THIS_NODE, Optional.of(u.own().text()), u.self().value());
+    };
+  }
+
+  @Override
+  public Map<NodeName, NodeKey> proven() {
+    return links.join().provenKeys();
+  }
+
+  @Override
+  public boolean isThere(NodeName node) {
+    return links.join().status().stream().anyMatch(link -> link.peer().equals(node) && link.up());
+  }
+
+  @Override
+  public void know(Map<NodeName, NodeKey> known) {
+    links.join().know(known);
+  }
+}

@@ -1,0 +1,362 @@
+package ha.daemon.runtime.messaging;
+import ha.daemon.runtime.loop.WorkThread;
+import ha.daemon.runtime.config.ReadAhead;
+
+import ha.api.NodeStatus;
+import ha.api.NodeStatus.LinkState;
+import ha.api.NodeStatus.OneWay;
+import ha.api.NodeStatus.OtherKey;
+import ha.daemon.api.view.LinkDiagnosis;
+import ha.daemon.call.ApiReply;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
+import ha.fencing.watchdog.RealTimePriority;
+import ha.membership.agreement.AgreementEffect;
+import ha.membership.agreement.AgreementEvent;
+import ha.membership.agreement.Build;
+import ha.membership.agreement.PeerMessage;
+import ha.membership.links.KeyTrouble;
+import ha.membership.links.KnownKeys;
+import ha.membership.links.LinkStatus;
+import ha.membership.links.Links;
+import ha.membership.links.LinksConfig;
+import ha.membership.links.LinksException;
+import ha.membership.links.LinksListener;
+import ha.membership.links.PeerHint;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.Term;
+import ha.model.definition.ClusterSettings;
+import ha.model.json.Json;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries the core's words to the other daemons, and theirs to the core. The links speak before
+ * they have been returned from {@code open}; what needs them waits until then.
+ */
+public final class MessageAdapter implements LinksListener, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(MessageAdapter.class);
+
+  /** Percent. Everything goes over all links, and is repeated: less than this is not felt. */
+  private static final int HARMFUL_LOSS = 10;
+
+  /** Bytes to one node; a message is under way until the last of it is. */
+  private static final long MUCH_UNDER_WAY = 256L << 10;
+
+  private static final Duration PROMISE_AGAIN = Duration.ofMillis(500);
+
+  private final NodeName self;
+  private final Consumer<CoreEvent> loop;
+  private final Consumer<Optional<NodeName>> duplicate;
+  private final KeysAdapter keys;
+  private final Links links;
+  private final CountDownLatch open = new CountDownLatch(1);
+  private final ReadAhead definitions;
+
+  /** What is said may be long, and is written down here, in its order. */
+  private final WorkThread sender;
+
+  private final WorkThread announcer;
+  private final AddressDefense defense;
+
+  /** Nodes that read packed answers, by the newest call of each. */
+  private final Set<NodeName> unpacking = ConcurrentHashMap.newKeySet();
+
+  /** Nodes that read a {@link CompactHeartbeat}, and whatever is packed, by the newest beat of each. */
+  private final Set<NodeName> readingCompact = ConcurrentHashMap.newKeySet();
+
+  /** The newest promise that was sent, and when; of the sender's thread. */
+  private Term promised = Term.NONE;
+
+  private long promisedNanos;
+
+  private SortedMap<NodeName, List<NodeStatus.LinkStatus>> told = new TreeMap<>();
+  private SortedMap<String, String> troubles = new TreeMap<>();
+
+  /**
+   * @param duplicate called when another process uses this node's name, with the peer that refuses
+   *     this process for that reason, if there is one
+   * @param fatal told of what must not happen
+   */
+  public MessageAdapter(
+      LinksConfig config,
+      KeysAdapter keys,
+      Consumer<CoreEvent> loop,
+      Consumer<Optional<NodeName>> duplicate,
+      Consumer<Throwable> fatal)
+      throws LinksException {
+    this.sender = new WorkThread(RealTimePriority.threads("send"), fatal);
+    this.self = config.self();
+    this.keys = keys;
+    this.loop = loop;
+    this.duplicate = duplicate;
+    this.definitions = new ReadAhead(loop);
+    this.links = Links.open(config, RealTimePriority.threads("links"), this);
+    this.announcer = new WorkThread(RealTimePriority.preferredThreads("announce"), fatal);
+    this.defense =
+        new AddressDefense(
+            config.ownLinks(),
+            links::silence,
+            address -> announcer.execute(() -> AddressDefense.send(address)));
+    keys.opened(links);
+    open.countDown();
+  }
+
+  public void beat(AgreementEffect.Beat beat) {
+    beat.message().build().ifPresent(own -> keys.keys().format(own.needs()));
+    links.beat(
+        node -> beat.isFor(node) && readingCompact.contains(node),
+        () -> CompactHeartbeat.write(beat.life(), beat.message()));
+    links.beat(
+        node -> beat.isFor(node) && !readingCompact.contains(node),
+        () -> Json.bytes(new DaemonMessage.Peer(beat.life(), beat.message())));
+  }
+
+  public void send(AgreementEffect.Send effect) {
+    sender.execute(() -> {
+      if (effect.message() instanceof PeerMessage.Promise promise && !isDue(promise, effect.to())) {
+        return;
+      }
+      PeerMessage message = keys.keys().outgoing(effect.to(), effect.message());
+      DaemonMessage frame = new DaemonMessage.Peer(effect.life(), message);
+      send(effect.to(), frame, readingCompact.contains(effect.to()));
+    });
+  }
+
+  private void send(NodeName to, DaemonMessage frame, boolean compress) {
+    MessageCodec.encode(frame, compress)
+        .ifPresentOrElse(
+            payload -> links.send(to, payload),
+            () -> LOG.error("dropped a message to {}: it exceeds the maximum message size", to));
+  }
+
+  /**
+   * A promise is asked for again and again until it is read, which takes as long as much runs here;
+   * each copy would make that longer.
+   */
+  private boolean isDue(PeerMessage.Promise promise, NodeName to) {
+    long now = System.nanoTime();
+    boolean lately =
+        promise.term().equals(promised) && now - promisedNanos < PROMISE_AGAIN.toNanos();
+    if (lately || links.backlog(to) >= MUCH_UNDER_WAY) {
+      return false;
+    }
+    promised = promise.term();
+    promisedNanos = now;
+    return true;
+  }
+
+  public void send(CoreEffect.SendController effect) {
+    DaemonMessage frame = new DaemonMessage.Controller(effect.message());
+    sender.execute(() -> send(effect.to(), frame, false));
+  }
+
+  public void send(CoreEffect.ForwardCall effect) {
+    DaemonMessage frame =
+        new DaemonMessage.Call(effect.number(), effect.call(), List.of(Gzip.GZIP));
+    sender.execute(() ->
+        MessageCodec.encode(frame, false)
+            .ifPresentOrElse(
+                payload -> links.sendBetween(effect.to(), payload),
+                () -> {
+                  ApiReply refusal = MessageCodec.tooLarge("the request", effect.to());
+                  loop.accept(new CoreEvent.CallAnswered(effect.to(), effect.number(), refusal));
+                }));
+  }
+
+  public void send(CoreEffect.ForwardAnswer effect) {
+    DaemonMessage frame = new DaemonMessage.Reply(effect.number(), effect.reply());
+    sender.execute(() -> {
+      byte[] payload =
+          MessageCodec.encode(frame, unpacking.contains(effect.to()))
+              .orElseGet(() -> {
+                ApiReply refusal = MessageCodec.tooLarge("the answer", self);
+                return Json.bytes(new DaemonMessage.Reply(effect.number(), refusal));
+              });
+      links.sendBetween(effect.to(), payload);
+    });
+  }
+
+  /** See {@link AddressDefense#tick}. */
+  public void defendAddresses(ClusterSettings cluster) {
+    defense.tick(cluster.heartbeat());
+  }
+
+  public Links links() {
+    return links;
+  }
+
+  /** Tells the core how the links do. */
+  public void look() {
+    if (open.getCount() > 0) {
+      return;
+    }
+    TreeMap<NodeName, List<NodeStatus.LinkStatus>> seen = new TreeMap<>();
+    SortedMap<NodeName, KeyTrouble> ofKeys = links.keyTroubles();
+    SortedMap<NodeName, NodeName> duplicates = links.duplicates();
+    for (LinkStatus link : links.status()) {
+      Optional<OtherKey> key =
+          Optional.ofNullable(ofKeys.get(link.peer())).map(KeysAdapter::inWordsOfApi);
+      seen.computeIfAbsent(link.peer(), p -> new ArrayList<>())
+          .add(inWordsOfApi(link, key, Optional.ofNullable(duplicates.get(link.peer()))));
+    }
+    tell(seen);
+  }
+
+  private synchronized void tell(SortedMap<NodeName, List<NodeStatus.LinkStatus>> seen) {
+    if (!seen.equals(told)) {
+      told = seen;
+      tellTroubles(new LinkDiagnosis(seen));
+      loop.accept(new CoreEvent.LinksSeen(seen));
+    }
+  }
+
+  private static NodeStatus.LinkStatus inWordsOfApi(
+      LinkStatus link, Optional<OtherKey> key, Optional<NodeName> duplicate) {
+    Optional<OneWay> oneWay =
+        switch (link.way()) {
+          case ONLY_THEIRS -> Optional.of(OneWay.ONLY_FROM_IT);
+          case ONLY_OURS -> Optional.of(OneWay.ONLY_TO_IT);
+          case BOTH, NONE -> Optional.empty();
+        };
+    boolean known = link.silence().isPresent() || oneWay.isPresent();
+    return new NodeStatus.LinkStatus(
+        link.link(),
+        link.remote().getAddress().getHostAddress(),
+        link.up() && oneWay.isEmpty() ? LinkState.UP : known ? LinkState.DOWN : LinkState.UNKNOWN,
+        Optional.empty(),
+        Optional.of(link.remote().getPort()),
+        oneWay,
+        link.longestPacket().stream().boxed().findFirst(),
+        link.lostPercent() < HARMFUL_LOSS ? Optional.empty() : Optional.of(link.lostPercent()),
+        key,
+        duplicate);
+  }
+
+  /** What the status says of links that are not simply down belongs into the log, once. */
+  private void tellTroubles(LinkDiagnosis diagnosis) {
+    SortedMap<String, String> now = diagnosis.troubles();
+    now.forEach((link, trouble) -> {
+      if (!troubles.containsKey(link)) {
+        LOG.warn("{}: {}", link, trouble);
+      }
+    });
+    troubles.keySet().stream()
+        .filter(link -> !now.containsKey(link))
+        .forEach(link -> LOG.info("{}: in order, or down", link));
+    troubles = now;
+  }
+
+  @Override
+  public void beat(NodeName from, Incarnation incarnation, byte[] payload) {
+    keys.heard(from, incarnation);
+    arrived(from, payload).ifPresent(loop);
+  }
+
+  @Override
+  public void message(NodeName from, Incarnation incarnation, byte[] payload) {
+    arrived(from, payload).ifPresent(event -> definitions.take(from, event));
+  }
+
+  private Optional<CoreEvent> arrived(NodeName from, byte[] payload) {
+    try {
+      DaemonMessage frame = read(payload);
+      if (frame instanceof DaemonMessage.Peer(Incarnation _, PeerMessage.Beat beat)) {
+        note(readingCompact, from, beat.build().map(Build::knows).orElse(0) >= Build.COMPACT_BEATS);
+      }
+      if (frame instanceof DaemonMessage.Call call) {
+        note(unpacking, from, call.accepts().contains(Gzip.GZIP));
+      }
+      if (frame instanceof DaemonMessage.Keys(KnownKeys known)) {
+        keys.keys().told(from, known);
+        return Optional.empty();
+      }
+      if (frame instanceof DaemonMessage.Peer(Incarnation life, PeerMessage message)) {
+        frame = new DaemonMessage.Peer(life, keys.keys().incoming(from, message));
+      }
+      return Optional.of(event(from, frame));
+    } catch (IllegalArgumentException e) {
+      LOG.warn("{} sent what this version does not understand: {}", from, e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private static void note(Set<NodeName> able, NodeName node, boolean is) {
+    if (is) {
+      able.add(node);
+    } else {
+      able.remove(node);
+    }
+  }
+
+  /** In whichever form it has travelled. */
+  public static DaemonMessage read(byte[] payload) {
+    return CompactHeartbeat.is(payload) ? CompactHeartbeat.read(payload) : MessageCodec.decode(payload);
+  }
+
+  /** What the core hears when another node has sent this. */
+  public static CoreEvent event(NodeName from, DaemonMessage frame) {
+    return switch (frame) {
+      case DaemonMessage.Peer f ->
+          new CoreEvent.ForAgreement(new AgreementEvent.PeerSaid(from, f.life(), f.message()));
+      case DaemonMessage.Controller f -> new CoreEvent.ControllerSaid(from, f.message());
+      case DaemonMessage.Call f -> new CoreEvent.CallForwarded(from, f.number(), f.call());
+      case DaemonMessage.Reply f -> new CoreEvent.CallAnswered(from, f.number(), f.reply());
+      case DaemonMessage.Keys _ -> throw new IllegalArgumentException("keys are not for the core");
+    };
+  }
+
+  @Override
+  public void hint(PeerHint hint) {
+    switch (hint) {
+      case PeerHint.ProcessGone h ->
+          loop.accept(new CoreEvent.ForAgreement(new AgreementEvent.ProcessGone(h.peer())));
+      case PeerHint.LinkDown h -> {
+        LOG.warn("link {} to {} is down", h.link(), h.peer());
+        look();
+      }
+      case PeerHint.LinkUp h -> {
+        LOG.info("link {} to {} is up", h.link(), h.peer());
+        keys.heardAnew(h.peer());
+        look();
+      }
+      case PeerHint.DuplicateName h -> {
+        LOG.error(
+            "another daemon uses the node name {} (it sends from {}); if that host is a clone,"
+                + " power it off; otherwise change 'node' in its had.yaml",
+            h.name(),
+            LinksConfig.text(h.address()));
+        if (h.name().equals(self)) {
+          duplicate.accept(Optional.empty());
+        }
+        look();
+      }
+      case PeerHint.RefusedAsDuplicate h -> duplicate.accept(Optional.of(h.peer()));
+      // The links have said these two in their own log, with what to do.
+      case PeerHint.WrongKey h -> LOG.debug("wrong key at {}", h.address());
+      case PeerHint.WrongCluster h -> LOG.debug("cluster {} at {}", h.cluster(), h.address());
+    }
+  }
+
+  @Override
+  public void close() {
+    definitions.close();
+    announcer.stop();
+    // A goodbye is worth a moment.
+    if (!sender.finish(Duration.ofSeconds(1))) {
+      LOG.warn("not all was said to the other nodes");
+    }
+    links.close();
+  }
+}

@@ -1,0 +1,92 @@
+package ha.daemon.runtime.metrics;
+
+import ha.api.ClusterStatus;
+import ha.api.Endpoint;
+import ha.api.Endpoints;
+import ha.api.metrics.Metrics;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.model.NodeName;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * The metrics of this node as they are at a moment. Whoever asks within a second gets the same
+ * text, so that many cost the cluster no more than one does. Thread-safe.
+ */
+final class MetricPage {
+  private static final Duration FRESH = Duration.ofSeconds(1);
+
+  /** Well below the 10 s that Prometheus waits. */
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  private final Function<ApiCall, CompletableFuture<ApiReply>> loop;
+  private final String author;
+  private final Executor threads;
+  private final LongSupplier nanos;
+  private Optional<Page> newest = Optional.empty();
+
+  /** A text that may still be in the making, and when it was asked for. */
+  private record Page(long askedNanos, CompletableFuture<String> text) {}
+
+  /**
+   * @param loop answers a call of the API
+   * @param threads on which the text is written
+   */
+  MetricPage(
+      Function<ApiCall, CompletableFuture<ApiReply>> loop,
+      NodeName node,
+      Executor threads,
+      LongSupplier nanos) {
+    this.loop = loop;
+    this.author = "metrics@" + node;
+    this.threads = threads;
+    this.nanos = nanos;
+  }
+
+  /** The text; fails if this node's own daemon does not answer in time. */
+  synchronized CompletableFuture<String> text() {
+    long now = nanos.getAsLong();
+    Page page =
+        newest
+            .filter(p -> !p.text().isDone() || now - p.askedNanos() < FRESH.toNanos())
+            .orElseGet(() -> new Page(now, write(now)));
+    newest = Optional.of(page);
+    return page.text();
+  }
+
+  private CompletableFuture<String> write(long asked) {
+    CompletableFuture<Optional<ClusterStatus>> status = ask(Endpoints.STATUS);
+    return ask(Endpoints.METRIC_FACTS)
+        .thenCombineAsync(
+            status,
+            (facts, known) ->
+                Metrics.text(
+                    known, facts.orElseThrow(), Duration.ofNanos(nanos.getAsLong() - asked)),
+            threads);
+  }
+
+  /** Empty if there is no answer in time. The loop's thread only hands its answer over. */
+  private <A> CompletableFuture<Optional<A>> ask(Endpoint<?, A> endpoint) {
+    CompletableFuture<ApiReply> answer = loop.apply(ApiCall.to(endpoint, "", author));
+    return answer
+        .copy()
+        .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+        .handleAsync(
+            (reply, failure) -> {
+              if (failure != null) {
+                answer.cancel(false);
+                return Optional.empty();
+              }
+              return Optional.of(reply)
+                  .filter(ApiReply::succeeded)
+                  .map(r -> r.read(endpoint.answer()));
+            },
+            threads);
+  }
+}

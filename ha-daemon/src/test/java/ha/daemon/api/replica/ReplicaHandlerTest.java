@@ -1,0 +1,370 @@
+package ha.daemon.api.replica;
+import ha.daemon.api.FencePeerScene;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ha.api.FencePeerAnswer.Word;
+import ha.api.FencePeerRequest;
+import ha.api.Order;
+import ha.api.Refusal;
+import ha.daemon.call.Considered;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Term;
+import ha.model.definition.Definitions;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.snapshot.OcfExitCode;
+import ha.model.snapshot.OperationRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Two replicas have lost each other, and both ask whether they may go on. */
+final class ReplicaHandlerTest extends FencePeerScene {
+  private static final ResourceId DISK = new ResourceId("disk");
+
+  /** For how long it has been asking. */
+  private Duration asking = Duration.ofMinutes(1);
+
+  ReplicaHandlerTest() {
+    super("drbd", "disk: {agent: drbd, with: {resource: r0}, promotable: {promoted-max: 2}}");
+  }
+
+  private OperationRecord done(String resource, String operation) {
+    return done(resource, operation, OcfExitCode.OK);
+  }
+
+  private Considered ask(NodeName node, NodeName peer) {
+    return ask("r0", node, peer, Optional.empty());
+  }
+
+  private Considered ask(String device, NodeName node, NodeName peer, Optional<Long> epoch) {
+    return ask(
+        node, new FencePeerRequest(Optional.of(device), peer, epoch, Optional.of(asking)), AT);
+  }
+
+  private static List<LedgerEntry> entries(Considered outcome) {
+    assertThat(outcome).isInstanceOf(Considered.ToRecord.class);
+    return ((Considered.ToRecord) outcome).entries();
+  }
+
+  private static List<OperatorOverride> set(Considered outcome) {
+    return entries(outcome).stream().map(e -> ((LedgerEntry.OverrideSet) e).override()).toList();
+  }
+
+  private void commit(Considered outcome) {
+    entries(outcome).forEach(this::commit);
+  }
+
+  private static String refusal(Considered outcome) {
+    assertThat(outcome).isInstanceOf(Considered.Refused.class);
+    return ((Considered.Refused) outcome).error().message();
+  }
+
+  /** Declares bob's replica behind; what is said of it then. */
+  private Word wordOnBob() {
+    Considered declared = ask(ALICE, BOB);
+    commit(declared);
+    long epoch = answer(declared).epoch();
+    assertThat(answer(declared).word()).isEqualTo(Word.WAIT);
+    return word(epoch);
+  }
+
+  private Word word(long epoch) {
+    Considered known = ask("r0", ALICE, BOB, Optional.of(epoch));
+    assertThat(known).isInstanceOf(Considered.Answered.class);
+    return answer(known).word();
+  }
+
+  @Test
+  void memberWhoseReplicaIsNotPromotedIsOutdatedOnceThatIsOnRecord() {
+    reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
+    reports(BOB, done("disk:1", "start"));
+
+    assertThat(word(1)).as("not declared").isEqualTo(Word.WAIT);
+    assertThat(wordOnBob()).isEqualTo(Word.OUTDATED);
+    assertThat(word(2)).as("a declaration that never came to be").isEqualTo(Word.WAIT);
+
+    reports(BOB, done("disk:1", "start"), done("disk:1", "promote"));
+    assertThat(word(1)).as("promoted meanwhile").isEqualTo(Word.WAIT);
+  }
+
+  @Test
+  void lostPeerIsWaitedForUntilItIsOff() {
+    reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
+    commit(new LedgerEntry.NodeLost(AT, BOB, new Incarnation(1), "not heard"));
+
+    assertThat(wordOnBob()).isEqualTo(Word.WAIT);
+
+    commit(new LedgerEntry.FenceConfirmed(AT, BOB, new Incarnation(1), "pdu", "alice", "read off"));
+    assertThat(word(record.position().index() - 1)).isEqualTo(Word.OFF);
+  }
+
+  @Test
+  void peerThatIsBeingFencedMayStillWrite() {
+    reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
+    reports(BOB, done("disk:1", "start"), done("disk:1", "promote"));
+    assertThat(wordOnBob()).isEqualTo(Word.WAIT);
+
+    reports(BOB, done("disk:1", "start"));
+    assertThat(word(1)).as("fence wanted").isEqualTo(Word.WAIT);
+  }
+
+  /** Its daemon is being replaced, say, and what it promoted is written to. */
+  @Test
+  void peerThatLeftAndKeepsItsReplicaPromotedMayWrite() {
+    reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
+    TreeMap<NodeName, Incarnation> both = new TreeMap<>();
+    both.put(ALICE, new Incarnation(1));
+    both.put(BOB, new Incarnation(1));
+    commit(new LedgerEntry.TermBegan(AT, new Term(1), ALICE, both));
+    commit(new LedgerEntry.NodeKeeps(AT, BOB, new Incarnation(1), new TreeSet<>(Set.of(DISK))));
+    commit(new LedgerEntry.NodeLeft(AT, BOB, new Incarnation(1)));
+
+    assertThat(set(ask(ALICE, BOB))).anyMatch(o -> o.key().equals("fence/bob"));
+    assertThat(wordOnBob()).isEqualTo(Word.WAIT);
+  }
+
+  /** Its daemon is new; what it promoted in its former life goes on being written to. */
+  @Test
+  void memberThatHasNotBeenLookedAtIsNotDeclaredBehind() {
+    reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
+    TreeMap<NodeName, Incarnation> both = new TreeMap<>();
+    both.put(ALICE, new Incarnation(1));
+    both.put(BOB, new Incarnation(1));
+    commit(new LedgerEntry.TermBegan(AT, new Term(1), ALICE, both));
+    reports(BOB);
+
+    assertThat(refusal(ask(ALICE, BOB))).contains("nobody has looked yet");
+  }
+
+  @Test
+  void memberThatHasNotReportedMayWrite() {
+    reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
+    TreeMap<NodeName, Incarnation> both = new TreeMap<>();
+    both.put(ALICE, new Incarnation(1));
+    both.put(BOB, new Incarnation(1));
+    commit(new LedgerEntry.TermBegan(AT, new Term(1), ALICE, both));
+
+    assertThat(wordOnBob()).isEqualTo(Word.WAIT);
+  }
+
+  @Test
+  void peerThatIsNotPromotedIsDeclaredBehind() {
+    reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
+    reports(BOB, done("disk:1", "start"));
+
+    assertThat(set(ask(ALICE, BOB))).containsExactly(new ReplicaBehind(DISK, BOB, 1));
+  }
+
+  @Test
+  void lostPeerIsDeclaredBehindBeforeItIsOff() {
+    reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
+
+    assertThat(set(ask(ALICE, BOB))).containsExactly(new ReplicaBehind(DISK, BOB, 1));
+  }
+
+  @Test
+  void ofTwoPromotedOneGoesOnWhoeverAsksFirst() {
+    reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
+    reports(BOB, done("disk:1", "start"), done("disk:1", "promote"));
+
+    assertThat(refusal(ask(BOB, ALICE))).contains("alice is the one that goes on");
+    Considered won = ask(ALICE, BOB);
+
+    assertThat(set(won))
+        .hasSize(2)
+        .contains(new ReplicaBehind(DISK, BOB, 1))
+        .anyMatch(o -> o.key().equals("fence/bob"));
+    commit(won);
+    assertThat(refusal(ask(BOB, ALICE))).contains("behind itself");
+  }
+
+  /** A cable is pulled and put back: that must not cost a host with all its machines. */
+  @Test
+  void twoPromotedThatMayBeConnectedAgainInAMomentAreLeftAlone() {
+    reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
+    reports(BOB, done("disk:1", "start"), done("disk:1", "promote"));
+    TreeMap<NodeName, Incarnation> both = new TreeMap<>();
+    both.put(ALICE, new Incarnation(1));
+    both.put(BOB, new Incarnation(1));
+    commit(new LedgerEntry.TermBegan(AT, new Term(1), ALICE, both));
+    asking = Duration.ofSeconds(5);
+    assertThat(refusal(ask(ALICE, BOB))).contains("may be connected again in a moment");
+    asking = Duration.ofSeconds(15);
+    assertThat(set(ask(ALICE, BOB))).anyMatch(o -> o.key().equals("fence/bob"));
+    asking = Duration.ofSeconds(1);
+    assertThat(refusal(ask(ALICE, BOB))).as("the next loss").contains("may be connected again");
+  }
+
+  /** Somebody works on the cable between them, say. */
+  @Test
+  void maintenanceIsHandsOff() {
+    reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
+    reports(BOB, done("disk:1", "start"), done("disk:1", "promote"));
+    for (OperatorOverride order :
+        List.of(
+            new OperatorOverride.NodeMaintenance(BOB, Optional.empty()),
+            new OperatorOverride.ClusterMaintenance(Optional.empty()))) {
+      commit(new LedgerEntry.OverrideSet(AT, order, "root@alice", "a new cable"));
+      assertThat(refusal(ask(ALICE, BOB))).contains("bob is in maintenance");
+      commit(new LedgerEntry.OverrideLifted(AT, order.key(), "root@alice", "done"));
+    }
+    assertThat(set(ask(ALICE, BOB))).anyMatch(o -> o.key().equals("fence/bob"));
+  }
+
+  @Test
+  void whatRunsThereCountsMoreThanThePreference() {
+    reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
+    reports(BOB, done("disk:1", "start"), done("disk:1", "promote"), done("web", "start"));
+
+    assertThat(set(ask(BOB, ALICE))).anyMatch(o -> o.key().equals("fence/alice"));
+    assertThat(refusal(ask(ALICE, BOB))).contains("bob is the one that goes on");
+  }
+
+  @Test
+  void whoIsBehindDoesNotGoOnAlone() {
+    reports(ALICE, done("disk:0", "start"));
+    reports(BOB, done("disk:1", "start"));
+    commit(ask(ALICE, BOB));
+    reports.remove(ALICE);
+
+    assertThat(refusal(ask(BOB, ALICE))).contains("behind itself");
+  }
+
+  @Test
+  void laterDeclarationsHaveGreaterEpochs() {
+    reports(ALICE, done("disk:0", "start"));
+    reports(BOB, done("disk:1", "start"));
+    commit(ask(ALICE, BOB));
+
+    assertThat(set(ask(ALICE, BOB))).containsExactly(new ReplicaBehind(DISK, BOB, 2));
+  }
+
+  @Test
+  void unknownDeviceIsNamed() {
+    assertThat(refusal(ask("r7", ALICE, BOB, Optional.empty()))).contains("'r7'");
+  }
+
+  @Test
+  void peerIsAnotherNode() {
+    assertThat(refusal(ask(ALICE, ALICE))).contains("no other node");
+    assertThat(refusal(ask(ALICE, new NodeName("bobby")))).contains("no other node");
+  }
+
+  /** Nothing of the cluster is promoted there, so it may be lost without holding anybody back. */
+  @Test
+  void strangersHoldNothingBack() {
+    reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
+    reports(BOB, done("disk:1", "start"));
+    NodeName far = new NodeName("far-away");
+    assertThat(wordOn(far)).isEqualTo(Word.OUTDATED);
+
+    connectedTo("bob", "far-away");
+    assertThat(wordOn(far)).isEqualTo(Word.OUTDATED);
+    reports.remove(BOB);
+    assertThat(wordOn(far)).as("bob is lost, but it is not bob").isEqualTo(Word.OUTDATED);
+
+    commit(new LedgerEntry.OverrideSet(AT, new ReplicaBehind(DISK, ALICE, 1), "disk@bob", "cut"));
+    assertThat(refusal(ask(ALICE, far))).contains("behind itself");
+  }
+
+  /** Whether it is there or not: DRBD may be stopped on it. */
+  @Test
+  void witnessHoldsNothingBack() {
+    NodeName carol = new NodeName("carol");
+    String witness = "nodes:\n  carol: {links: [127.0.0.3], kind: witness}\n";
+    FencePeerScene scene =
+        new FencePeerScene("drbd", "disk: {agent: drbd, with: {resource: r0}, promotable: {}}") {
+          @Override
+          String yaml() {
+            return super.yaml().replace("nodes:\n", witness);
+          }
+        };
+    scene.reports(ALICE, scene.done("disk:0", "promote", OcfExitCode.OK));
+    FencePeerRequest request =
+        new FencePeerRequest(Optional.of("r0"), carol, Optional.empty(), Optional.empty());
+    for (int i = 0; i < 2; i++) {
+      assertThat(scene.ask(ALICE, request, AT))
+          .isInstanceOfSatisfying(
+              Considered.Answered.class,
+              known -> assertThat(FencePeerScene.answer(known).word()).isEqualTo(Word.OUTDATED));
+      scene.reports(carol);
+    }
+  }
+
+  private Word wordOn(NodeName peer) {
+    Considered known = ask(ALICE, peer);
+    assertThat(known).isInstanceOf(Considered.Answered.class);
+    return answer(known).word();
+  }
+
+  private void connectedTo(String... peers) {
+    String words =
+        Stream.of(peers)
+            .map(p -> " peer=" + p + ",Connected,Secondary,UpToDate")
+            .collect(joining());
+    commit(
+        new LedgerEntry.AttributeChanged(
+            AT, ALICE, "drbd-disk", Optional.of("resource=r0 role=Primary" + words), "alice"));
+  }
+
+  /** Drbd.conf may call it otherwise than the cluster does, and then it may be promoted. */
+  @Test
+  void nodeUnderAnotherNameIsNoStranger() {
+    reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
+    reports(BOB, done("disk:1", "start"));
+    connectedTo("second");
+    assertThat(refusal(ask(ALICE, new NodeName("second")))).contains("no other node");
+    connectedTo("bob", "Bob.example");
+    assertThat(refusal(ask(ALICE, new NodeName("Bob.example")))).contains("no other node");
+  }
+
+  /** After a split brain: what was given up must not come back while the link is still cut. */
+  @Test
+  void whenAPersonSaysWhoseDataCountsTheOtherReplicaIsBehind() {
+    commit(new LedgerEntry.OverrideSet(AT, new ReplicaBehind(DISK, BOB, 1), "disk@alice", "cut"));
+    says(ALICE, "role=Secondary disk=UpToDate peer=bob,StandAlone,Unknown,DUnknown");
+    says(BOB, "role=Secondary disk=UpToDate peer=alice,StandAlone,Unknown,DUnknown");
+    new OutdatedReplicas(situation(AT), definitions())
+        .current(new Order.ReplicaCurrentOrder(DISK, BOB, "newer"), "root@bob")
+        .forEach(this::commit);
+
+    assertThat(record.overrides())
+        .singleElement()
+        .satisfies(o -> assertThat(o.override().key()).isEqualTo(ReplicaBehind.key(DISK, ALICE)));
+  }
+
+  private void says(NodeName node, String state) {
+    commit(
+        new LedgerEntry.AttributeChanged(
+            AT, node, "drbd-disk", Optional.of(state), "disk@" + node));
+  }
+
+  @Test
+  void aReplicaThatIsBehindKeepsItsResourceFromBeingRenamed() throws Refusal {
+    commit(new LedgerEntry.OverrideSet(AT, new ReplicaBehind(DISK, BOB, 1), "disk@alice", "cut"));
+    OutdatedReplicas notes = new OutdatedReplicas(situation(AT), definitions());
+
+    notes.requireRememberedBy(definitions());
+    notes.requireRememberedBy(with("spare: {agent: dummy}"));
+    Definitions renamed = with("volume: {agent: drbd, with: {resource: r0}, promotable: true}");
+    assertThatThrownBy(() -> notes.requireRememberedBy(renamed))
+        .isInstanceOf(Refusal.class)
+        .hasMessageContaining("disk on bob is behind");
+  }
+
+  private static Definitions with(String resource) {
+    return new FencePeerScene("drbd", resource) {}.definitions();
+  }
+}

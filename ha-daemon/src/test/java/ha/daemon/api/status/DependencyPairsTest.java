@@ -1,0 +1,70 @@
+package ha.daemon.api.status;
+import ha.daemon.api.HandlerScene;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.Dependencies;
+import ha.api.Dependencies.Dependency;
+import ha.api.Endpoints;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class DependencyPairsTest extends HandlerScene {
+  private List<String> sentences(String constraints) {
+    inForce =
+        read(
+            """
+            cluster: {name: test, fencing: false}
+            nodes: {alice: {links: [127.0.0.1]}, bob: {links: [127.0.0.2]}}
+            resources:
+              disk: {agent: stateful, promotable: true}
+              a: {agent: dummy}
+              b: {agent: dummy}
+              c: {agent: dummy}
+            tags: {both: [a, b]}
+            constraints:
+            """
+                + constraints);
+    return answer(call(Endpoints.DEPENDENCIES, "", "", alone()), Dependencies.class)
+        .dependencies()
+        .stream()
+        .map(Dependency::text)
+        .toList();
+  }
+
+  @Test
+  void pairsSayRolesAndWishes() {
+    assertThat(
+            sentences(
+                """
+                - order: [disk.promote, a]
+                - together: [a, disk.promoted]
+                - {apart: [a, b], score: 100}
+                """))
+        .containsExactly(
+            "a starts after disk is promoted",
+            "a runs where disk is promoted",
+            "a runs elsewhere than b runs, if possible");
+  }
+
+  @Test
+  void tagIsItsMembers() {
+    assertThat(sentences("- order: [c, both]\n"))
+        .containsExactly("a starts after c starts", "b starts after c starts");
+  }
+
+  @Test
+  void setsAreTakenApart() {
+    assertThat(
+            sentences(
+                """
+                - order-sets: [{resources: [a, b]}, {resources: [c]}]
+                - together-sets: [{resources: [a, b], sequential: false}, {resources: [c]}]
+                """))
+        .containsExactly(
+            "b starts after a starts",
+            "c starts after b starts",
+            "a runs where c runs",
+            "b runs where c runs");
+  }
+}

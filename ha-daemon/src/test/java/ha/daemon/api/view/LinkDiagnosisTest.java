@@ -1,0 +1,197 @@
+package ha.daemon.api.view;
+import ha.daemon.api.HandlerScene;
+
+import static org.assertj.core.api.Assertions.as;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+
+import ha.api.ApiError;
+import ha.api.ClusterStatus;
+import ha.api.Endpoints;
+import ha.api.Explanation;
+import ha.api.NodeStatus.LinkState;
+import ha.api.NodeStatus.LinkStatus;
+import ha.api.NodeStatus.OneWay;
+import ha.api.Order;
+import ha.api.StatusProblem;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.ledger.LedgerEntry;
+import ha.model.plan.Answer.Remedy;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Nodes and links that are heard and do not hear, or the other way round. */
+class LinkDiagnosisTest extends HandlerScene {
+  private static final String DEAF =
+      "'s datagrams arrive, ours do not reach it: is UDP port 7805 open there?";
+
+  private final TreeMap<NodeName, List<LinkStatus>> links = new TreeMap<>();
+
+  private static LinkStatus link(int number, OneWay... way) {
+    return new LinkStatus(
+        number,
+        "10.0." + number + ".2",
+        way.length == 0 ? LinkState.UP : LinkState.DOWN,
+        Optional.empty(),
+        Optional.of(7805),
+        List.of(way).stream().findFirst(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private ApiView seen(ApiView s) {
+    return new ApiView(
+        s.at(),
+        s.self(),
+        s.record(),
+        s.definitions(),
+        s.term(),
+        s.leader(),
+        s.leading(),
+        s.own(),
+        s.quorum(),
+        links,
+        s.programs(),
+        s.format(),
+        s.counts());
+  }
+
+  private List<StatusProblem> problems(ApiView s) {
+    return answer(call(Endpoints.STATUS, "", "", s), ClusterStatus.class).problems();
+  }
+
+  @Test
+  void whoseDatagramsArriveIsNotDeclaredOff() {
+    links.put(BOB, List.of(link(0, OneWay.ONLY_FROM_IT), link(1, OneWay.ONLY_FROM_IT)));
+    links.put(CAROL, List.of(link(0, OneWay.ONLY_FROM_IT)));
+    for (Order order :
+        List.of(
+            new Order.FenceConfirmOrder(BOB, "I think"),
+            new Order.FenceConfirmOrder(CAROL, "I think"))) {
+      ApiError error = error(order(order, seen(alone())));
+      assertThat(error.kind()).isEqualTo(ApiError.Kind.REFUSED);
+      assertThat(error.message()).endsWith(DEAF);
+    }
+    inForce = read(YAML.replace("127.0.0.3]", "127.0.0.3], votes: 0"));
+    Order leadAlone = new Order.LeadAloneOrder(List.of(BOB), "I think");
+    assertThat(error(order(leadAlone, seen(alone()))).message()).endsWith(DEAF);
+    Order confirm = new Order.FenceConfirmOrder(CAROL, "I think");
+    assertThat(error(order(confirm, seen(leading()))).message()).endsWith(DEAF);
+  }
+
+  @Test
+  void aNodeThatIsOnIsNotCalledOff() {
+    commit(
+        new LedgerEntry.FenceConfirmed(AT, CAROL, new Incarnation(1), "pdu", "cluster", "fenced"));
+    assertThat(problems(seen(leading()))).anyMatch(p -> p.text().startsWith("carol is off"));
+    links.put(CAROL, List.of(link(0, OneWay.ONLY_FROM_IT)));
+    assertThat(problems(seen(leading())))
+        .noneMatch(p -> p.text().startsWith("carol is off"))
+        .anySatisfy(p -> {
+          assertThat(p.text()).isEqualTo("carol" + DEAF);
+          assertThat(p.remedy()).isEqualTo("let UDP port 7805 through on carol");
+        });
+  }
+
+  @Test
+  void aNodeThatIsHeardIsNotToBeSwitchedOn() {
+    commit(
+        new LedgerEntry.FenceConfirmed(AT, CAROL, new Incarnation(1), "pdu", "cluster", "fenced"));
+    assertThat(whatHelpsCarol())
+        .singleElement(as(STRING))
+        .contains("if it is on: systemctl start had there");
+
+    links.put(CAROL, List.of(link(0, OneWay.ONLY_FROM_IT)));
+
+    assertThat(whatHelpsCarol())
+        .containsExactly("let UDP port 7805 through on carol: carol" + DEAF);
+  }
+
+  private List<String> whatHelpsCarol() {
+    return answer(call(Endpoints.EXPLAIN, "resource=carol", "", seen(leading())), Explanation.class)
+        .answers()
+        .getFirst()
+        .causes()
+        .stream()
+        .flatMap(cause -> cause.remedies().stream())
+        .map(Remedy::text)
+        .toList();
+  }
+
+  @Test
+  void theOtherSideNamesItsOwnPort() {
+    links.put(BOB, List.of(link(0, OneWay.ONLY_TO_IT)));
+    assertThat(problems(seen(leading())))
+        .anyMatch(p ->
+            p.text().contains("ours reach bob")
+                && p.text().endsWith("is UDP port 7805 open on this node?")
+                && p.remedy().endsWith("on this node"));
+  }
+
+  @Test
+  void aLinkInOneDirectionIsAProblemOfTheLink() {
+    links.put(BOB, List.of(link(0), link(1, OneWay.ONLY_FROM_IT)));
+    assertThat(problems(seen(leading())))
+        .anyMatch(p -> p.text().startsWith("link 1 to bob (10.0.1.2) is down: bob" + DEAF));
+    assertThat(new LinkDiagnosis(links).oneWay(BOB)).isEmpty();
+  }
+
+  @Test
+  void twoLinksInOppositeDirectionsAreAContact() {
+    links.put(BOB, List.of(link(0, OneWay.ONLY_TO_IT), link(1, OneWay.ONLY_FROM_IT)));
+    assertThat(new LinkDiagnosis(links).oneWay(BOB)).isEmpty();
+    assertThat(new LinkDiagnosis(links).problems()).hasSize(2);
+  }
+
+  @Test
+  void aDuplicateNodeIsNamedOnce() {
+    LinkStatus link =
+        new LinkStatus(
+            0,
+            "10.0.0.2",
+            LinkState.UP,
+            Optional.empty(),
+            Optional.of(7805),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(BOB));
+    links.put(BOB, List.of(link, link));
+
+    assertThat(problems(seen(leading())))
+        .filteredOn(p -> p.text().startsWith("duplicate node"))
+        .singleElement()
+        .satisfies(p -> assertThat(p.node()).contains(BOB));
+  }
+
+  @Test
+  void aNarrowLinkIsNamedWithItsSize() {
+    links.put(
+        BOB,
+        List.of(
+            link(0),
+            new LinkStatus(
+                1,
+                "10.0.1.2",
+                LinkState.UP,
+                Optional.empty(),
+                Optional.of(7805),
+                Optional.empty(),
+                Optional.of(1280),
+                Optional.of(30),
+                Optional.empty(),
+                Optional.empty())));
+    assertThat(problems(seen(leading())))
+        .anyMatch(p ->
+            p.text()
+                .equals(
+                    "link 1 to bob (10.0.1.2): packets of more than 1280 bytes get lost on the"
+                        + " way"));
+  }
+}

@@ -1,0 +1,41 @@
+package ha.daemon.api.view;
+import ha.daemon.api.HandlerScene;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.model.NodeName;
+import ha.model.plan.Plan;
+import ha.model.plan.PlannedAction;
+import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.plan.Problem;
+import ha.model.plan.Problem.Severity;
+import ha.model.plan.Reason;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What an order is said to cause. */
+final class PlanSummariesTest extends HandlerScene {
+  private static Plan fencing(NodeName node, String... problems) {
+    return new Plan(
+        List.of(),
+        List.of(),
+        List.of(new PlannedAction.Fence(node, FenceMode.REBOOT, Reason.of("lost", "not heard"))),
+        List.of(),
+        Stream.of(problems).map(PlanSummariesTest::problem).toList());
+  }
+
+  private static Problem problem(String text) {
+    return new Problem(Severity.ERROR, Optional.empty(), Optional.empty(), text, "", "");
+  }
+
+  @Test
+  void whatIsWrongAnywayIsNoRiskOfAnOrder() {
+    plan = fencing(BOB, "web has failed");
+
+    assertThat(PlanSummaries.of(fencing(BOB, "web has failed"), leading()).risks()).isEmpty();
+    assertThat(PlanSummaries.of(fencing(CAROL, "web has failed", "db stops"), leading()).risks())
+        .containsExactly("carol is switched off; what runs there is interrupted", "db stops");
+  }
+}

@@ -1,0 +1,25 @@
+package ha.daemon.runtime.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.agents.AgentResult;
+import org.junit.jupiter.api.Test;
+
+/** What is kept for history of the output of a program whose operation failed. */
+final class FailureOutputTest {
+  @Test
+  void lastLinesAreKeptWithoutTheReason() {
+    String output =
+        "line\n".repeat(20)
+            + "yes, connecting\n\nERROR: no space left\nocf-exit-reason:it is full\n";
+    assertThat(FailureOutput.of(AgentResult.failed("it is full"), output).orElseThrow())
+        .isEqualTo("it wrote: " + "line | ".repeat(8) + "yes, connecting | ERROR: no space left");
+  }
+
+  @Test
+  void whatSucceededOrHasSaidItAllKeepsNothing() {
+    assertThat(FailureOutput.of(AgentResult.OK, "all is well")).isEmpty();
+    assertThat(FailureOutput.of(AgentResult.NOT_RUNNING, "not there")).isEmpty();
+    assertThat(FailureOutput.of(AgentResult.failed("exit code 1: full"), "full\n")).isEmpty();
+  }
+}

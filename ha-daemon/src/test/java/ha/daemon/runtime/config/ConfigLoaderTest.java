@@ -1,0 +1,60 @@
+package ha.daemon.runtime.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.model.Durations;
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.plan.PlannedAction;
+import ha.model.plan.PlannedAction.Operation;
+import ha.policy.Scheduler;
+import ha.policy.whatif.WhatIf;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** How long operations may take of which the definitions say nothing. */
+class ConfigLoaderTest {
+  private static final NodeName ALICE = new NodeName("alice");
+
+  /** With a plus where the node that runs it may give more. */
+  private static Map<String, String> timeouts(String ofMachine, String defaults) {
+    String yaml =
+        """
+        cluster: {name: test, fencing: false}
+        nodes: {alice: {links: [10.0.0.1]}}
+        resources:
+          vm: {agent: xen, with: {config: /srv/vm.cfg}%s}
+          unit: {agent: 'systemd:nginx'}
+          script: {agent: 'ocf:heartbeat:Dummy'}
+        defaults: {%s}
+        """
+            .formatted(ofMachine, defaults);
+    Definitions definitions = ConfigLoader.recorded(yaml).orElseThrow();
+    Map<String, String> found = new TreeMap<>();
+    for (PlannedAction action :
+        Scheduler.decide(definitions, WhatIf.allUp(definitions), Instant.EPOCH).actions()) {
+      if (action instanceof Operation o
+          && o.node().equals(ALICE)
+          && o.operation().equals("start")) {
+        found.put(o.resource().value(), Durations.text(o.timeout()) + (o.timeOpen() ? "+" : ""));
+      }
+    }
+    return found;
+  }
+
+  @Test
+  void agentsSayWhatTheyNeed() {
+    assertThat(timeouts("", ""))
+        .containsEntry("vm", "1min")
+        .containsEntry("unit", "100s")
+        .containsEntry("script", "20s+");
+  }
+
+  @Test
+  void whatIsWrittenCounts() {
+    assertThat(timeouts(", operations: {start: {timeout: 5min}}", "")).containsEntry("vm", "5min");
+    assertThat(timeouts("", "operations: {timeout: 30s}")).containsEntry("unit", "30s");
+  }
+}

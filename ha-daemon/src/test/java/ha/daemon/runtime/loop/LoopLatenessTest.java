@@ -1,0 +1,40 @@
+package ha.daemon.runtime.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.daemon.controller.event.CoreEvent;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** A loop that comes late says so, and what it was busy with. */
+class LoopLatenessTest {
+  private static final Duration TICK = Duration.ofMillis(500);
+  private static final long MILLI = 1_000_000;
+
+  private final LoopLateness lateness = new LoopLateness();
+
+  @Test
+  void heartbeatThatIsMissedIsRemarkedWithTheLongestStep() {
+    lateness.stepped(new CoreEvent.WokenUp(), 0, 1_900 * MILLI);
+    lateness.stepped(new CoreEvent.Tick(), 0, 5 * MILLI);
+
+    assertThat(lateness.ticked(0, 2_000 * MILLI, TICK))
+        .contains(
+            "this daemon was not run for 2500 ms, so the others did not hear it; its longest step"
+                + " meanwhile took 1900 ms (WokenUp)");
+  }
+
+  @Test
+  void littleLateIsNotWorthAWord() {
+    assertThat(lateness.ticked(0, 900 * MILLI, TICK)).isEmpty();
+  }
+
+  @Test
+  void remarksAreRareAndTellTheWorst() {
+    assertThat(lateness.ticked(0, 2_000 * MILLI, TICK)).isPresent();
+    assertThat(lateness.ticked(0, 9_000 * MILLI, TICK)).isEmpty();
+    assertThat(lateness.ticked(0, 3_000 * MILLI, TICK)).isEmpty();
+    assertThat(lateness.ticked(12_000 * MILLI, 12_000 * MILLI, TICK))
+        .hasValueSatisfying(r -> assertThat(r).contains("9500 ms"));
+  }
+}

@@ -1,0 +1,57 @@
+package ha.model.yaml.check;
+
+import static ha.model.yaml.read.ConstraintReader.START;
+
+import ha.model.ResourceId;
+import ha.model.definition.Constraint;
+import ha.model.definition.ResourceDefinition;
+import ha.model.definition.ResourceDefinition.Bundle;
+import ha.model.definition.ResourceDefinition.Clone;
+import ha.model.definition.ResourceDefinition.Group;
+import ha.model.definition.ResourceDefinition.Primitive;
+import java.util.function.BiConsumer;
+
+/**
+ * Begin or end of an action; a group's action begins before and ends after its members'. A clone
+ * goes by the name of what it copies.
+ */
+record ActionTime(ResourceId resource, String action, boolean end) {
+  static ActionTime begin(ResourceId resource, String action) {
+    return new ActionTime(resource, action, false);
+  }
+
+  static ActionTime end(ResourceId resource, String action) {
+    return new ActionTime(resource, action, true);
+  }
+
+  /** Tells of each moment of the resource, and of all in it, which one comes after it. */
+  static void order(ResourceDefinition resource, BiConsumer<ActionTime, ActionTime> then) {
+    switch (resource) {
+      case Clone clone -> order(clone.child(), then);
+      case Group group -> {
+        actions(group.id(), then);
+        ActionTime last = begin(group.id(), START);
+        for (Primitive member : group.members()) {
+          actions(member.id(), then);
+          then.accept(last, begin(member.id(), START));
+          last = end(member.id(), START);
+        }
+        then.accept(last, end(group.id(), START));
+      }
+      case Primitive primitive -> actions(primitive.id(), then);
+      case Bundle bundle -> {
+        actions(bundle.id(), then);
+        bundle.child().ifPresent(child -> actions(child.id(), then));
+      }
+    }
+  }
+
+  /** Every action ends after it began; promotion follows the start, stopping the demotion. */
+  private static void actions(ResourceId resource, BiConsumer<ActionTime, ActionTime> then) {
+    for (String action : Constraint.ACTIONS) {
+      then.accept(begin(resource, action), end(resource, action));
+    }
+    then.accept(end(resource, START), begin(resource, "promote"));
+    then.accept(end(resource, "demote"), begin(resource, "stop"));
+  }
+}

@@ -1,0 +1,203 @@
+package ha.model.yaml.check;
+import ha.model.yaml.write.ResourceWriter;
+import ha.model.yaml.read.ReadContext;
+import ha.model.yaml.read.DefinedNames;
+import ha.model.yaml.read.AgentSchema;
+
+import ha.model.SecretNames;
+import ha.model.definition.AgentRef;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.DrbdVolumes;
+import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition;
+import ha.model.definition.ResourceDefinition.Bundle;
+import ha.model.definition.ResourceDefinition.Clone;
+import ha.model.definition.ResourceDefinition.Group;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.definition.SourcePosition;
+import ha.model.key.Spelling;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Whether each agent can do what is asked of it, is given what it needs, and no two the same of
+ * what is there once.
+ */
+final class AgentChecks {
+  private final ReadContext context;
+
+  /** Who has the values of a unique group. */
+  private final Map<Claim, Primitive> claimed = new HashMap<>();
+
+  private record Claim(AgentRef agent, SortedMap<String, String> values) {}
+
+  AgentChecks(ReadContext context) {
+    this.context = context;
+  }
+
+  void check(ResourceDefinition resource) {
+    resource.withParameters(this::parameters);
+    for (Primitive primitive : resource.primitives()) {
+      if (isPromoted(resource)) {
+        promotable(primitive);
+      } else if (DrbdVolumes.isOne(primitive)) {
+        neverWritten(primitive, resource);
+      }
+      if (resource instanceof Bundle) {
+        notRun(
+            primitive.position(),
+            "'"
+                + primitive.id()
+                + "' is to run inside of the containers of '"
+                + resource.id()
+                + "'",
+            "let the image start what is to run, and remove run");
+      } else {
+        remoteNodes(primitive);
+      }
+    }
+  }
+
+  private void parameters(Primitive primitive, List<AttributeSet> parameters) {
+    Optional<AgentSchema> schema = context.schema(primitive.agent());
+    if (schema.isEmpty()) {
+      return;
+    }
+    List<String> names = schema.get().names();
+    Set<String> given = new TreeSet<>();
+    for (AttributeSet set : parameters) {
+      given.addAll(set.values().keySet());
+      set.values().keySet().stream()
+          .flatMap(n -> SecretNames.heldByFile(n).stream())
+          .forEach(given::add);
+    }
+    List<String> meant =
+        given.stream()
+            .filter(name -> !names.contains(name))
+            .flatMap(name -> Spelling.nearest(name, names).stream())
+            .toList();
+    given.addAll(meant);
+    List<String> missing =
+        schema.get().parameters().stream()
+            .filter(parameter -> parameter.lacking(given))
+            .map(AgentSchema.Parameter::name)
+            .toList();
+    if (!missing.isEmpty() && !context.partlyRead.contains(primitive.id())) {
+      context.findings.add(
+          schema.get().binding(),
+          primitive.position(),
+          "resource '"
+              + primitive.id()
+              + "' lacks what agent '"
+              + primitive.agent()
+              + "' needs: "
+              + String.join(", ", missing),
+          "it under with",
+          primitive.parameters().isEmpty()
+              ? "write with: {" + String.join(": …, ", missing) + ": …}"
+              : "add " + String.join(": …, ", missing) + ": … to what stands under with");
+    }
+    unique(primitive, parameters, schema.get());
+  }
+
+  /** Values that depend on a rule may never meet; they are left to the agents. */
+  private void unique(Primitive primitive, List<AttributeSet> parameters, AgentSchema schema) {
+    SortedMap<String, SortedMap<String, String>> groups = new TreeMap<>();
+    for (AgentSchema.Parameter parameter : schema.parameters()) {
+      Optional<String> value = AttributeSet.withoutRule(parameters, parameter.name());
+      if (parameter.uniqueGroup().isPresent() && value.isPresent()) {
+        groups
+            .computeIfAbsent(parameter.uniqueGroup().get(), g -> new TreeMap<>())
+            .put(parameter.name(), value.get());
+      }
+    }
+    for (SortedMap<String, String> values : groups.values()) {
+      Primitive first = claimed.putIfAbsent(new Claim(primitive.agent(), values), primitive);
+      if (first != null) {
+        context.findings.add(
+            schema.binding(),
+            primitive.position(),
+            "resources '"
+                + first.id()
+                + "' and '"
+                + primitive.id()
+                + "' have the same "
+                + String.join(", ", values.keySet()),
+            "another value for each resource of agent '" + primitive.agent() + "'",
+            "change one of them; the other one stands at " + first.position());
+      }
+    }
+  }
+
+  private void neverWritten(Primitive volume, ResourceDefinition resource) {
+    boolean alone = ResourceWriter.name(resource).equals(volume.id());
+    context.findings.error(
+        volume.position(),
+        "'" + volume.id() + "' is a volume of DRBD that is promoted nowhere, so nothing can use it",
+        "a promotable resource",
+        (alone ? "" : "take it out of '" + ResourceWriter.name(resource) + "' and ")
+            + "write promotable: {notify: true}"
+            + (alone && resource instanceof Clone ? " in place of clone" : ""));
+  }
+
+  static boolean isPromoted(ResourceDefinition resource) {
+    return switch (resource) {
+      case Clone clone ->
+          AttributeSet.withoutRule(clone.options(), OptionNames.Resource.PROMOTABLE)
+              .equals(Optional.of("true"));
+      case Bundle bundle -> bundle.container().promotedMax() > 0;
+      case Primitive _, Group _ -> false;
+    };
+  }
+
+  private void promotable(Primitive primitive) {
+    Optional<AgentSchema> schema = context.schema(primitive.agent());
+    if (schema.isPresent() && !schema.get().promotable()) {
+      context.findings.add(
+          schema.get().binding(),
+          primitive.position(),
+          "'"
+              + primitive.id()
+              + "' is to be promoted, which agent '"
+              + primitive.agent()
+              + "' cannot do",
+          "an agent with promote and demote",
+          "write clone in place of promotable if copies are enough");
+    }
+  }
+
+  private void remoteNodes(Primitive primitive) {
+    if (primitive.agent().toString().equals(DefinedNames.REMOTE_AGENT)) {
+      notRun(
+          primitive.position(),
+          "'" + primitive.id() + "' is a connection to a remote node",
+          "run had on that node, and make it a member");
+    } else if (AttributeSet.withoutRule(primitive.options(), OptionNames.Resource.REMOTE_NODE)
+        .isPresent()) {
+      notRun(
+          primitive.position(),
+          "'" + primitive.id() + "' holds a guest node",
+          "watch what runs in it with the agent of '"
+              + primitive.id()
+              + "', and remove remote-node");
+    }
+  }
+
+  /**
+   * Nodes that are reached through a resource (remote nodes, guests, containers) are planned for,
+   * but no daemon runs anything on them: told of, so that nobody waits for it.
+   */
+  private void notRun(SourcePosition position, String what, String fix) {
+    context.findings.warning(
+        position,
+        what + "; this is planned and can be simulated, but had does not run anything there",
+        "resources on members",
+        fix);
+  }
+}

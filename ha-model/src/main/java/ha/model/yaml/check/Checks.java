@@ -1,0 +1,30 @@
+package ha.model.yaml.check;
+import ha.model.yaml.read.ReadContext;
+import ha.model.yaml.syntax.Findings;
+
+import ha.model.definition.Definitions;
+import ha.model.definition.Foundation;
+import ha.model.definition.Foundations;
+import java.util.List;
+
+/** What can only be said of the definitions as a whole. Each check tells of its findings once. */
+public final class Checks {
+  private Checks() {}
+
+  public static void run(Definitions definitions, ReadContext context) {
+    Findings findings = context.findings;
+    ConstraintGraph graph = new ConstraintGraph(definitions);
+    List<Foundation> foundations = Foundations.of(definitions);
+    SizeChecks.run(definitions, findings);
+    new NodeChecks(definitions, context.clusterPlaces, findings).run();
+    new FencingChecks(definitions, context, findings).run();
+    new OrderingCycles(graph, findings).run(definitions);
+    new PlacementChecks(definitions, graph, context).run();
+    definitions.resources().values().forEach(new AgentChecks(context)::check);
+    new SharingChecks(definitions, findings).run();
+    new InterleaveChecks(definitions, findings).run(foundations);
+    new FoundationChecks(graph, findings).run(foundations);
+    new MountChecks(definitions, graph, findings).run();
+    new AttributeChecks(findings).run(definitions);
+  }
+}

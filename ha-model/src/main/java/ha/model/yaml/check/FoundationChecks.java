@@ -1,0 +1,175 @@
+package ha.model.yaml.check;
+import ha.model.yaml.syntax.Findings;
+
+import static ha.model.yaml.read.ConstraintReader.START;
+
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.definition.Constraint.Reference;
+import ha.model.definition.Foundation;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Whether each resource starts after what it stands on, and on the same node. */
+final class FoundationChecks {
+  private static final String PROMOTE = "promote";
+  private static final String REVERSED = " in place of the one the other way round";
+
+  private final ConstraintGraph graph;
+  private final Findings findings;
+
+  /** What follows what, or would if the advice were taken: groups follow as a whole. */
+  private final Set<List<ResourceId>> told = new HashSet<>();
+
+  /** Who provides something of which several are alike, such as volumes of DRBD by number. */
+  private final Set<ResourceId> taken = new HashSet<>();
+
+  /** A tie that is missing, and the constraint that would be it. */
+  private record Gap(String what, String line) {}
+
+  FoundationChecks(ConstraintGraph graph, Findings findings) {
+    this.graph = graph;
+    this.findings = findings;
+  }
+
+  void run(List<Foundation> foundations) {
+    foundations.stream()
+        .filter(foundation -> foundation.providers().size() > 1)
+        .forEach(foundation -> tied(foundation).ifPresent(taken::add));
+    foundations.stream().takeWhile(foundation -> told.size() < Findings.MOST).forEach(this::check);
+  }
+
+  private void check(Foundation foundation) {
+    ResourceId resource = foundation.of().id();
+    ActionTime start = ActionTime.begin(resource, START);
+    ResourceId provider = provider(foundation);
+    if (graph.whole(resource).equals(graph.whole(provider))) {
+      if (!isOver(ActionTime.end(provider, START), start)) {
+        tell(
+            foundation,
+            provider,
+            "starts before it in their group",
+            "'" + provider + "' to be the first of the two",
+            "write '" + provider + "' above '" + resource + "'");
+      }
+      return;
+    }
+    boolean promoted = foundation.promoted();
+    ResourceId base = promoted ? graph.whole(provider) : provider;
+    List<Gap> gaps =
+        Stream.of(time(resource, base, promoted), place(resource, base, promoted))
+            .flatMap(Optional::stream)
+            .toList();
+    if (!gaps.isEmpty() && told.add(List.of(graph.whole(resource), base))) {
+      tell(
+          foundation,
+          provider,
+          gaps.stream().map(Gap::what).collect(Collectors.joining(" and ")),
+          "it to follow '" + base + "'" + (promoted ? " where that is promoted" : ""),
+          "write under constraints: "
+              + gaps.stream().map(Gap::line).collect(Collectors.joining(" and ")));
+    }
+  }
+
+  /** Of several that may be meant the one that it is tied to, or else one that nobody uses. */
+  private ResourceId provider(Foundation foundation) {
+    SequencedSet<ResourceId> providers = foundation.providers();
+    return providers.size() == 1
+        ? providers.getFirst()
+        : tied(foundation)
+            .or(() -> providers.stream().filter(taken::add).findFirst())
+            .orElseGet(providers::getFirst);
+  }
+
+  private Optional<ResourceId> tied(Foundation foundation) {
+    ResourceId resource = foundation.of().id();
+    Set<ResourceId> providers = foundation.providers();
+    return graph
+        .beside(resource, other -> providers.contains(other.resource()))
+        .map(Reference::resource)
+        .or(() ->
+            graph
+                .before(
+                    ActionTime.begin(resource, START),
+                    moment -> providers.contains(moment.resource()))
+                .map(ActionTime::resource));
+  }
+
+  private boolean isOver(ActionTime moment, ActionTime later) {
+    return graph.before(later, moment::equals).isPresent();
+  }
+
+  private boolean isBeside(ResourceId resource, Reference other) {
+    return graph.beside(resource, other::equals).isPresent();
+  }
+
+  private Optional<Gap> time(ResourceId resource, ResourceId provider, boolean promoted) {
+    String action = promoted ? PROMOTE : START;
+    ActionTime start = ActionTime.begin(resource, START);
+    if (isOver(ActionTime.end(provider, action), start)) {
+      return Optional.empty();
+    }
+    ActionTime ready = ActionTime.begin(provider, action);
+    // Where a member of its group comes before the provider, the whole group cannot come after.
+    Optional<ResourceId> free =
+        Stream.of(graph.whole(resource), resource)
+            .filter(name -> !isOver(ActionTime.begin(name, START), ready))
+            .findFirst();
+    String line =
+        "- order: ["
+            + provider
+            + (promoted ? "." + PROMOTE : "")
+            + ", "
+            + free.orElse(resource)
+            + "]";
+    return Optional.of(
+        free.isPresent()
+            ? new Gap("may start before it" + (promoted ? " is promoted" : ""), line)
+            : new Gap("starts before it", line + REVERSED));
+  }
+
+  private Optional<Gap> place(ResourceId resource, ResourceId provider, boolean promoted) {
+    Reference anyCopy = ConstraintGraph.anywhere(graph.whole(provider));
+    Reference wanted = promoted ? ConstraintGraph.in(anyCopy.resource(), Role.PROMOTED) : anyCopy;
+    if (isBeside(resource, wanted)) {
+      return Optional.empty();
+    }
+    String line =
+        "- together: ["
+            + graph.whole(resource)
+            + ", "
+            + provider
+            + (promoted ? ".promoted" : "")
+            + "]";
+    if (isBeside(provider, ConstraintGraph.anywhere(graph.whole(resource)))) {
+      return Optional.of(new Gap("is followed by it", line + REVERSED));
+    }
+    return Optional.of(
+        new Gap(
+            isBeside(resource, anyCopy)
+                ? "may run with a copy that is not promoted"
+                : "may run on another node",
+            line));
+  }
+
+  private void tell(
+      Foundation foundation, ResourceId provider, String what, String expected, String fix) {
+    findings.warning(
+        foundation.of().position(),
+        "'"
+            + foundation.of().id()
+            + "' stands on '"
+            + provider
+            + (foundation.providers().size() > 1 ? "' or one like it (" : "' (")
+            + foundation.through()
+            + "), but "
+            + what,
+        expected,
+        fix);
+  }
+}

@@ -1,0 +1,166 @@
+package ha.model.yaml.check;
+import ha.model.yaml.read.NodeReader;
+import ha.model.yaml.read.LinkAddresses;
+import ha.model.yaml.syntax.Findings;
+
+import ha.model.definition.Definitions;
+import ha.model.definition.NodeDefinition;
+import ha.model.definition.OptionNames;
+import ha.model.definition.SourcePosition;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Links and votes of all nodes together, and what two nodes should think of. */
+record NodeChecks(
+    Definitions definitions, Map<String, SourcePosition> clusterPlaces, Findings findings) {
+  void run() {
+    List<NodeDefinition> members =
+        definitions.nodes().values().stream()
+            .filter(node -> node.hasLinks() && !node.links().isEmpty())
+            .toList();
+    if (members.isEmpty()) {
+      return;
+    }
+    linkCounts(members);
+    members.forEach(node -> linkOrder(members.getFirst(), node));
+    votes(members);
+    witnesses(members);
+    if (definitions.nodes().size() == 2 && members.size() == 2) {
+      twoNodes(members);
+    }
+  }
+
+  private void linkCounts(List<NodeDefinition> members) {
+    NodeDefinition model = members.getFirst();
+    for (NodeDefinition node : members) {
+      boolean tooMany = node.links().size() > NodeReader.MOST_LINKS;
+      if (node.links().size() != model.links().size() && !tooMany) {
+        findings.error(
+            node.position(),
+            "node '"
+                + node.name()
+                + "' has "
+                + count(node.links().size())
+                + ", but '"
+                + model.name()
+                + "' has "
+                + count(model.links().size()),
+            "the same number of links on every node, in the same order",
+            "add the missing address, or remove the surplus one");
+      }
+    }
+  }
+
+  /** Two links of a node that are in each other's network, going by the first node. */
+  private void linkOrder(NodeDefinition model, NodeDefinition node) {
+    List<Optional<ByteBuffer>> expected = networks(model);
+    List<Optional<ByteBuffer>> found = networks(node);
+    for (int i = 0; i < Math.min(expected.size(), found.size()); i++) {
+      int j = found.indexOf(expected.get(i));
+      if (expected.get(i).isPresent()
+          && j > i
+          && j < expected.size()
+          && expected.get(j).isPresent()
+          && expected.get(j).equals(found.get(i))) {
+        List<String> links = new ArrayList<>(node.links());
+        Collections.swap(links, i, j);
+        findings.warning(
+            node.position(),
+            "node '"
+                + node.name()
+                + "' has its links in another order than '"
+                + model.name()
+                + "', so they lead into different networks",
+            "the same network at the same place on every node",
+            "write links: [" + String.join(", ", links) + "]");
+        return;
+      }
+    }
+  }
+
+  /** The network of each link, taken for a /24 or /64; empty for a name. */
+  private static List<Optional<ByteBuffer>> networks(NodeDefinition node) {
+    return node.links().stream()
+        .map(link ->
+            LinkAddresses.read(link)
+                .map(InetAddress::getAddress)
+                .map(a -> ByteBuffer.wrap(a, 0, a.length == 4 ? 3 : 8)))
+        .toList();
+  }
+
+  private static String count(int links) {
+    return links == 1 ? "1 link" : links + " links";
+  }
+
+  private void votes(List<NodeDefinition> members) {
+    if (members.stream().allMatch(node -> node.votes() == 0)) {
+      findings.error(
+          members.getFirst().position(),
+          "no node has a vote, so there is never quorum",
+          "votes above zero on at least one node",
+          "remove votes: 0");
+    }
+  }
+
+  /** A witness breaks a tie; it must never be able to outvote those that hold the data. */
+  private void witnesses(List<NodeDefinition> all) {
+    List<NodeDefinition> witnesses =
+        all.stream().filter(node -> node.kind() == NodeDefinition.Kind.WITNESS).toList();
+    if (witnesses.isEmpty()) {
+      return;
+    }
+    NodeDefinition witness = witnesses.getLast();
+    if (witnesses.size() > 1) {
+      findings.error(
+          witness.position(),
+          "there is more than one witness",
+          "one witness at most",
+          "remove '" + witness.name() + "'");
+    }
+    if (witness.votes() != 1) {
+      findings.error(
+          witness.position(),
+          "witness '" + witness.name() + "' has " + witness.votes() + " votes",
+          "votes: 1",
+          "remove votes");
+    }
+    if (all.size() - witnesses.size() < 2) {
+      findings.error(
+          witness.position(),
+          "a witness needs two nodes between which it decides",
+          "two nodes that are no witness",
+          "remove kind: witness, or add a node");
+    }
+  }
+
+  private void twoNodes(List<NodeDefinition> members) {
+    SourcePosition place = members.getFirst().position();
+    if (members.stream().allMatch(node -> node.links().size() == 1)) {
+      findings.warning(
+          place,
+          "two nodes with one link: when it breaks, each takes the other for dead",
+          "two links over different hardware",
+          "add a second address to each node, for example on the cable that DRBD uses");
+    }
+    if (definitions.cluster().fenceDelay().isZero()) {
+      findings.warning(
+          clusterPlaces.getOrDefault("fence-delay", place),
+          "two nodes without fence-delay may switch each other off at the same moment",
+          "a fence-delay well above the time that a BMC takes to cut the power",
+          "remove fence-delay to use the default");
+    }
+    String policy = definitions.clusterOptionWithoutRule(OptionNames.Cluster.NO_QUORUM_POLICY);
+    if (policy.equals("ignore")) {
+      findings.warning(
+          clusterPlaces.getOrDefault(OptionNames.Cluster.NO_QUORUM_POLICY, place),
+          "no-quorum-policy: ignore is not needed with two nodes, and takes a safeguard away",
+          "stop: a survivor that has confirmed the other off has quorum",
+          "remove no-quorum-policy");
+    }
+  }
+}

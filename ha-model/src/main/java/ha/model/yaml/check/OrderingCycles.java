@@ -1,0 +1,102 @@
+package ha.model.yaml.check;
+import ha.model.yaml.syntax.Findings;
+
+import static ha.model.yaml.read.ConstraintReader.START;
+
+import ha.model.ResourceId;
+import ha.model.definition.Constraint;
+import ha.model.definition.Constraint.Order;
+import ha.model.definition.Constraint.OrderSets;
+import ha.model.definition.Constraint.OrderingKind;
+import ha.model.definition.Constraint.ResourceSet;
+import ha.model.definition.Definitions;
+import ha.model.yaml.check.Digraph.Edge;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Mandatory orders that wait for each other. Constraints are added one by one; one that closes a
+ * cycle is told of and left out, so that each cycle is told of once.
+ */
+record OrderingCycles(ConstraintGraph graph, Findings findings) {
+  /** Begins the action of a moment when all of a set are done, and the next set may begin. */
+  private static final String BETWEEN = " ";
+
+  void run(Definitions definitions) {
+    Digraph<ActionTime> moments = new Digraph<>();
+    definitions.resources().values().forEach(resource -> ActionTime.order(resource, moments::edge));
+    moments.add(
+        definitions.constraints().stream().flatMap(c -> waits(c).stream()).toList(), this::tell);
+  }
+
+  private List<Edge<ActionTime>> waits(Constraint constraint) {
+    return switch (constraint) {
+      case Order order when order.kind() == OrderingKind.MANDATORY -> waits(order);
+      case OrderSets sets when sets.kind() == OrderingKind.MANDATORY -> waits(sets);
+      case Constraint _ -> List.of();
+    };
+  }
+
+  /** What is on both sides because of a tag or template does not wait for itself. */
+  private List<Edge<ActionTime>> waits(Order order) {
+    boolean itself = order.first().resource().equals(order.then().resource());
+    List<Edge<ActionTime>> waits = new ArrayList<>();
+    for (ResourceId first : graph.meantBy(order.first().resource())) {
+      ActionTime end = graph.end(first, order.first().action());
+      for (ResourceId then : graph.meantBy(order.then().resource())) {
+        ActionTime begin = graph.begin(then, order.then().action());
+        if (itself || !begin.resource().equals(end.resource())) {
+          waits.add(new Edge<>(end, begin, order.position()));
+        }
+      }
+    }
+    return waits;
+  }
+
+  private List<Edge<ActionTime>> waits(OrderSets sets) {
+    List<Edge<ActionTime>> waits = new ArrayList<>();
+    for (int i = 0; i < sets.sets().size(); i++) {
+      ResourceSet set = sets.sets().get(i);
+      String action = set.action().orElse(START);
+      List<ResourceId> members = set.members();
+      for (int m = 0; m < members.size(); m++) {
+        ActionTime begin = graph.begin(members.get(m), action);
+        if (i > 0) {
+          waits.add(new Edge<>(between(sets, i), begin, sets.position()));
+        }
+        if (m > 0 && set.sequential()) {
+          waits.add(new Edge<>(graph.end(members.get(m - 1), action), begin, sets.position()));
+        }
+        waits.add(
+            new Edge<>(graph.end(members.get(m), action), between(sets, i + 1), sets.position()));
+      }
+    }
+    return waits;
+  }
+
+  private static ActionTime between(OrderSets sets, int number) {
+    ResourceId any =
+        sets.sets().stream().flatMap(set -> set.members().stream()).findFirst().orElseThrow();
+    return new ActionTime(any, BETWEEN + sets.id() + " " + number, true);
+  }
+
+  private void tell(List<ActionTime> path, Edge<ActionTime> wait) {
+    Set<String> steps = new LinkedHashSet<>();
+    for (ActionTime moment : path) {
+      if (moment.action().startsWith(BETWEEN)) {
+        continue;
+      }
+      boolean start = moment.action().equals(START);
+      steps.add(moment.resource() + (start ? "" : "." + moment.action()));
+    }
+    List<String> cycle = new ArrayList<>(steps);
+    cycle.add(cycle.getFirst());
+    findings.error(
+        wait.position(),
+        "these wait for each other without end: " + String.join(" → ", cycle),
+        "an order with a beginning",
+        "remove this order or one of the others in the cycle");
+  }
+}

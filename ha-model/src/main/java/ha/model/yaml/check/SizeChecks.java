@@ -1,0 +1,60 @@
+package ha.model.yaml.check;
+import ha.model.yaml.syntax.Findings;
+
+import ha.model.definition.Definitions;
+import ha.model.definition.NodeDefinition;
+import ha.model.definition.ResourceDefinition;
+import ha.model.definition.ResourceDefinition.Bundle;
+import ha.model.definition.ResourceDefinition.Primitive;
+import java.util.List;
+
+/** Whether names and numbers stay within what every part of a cluster can hold. */
+final class SizeChecks {
+  /** A file's name takes 255 bytes, and agents, scripts among them, put up to 15 around this. */
+  static final int LONGEST_NAME = 240;
+
+  /** Each replica's container, address and node has this name with more behind it. */
+  static final int LONGEST_BUNDLE_NAME = 220;
+
+  static final int MOST_RESOURCES = 10_000;
+  static final int MOST_NODES = 64;
+
+  private SizeChecks() {}
+
+  static void run(Definitions definitions, Findings findings) {
+    List<Primitive> primitives = definitions.primitives();
+    primitives.forEach(p -> name(p, LONGEST_NAME, findings));
+    definitions.resources().values().stream()
+        .filter(Bundle.class::isInstance)
+        .forEach(bundle -> name(bundle, LONGEST_BUNDLE_NAME, findings));
+    if (primitives.size() > MOST_RESOURCES) {
+      findings.error(
+          primitives.get(MOST_RESOURCES).position(),
+          "there are " + primitives.size() + " resources",
+          "at most " + MOST_RESOURCES,
+          "divide them among several clusters");
+    }
+    InstanceChecks.run(definitions, findings);
+    PatternChecks.run(definitions, findings);
+    List<NodeDefinition> nodes =
+        definitions.nodes().values().stream().filter(NodeDefinition::hasLinks).toList();
+    if (nodes.size() > MOST_NODES) {
+      findings.error(
+          nodes.get(MOST_NODES).position(),
+          "there are " + nodes.size() + " nodes with links",
+          "at most " + MOST_NODES,
+          "divide them among several clusters");
+    }
+  }
+
+  private static void name(ResourceDefinition resource, int longest, Findings findings) {
+    int length = resource.id().value().length();
+    if (length > longest) {
+      findings.error(
+          resource.position(),
+          "the name of this resource has " + length + " characters",
+          "at most " + longest + ", for files on the nodes are named after it",
+          "shorten it");
+    }
+  }
+}

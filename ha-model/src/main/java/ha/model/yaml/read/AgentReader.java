@@ -1,0 +1,147 @@
+package ha.model.yaml.read;
+import ha.model.yaml.syntax.Yaml;
+import ha.model.yaml.syntax.MissingSpace;
+
+import ha.model.SecretNames;
+import ha.model.definition.AgentRef;
+import ha.model.key.Spelling;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Reads which agent a resource has, and what that is given. */
+record AgentReader(ReadContext context) {
+  private static final List<String> STANDARDS =
+      List.of("ocf", "systemd", "lsb", "service", "fence", AgentRef.BUILT_IN);
+  private static final Pattern PART = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.@-]*");
+  private static final String EXPECTED =
+      "a built-in agent's name, ocf:PROVIDER:TYPE, systemd:UNIT or lsb:SCRIPT";
+
+  private static final Pattern PARAMETER = Pattern.compile("[A-Za-z_][A-Za-z0-9_.-]*");
+
+  /** Variables of OCF scripts that are given like parameters, with every script. */
+  private static final List<String> OF_ALL_SCRIPTS =
+      List.of("OCF_CHECK_LEVEL", "trace_ra", "trace_file");
+
+  Optional<AgentRef> agent(Yaml value) {
+    Optional<String> text = context.text(value, "agent");
+    return text.filter(name -> good(name, value)).map(AgentRef::parse);
+  }
+
+  private boolean good(String name, Yaml value) {
+    String[] parts = name.split(":", -1);
+    for (String part : parts) {
+      if (!PART.matcher(part).matches()) {
+        return refused(value, name, "its parts must not be empty nor hold other characters", "");
+      }
+    }
+    String standard = parts[0];
+    if (parts.length > 1 && !STANDARDS.contains(standard)) {
+      return refused(
+          value,
+          name,
+          "there is no standard '" + standard + "'",
+          Spelling.nearest(standard, STANDARDS)
+              .map(near -> "write " + near + name.substring(standard.length()))
+              .orElse(""));
+    }
+    boolean ocf = standard.equals("ocf");
+    if (parts.length > 3 || (parts.length > 1 && ocf != (parts.length == 3))) {
+      return refused(
+          value,
+          name,
+          ocf ? "it needs a provider and a type" : "only ocf agents have a provider",
+          ocf ? "write it as in ocf:heartbeat:" + parts[parts.length - 1] : "");
+    }
+    return parts.length > 1 || builtIn(name, value);
+  }
+
+  private boolean builtIn(String name, Yaml value) {
+    boolean unknown =
+        context.catalog.filter(known -> !known.resourceAgents().contains(name)).isPresent();
+    return !unknown
+        || refused(
+            value,
+            name,
+            "no such agent is built in",
+            context
+                .catalog
+                .map(known -> Spelling.meant(name, known.resourceAgents()))
+                .filter(fix -> !fix.isEmpty())
+                .orElse("write ocf:heartbeat:" + name + " if you mean the OCF agent"));
+  }
+
+  private boolean refused(Yaml value, String name, String why, String fix) {
+    context.findings.error(
+        value.position(), "agent '" + name + "' is not valid: " + why, EXPECTED, fix);
+    return false;
+  }
+
+  /** Whether the name has allowed characters; if not, after a finding. */
+  boolean isParameterName(Yaml.Entry entry) {
+    boolean good = PARAMETER.matcher(entry.key()).matches();
+    if (!good && !MissingSpace.told(entry, context.findings)) {
+      String repaired = entry.key().replaceAll("[^A-Za-z0-9_.-]", "_");
+      context.findings.error(
+          entry.position(),
+          "parameter name '" + entry.key() + "' cannot become part of a variable's name",
+          "letters, digits, _ . and -, not beginning with a digit",
+          PARAMETER.matcher(repaired).matches() ? "write " + repaired : "rename it");
+    }
+    return good;
+  }
+
+  /** Reads one parameter of a resource. */
+  Optional<String> parameter(Yaml.Entry entry) {
+    if (!isParameterName(entry)) {
+      return Optional.empty();
+    }
+    if (SecretNames.isSecret(entry.key())) {
+      context.findings.warning(
+          entry.position(),
+          "'" + entry.key() + "' is a secret, and whoever may see this file sees it",
+          "the name of a file on each node that holds it, readable by root only",
+          "write " + entry.key() + "-file: secrets/NAME");
+    }
+    return context.text(entry.value(), entry.key());
+  }
+
+  /** Reads one parameter, and holds it against what the agent takes. */
+  Optional<String> parameter(AgentRef agent, Yaml.Entry entry) {
+    Optional<String> value = parameter(entry);
+    value.ifPresent(text -> context.schema(agent).ifPresent(s -> check(agent, s, entry, text)));
+    return value;
+  }
+
+  private void check(AgentRef agent, AgentSchema known, Yaml.Entry entry, String value) {
+    Optional<AgentSchema.Parameter> parameter = known.find(entry.key());
+    if (parameter.isEmpty() && (known.binding() || !OF_ALL_SCRIPTS.contains(entry.key()))) {
+      unknown(agent, known, entry);
+    }
+    parameter
+        .flatMap(declared -> declared.check().apply(value))
+        .ifPresent(wrong ->
+            context.findings.add(
+                known.binding(),
+                entry.value().position(),
+                "'" + entry.key() + "' is " + entry.value().kind(),
+                wrong.expected(),
+                wrong.fix()));
+  }
+
+  private void unknown(AgentRef agent, AgentSchema known, Yaml.Entry entry) {
+    List<String> names = known.writableNames();
+    String all =
+        names.isEmpty()
+            ? "no parameters at all"
+            : names.size() > Fields.MOST_LISTED
+                ? "one of its " + names.size() + " parameters; hactl agents show " + agent
+                : "one of " + String.join(", ", names);
+    context.findings.add(
+        known.binding(),
+        entry.position(),
+        "agent '" + agent + "' has no parameter '" + entry.key() + "'",
+        all,
+        Spelling.meant(entry.key(), names, "remove it"));
+  }
+}

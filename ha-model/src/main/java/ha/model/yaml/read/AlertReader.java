@@ -1,0 +1,157 @@
+package ha.model.yaml.read;
+import ha.model.yaml.syntax.Yaml;
+
+import ha.model.Durations;
+import ha.model.definition.AlertDefinition;
+import ha.model.definition.AlertKind;
+import ha.model.definition.DefinitionKeys;
+import ha.model.key.Keys;
+import ha.model.key.Kind;
+import ha.model.key.Spelling;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Reads {@code alerts:}. */
+record AlertReader(ReadContext context) {
+  private static final Keys ANY = DefinitionKeys.of("alert");
+  private static final Keys AGENT = DefinitionKeys.of("alert agent");
+  private static final Keys WEBHOOK = DefinitionKeys.of("webhook");
+  private static final Keys MAIL = DefinitionKeys.of("mail");
+  private static final Keys RUN = DefinitionKeys.of("alert program");
+  private static final Keys ALL = WEBHOOK.and(MAIL).and(AGENT).and(RUN).and(ANY);
+  private static final List<String> CHANNELS = List.of("webhook", "webhook-file", "mail", "agent");
+  private static final Kind KINDS =
+      new Kind.Word(Arrays.stream(AlertKind.values()).map(Spelling::of).toList());
+
+  private static final Pattern ADDRESS = Pattern.compile("\\w[\\w.+=%'-]*(@[A-Za-z0-9.-]+)?");
+  private static final Pattern USER = Pattern.compile("\\w[\\w.@-]*");
+  private static final Pattern PROGRAM = Pattern.compile("/.*[^/]");
+
+  SortedMap<String, AlertDefinition> read(List<Yaml.Entry> all) {
+    SortedMap<String, AlertDefinition> alerts = new TreeMap<>();
+    for (Yaml.Entry entry : all) {
+      String owner = "alert '" + entry.key() + "'";
+      if (context.isName(entry, "alert")) {
+        context
+            .mapping(entry.value(), owner, entry.key() + ": " + ANY.example())
+            .flatMap(mapping -> alert(mapping, owner))
+            .ifPresent(alert -> alerts.put(entry.key(), alert));
+      }
+    }
+    return alerts;
+  }
+
+  private Optional<AlertDefinition> alert(Yaml.Mapping mapping, String owner) {
+    Fields fields = new Fields(context, mapping, owner, ALL);
+    List<String> named = CHANNELS.stream().filter(mapping::has).toList();
+    if (named.size() != 1) {
+      fields.checked(); // What it was to say may be misspelt.
+      fields.error(
+          owner
+              + (named.isEmpty()
+                  ? " does not say where it goes"
+                  : " has " + String.join(" and ", named)),
+          "one of " + String.join(", ", CHANNELS),
+          named.isEmpty() ? "write it as " + ANY.example() : "write one alert for each");
+      return Optional.empty();
+    }
+
+    AlertDefinition.Channel channel =
+        switch (named.getFirst()) {
+          case "agent" -> agent(context.fields(mapping, owner, AGENT.and(RUN).and(ANY)));
+          case "mail" -> mail(context.fields(mapping, owner, MAIL.and(ANY).and(RUN)));
+          default -> new WebhookReader(context.fields(mapping, owner, WEBHOOK.and(ANY))).read();
+        };
+    List<AlertKind> kinds =
+        list(fields, "kinds", one -> context.plain(one, "a kind of alert", KINDS)).stream()
+            .map(word -> Spelling.constant(AlertKind.class, word))
+            .toList();
+    List<String> attributes =
+        list(fields, "attributes", one -> context.text(one, "an attribute's name"));
+    if (!attributes.isEmpty() && !kinds.contains(AlertKind.ATTRIBUTE)) {
+      fields.refuse(
+          "attributes",
+          owner + " names attributes, and is not told of any",
+          "attribute among its kinds",
+          "write kinds: [attribute], with the others that it is to be told");
+    }
+    return Optional.of(
+        new AlertDefinition(
+            channel,
+            kinds.isEmpty() ? channel.usualKinds() : kinds,
+            attributes,
+            Durations.parse(fields.text("after")),
+            Durations.parse(fields.text("timeout")),
+            Durations.parse(fields.text("give-up"))));
+  }
+
+  private List<String> list(Fields fields, String key, Function<Yaml, Optional<String>> read) {
+    Optional<Yaml> value = fields.take(key);
+    if (value.isPresent() && value.get() instanceof Yaml.Sequence list && list.items().isEmpty()) {
+      context.findings.error(
+          list.position(),
+          key + " is an empty list",
+          "one at least",
+          "write " + key + ": " + ALL.get(key).example());
+    }
+    return value.map(all -> context.each(all, read)).orElse(List.of());
+  }
+
+  private AlertDefinition.Channel agent(Fields fields) {
+    SortedMap<String, String> parameters = new TreeMap<>();
+    for (Yaml.Entry entry : fields.entries("with")) {
+      if (AlertDefinition.ByAgent.isVariable(entry.key())) {
+        context
+            .text(entry.value(), entry.key())
+            .ifPresent(text -> parameters.put(entry.key(), text));
+      } else {
+        context.findings.error(
+            entry.position(),
+            "an agent cannot be given a variable '" + entry.key() + "'",
+            "letters, digits, _ and -, and no name that begins with CRM_alert_",
+            "name it as the agent does");
+      }
+    }
+    return new AlertDefinition.ByAgent(
+        program(fields, "agent").orElse(""),
+        fields.given("recipient"),
+        parameters,
+        fields.text("timestamp-format"),
+        user(fields));
+  }
+
+  private AlertDefinition.Channel mail(Fields fields) {
+    return new AlertDefinition.ByMail(
+        list(fields, "mail", one -> address(one, "mail")),
+        fields.take("from").flatMap(value -> address(value, "from")),
+        program(fields, "sendmail").orElseGet(() -> ALL.get("sendmail").standard()),
+        user(fields));
+  }
+
+  private Optional<String> program(Fields fields, String key) {
+    return fields
+        .take(key)
+        .flatMap(value -> formed(value, key, PROGRAM, "the whole path of a program"));
+  }
+
+  private String user(Fields fields) {
+    return fields
+        .take("user")
+        .flatMap(value -> formed(value, "user", USER, "a user's name"))
+        .orElseGet(() -> ALL.get("user").standard());
+  }
+
+  private Optional<String> address(Yaml value, String key) {
+    return formed(value, key, ADDRESS, "an address of mail, and nothing around it");
+  }
+
+  private Optional<String> formed(Yaml value, String key, Pattern form, String expected) {
+    Kind kind = Kind.Form.of(form.asMatchPredicate(), expected, ALL.get(key).example());
+    return context.plain(value, key, kind);
+  }
+}

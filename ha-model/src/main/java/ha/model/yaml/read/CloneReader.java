@@ -1,0 +1,130 @@
+package ha.model.yaml.read;
+import ha.model.yaml.syntax.Yaml;
+
+import ha.model.ResourceId;
+import ha.model.Score;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.DefinitionKeys;
+import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition;
+import ha.model.definition.ResourceDefinition.Clone;
+import ha.model.key.Keys;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Reads {@code clone:} and {@code promotable:}, with their options under them or beside them. */
+public record CloneReader(ReadContext context) {
+  public static final String PROMOTABLE = OptionNames.Resource.PROMOTABLE;
+
+  /** Those of resources, and those that only clones have. */
+  static final Keys OPTIONS = DefinitionKeys.RESOURCE_OPTIONS.and(DefinitionKeys.CLONE_OPTIONS);
+
+  private static final Keys UNDER = DefinitionKeys.of("clone").and(OPTIONS);
+
+  /** Beside it, {@code promotable} means something else. */
+  private static final Keys BESIDE = DefinitionKeys.CLONE_OPTIONS.without(PROMOTABLE);
+
+  private static final List<String> PROMOTING =
+      List.of(OptionNames.Resource.PROMOTED_MAX, OptionNames.Resource.PROMOTED_NODE_MAX);
+
+  /**
+   * How a resource says that it is a clone.
+   *
+   * @param entry absent: it is none
+   * @param beside options of clones that stand beside it
+   */
+  record Cloning(Optional<Yaml.Entry> entry, SortedMap<String, String> beside) {}
+
+  /** Takes everything that has to do with clones from a resource's keys. */
+  Cloning cloning(Fields fields) {
+    if (fields.has("clone") && fields.has(PROMOTABLE)) {
+      fields.refuse(
+          PROMOTABLE,
+          fields.owner() + " has both clone and promotable",
+          "one of them; promotable means a clone that can be promoted",
+          "move what is under clone to promotable");
+    }
+    SortedMap<String, String> beside = OptionReader.beside(fields, BESIDE);
+    Optional<Yaml.Entry> entry = fields.entry(PROMOTABLE).or(() -> fields.entry("clone"));
+    if (entry.isEmpty()) {
+      beside.keySet().forEach(option -> refuse(fields, option));
+    }
+    return new Cloning(entry, beside);
+  }
+
+  private static void refuse(Fields fields, String option) {
+    boolean promoting = PROMOTING.contains(option);
+    fields.refuse(
+        option,
+        "'"
+            + option
+            + "' stands on a resource that is "
+            + (promoting ? "not promotable" : "no clone"),
+        promoting ? "it beside promotable" : "it beside clone or promotable",
+        promoting ? "add promotable: true, or remove it" : "add clone: true, or remove it");
+  }
+
+  /** The resource as it is, or the clone of it. */
+  Optional<ResourceDefinition> wrapped(ResourceDefinition child, Cloning cloning) {
+    return cloning.entry().isEmpty()
+        ? Optional.of(child)
+        : body(cloning.entry().get())
+            .flatMap(body -> clone(child, cloning.entry().get(), body, cloning.beside()));
+  }
+
+  private Optional<Yaml.Mapping> body(Yaml.Entry entry) {
+    return entry.value().asText().equals(Optional.of("true"))
+        ? Optional.of(new Yaml.Mapping(List.of(), entry.position()))
+        : context.mapping(
+            entry.value(), entry.key(), entry.key() + ": true, or a mapping of options");
+  }
+
+  private Optional<ResourceDefinition> clone(
+      ResourceDefinition child,
+      Yaml.Entry entry,
+      Yaml.Mapping body,
+      SortedMap<String, String> beside) {
+    Fields fields = context.fields(body, entry.key() + " of '" + child.id() + "'", UNDER);
+    String id = fields.given("id").orElse(standardId(child.id().value()));
+    SortedMap<String, String> plain = OptionReader.beside(fields, OPTIONS);
+    for (Map.Entry<String, String> option : beside.entrySet()) {
+      if (plain.putIfAbsent(option.getKey(), option.getValue()) != null) {
+        context.findings.error(
+            entry.position(),
+            "'" + option.getKey() + "' stands both beside " + entry.key() + " and under it",
+            "it once",
+            "remove one of them");
+      }
+    }
+    if (entry.key().equals(PROMOTABLE)) {
+      plain.put(PROMOTABLE, "true");
+    }
+    needPromotable(fields, plain, entry);
+    List<AttributeSet> listed = OptionReader.listed(fields, id + "-options", OPTIONS);
+    List<AttributeSet> parameters = OptionReader.parameters(fields, id);
+    if (!context.isName(id, entry.position(), "clone")) {
+      return Optional.empty();
+    }
+    List<AttributeSet> sets = OptionReader.joined(id + "-options", Score.ZERO, plain, listed);
+    return Optional.of(new Clone(new ResourceId(id), child, parameters, sets, entry.position()));
+  }
+
+  /** What a clone is called where nothing is written. */
+  public static String standardId(String child) {
+    return child + "-clone";
+  }
+
+  private void needPromotable(Fields fields, SortedMap<String, String> plain, Yaml.Entry entry) {
+    for (String option : PROMOTING) {
+      if (plain.containsKey(option) && !"true".equals(plain.get(PROMOTABLE))) {
+        context.findings.error(
+            fields.entry(option).map(Yaml.Entry::position).orElse(entry.position()),
+            "'" + option + "' stands on a clone that is not promotable",
+            "it beside promotable",
+            "write promotable instead of clone, or remove it");
+      }
+    }
+  }
+}

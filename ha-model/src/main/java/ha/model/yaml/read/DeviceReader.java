@@ -1,0 +1,180 @@
+package ha.model.yaml.read;
+import ha.model.yaml.syntax.Yaml;
+
+import ha.model.DeviceId;
+import ha.model.NodeName;
+import ha.model.definition.DefinitionKeys;
+import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.FenceSuccessor;
+import ha.model.definition.FencingLevel;
+import ha.model.definition.FencingLevel.Target;
+import ha.model.definition.SourcePosition;
+import ha.model.key.Keys;
+import ha.model.key.Spelling;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads {@code fence-devices:}, {@code fence-topology:} and the levels that nodes name. */
+record DeviceReader(ReadContext context) {
+  /** Refused in clear text; others are left to the device, whose own names they may be. */
+  private static final Set<String> SECRETS =
+      Set.of("password", "passwd", "passphrase", "secret", "privpass", "login_passwd");
+
+  private static final int MOST_LEVELS = 9;
+  private static final Keys DEVICE = DefinitionKeys.of("fence device");
+  private static final Keys LEVEL = DefinitionKeys.of("fencing level");
+  private static final Pattern AGENT = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*");
+
+  SortedMap<DeviceId, FenceDeviceDefinition> devices(List<Yaml.Entry> all) {
+    SortedMap<DeviceId, FenceDeviceDefinition> devices = new TreeMap<>();
+    for (Yaml.Entry entry : all) {
+      String owner = "fence device '" + entry.key() + "'";
+      if (context.isName(entry, "fence device")) {
+        context
+            .mapping(entry.value(), owner, entry.key() + ": " + DEVICE.example())
+            .flatMap(mapping -> device(entry, new Fields(context, mapping, owner, DEVICE)))
+            .ifPresent(device -> devices.put(device.id(), device));
+      }
+    }
+    return devices;
+  }
+
+  private Optional<FenceDeviceDefinition> device(Yaml.Entry entry, Fields fields) {
+    SortedMap<String, String> parameters = new TreeMap<>();
+    fields.entries("with").forEach(e -> parameter(e, parameters));
+    fields.others().forEach(e -> parameter(e, parameters));
+    DeviceId id = new DeviceId(entry.key());
+    return fields
+        .take("agent")
+        .flatMap(value ->
+            context.text(value, "agent").filter(a -> isAgent(a, value, parameters.keySet())))
+        .map(agent -> new FenceDeviceDefinition(id, agent, parameters, entry.position()));
+  }
+
+  private boolean isAgent(String name, Yaml value, Set<String> parameters) {
+    if (!AGENT.matcher(name).matches()) {
+      context.wrong(
+          value,
+          "agent",
+          "ipmi, or the name of a fence agent",
+          successor(name, parameters).orElse("write it as in fence_xvm"));
+      return false;
+    }
+    Set<String> builtIn =
+        context.catalog.<Set<String>>map(AgentCatalog::fenceAgents).orElse(Set.of());
+    boolean unknown = !name.startsWith("fence_") && !builtIn.isEmpty() && !builtIn.contains(name);
+    if (unknown) {
+      context.findings.error(
+          value.position(),
+          "there is no built-in fence agent '" + name + "'",
+          "a built-in one, or one whose name begins with fence_",
+          successor(name, parameters).orElseGet(() -> Spelling.meant(name, builtIn)));
+    }
+    return !unknown;
+  }
+
+  /** Advice for who names an agent as other cluster managers do, perhaps after its class. */
+  private static Optional<String> successor(String written, Set<String> parameters) {
+    String name = written.substring(written.indexOf(':') + 1);
+    Optional<String> itself =
+        Optional.of(name).filter(n -> !n.equals(written) && AGENT.matcher(n).matches());
+    return FenceSuccessor.of(name)
+        .map(known -> {
+          String renamed =
+              parameters.stream()
+                  .filter(p -> !known.parameters().getOrDefault(p, p).equals(p))
+                  .map(p -> ", " + known.parameters().get(p) + " in place of " + p)
+                  .collect(Collectors.joining());
+          return known.agent() + renamed + (known.advice().isEmpty() ? "" : "; " + known.advice());
+        })
+        .or(() -> itself)
+        .map(agent -> "write " + agent);
+  }
+
+  private void parameter(Yaml.Entry entry, SortedMap<String, String> parameters) {
+    if (SECRETS.contains(entry.key().toLowerCase(Locale.ROOT))) {
+      context.findings.error(
+          entry.position(),
+          "'" + entry.key() + "' is a secret, and this file is shown and copied",
+          "the name of a file that holds it, readable by root only",
+          "write the secret into a file and name that: password-file: secrets/NAME");
+    } else if (new AgentReader(context).isParameterName(entry)) {
+      context.text(entry.value(), entry.key()).ifPresent(text -> parameters.put(entry.key(), text));
+    }
+  }
+
+  /** The value of a node's {@code fence}: a device, or a list with one level an element. */
+  List<FencingLevel> levels(NodeName node, Yaml value) {
+    if (value.items().size() > MOST_LEVELS) {
+      context.wrong(value, "fence", "at most " + MOST_LEVELS + " levels", "remove some");
+    }
+    List<FencingLevel> levels = new ArrayList<>();
+    for (Yaml item : value.items()) {
+      List<DeviceId> names = context.each(item, this::name);
+      if (!names.isEmpty() && levels.size() < MOST_LEVELS) {
+        levels.add(
+            new FencingLevel(new Target.Node(node), levels.size() + 1, names, item.position()));
+      }
+    }
+    return levels;
+  }
+
+  private Optional<DeviceId> name(Yaml value) {
+    return context
+        .text(value, "a fence device's name")
+        .filter(name -> isDevice(name, value.position()))
+        .map(DeviceId::new);
+  }
+
+  private boolean isDevice(String name, SourcePosition position) {
+    Set<String> known = context.names.devices;
+    context.usedDevices.add(
+        known.contains(name) ? name : Spelling.nearest(name, known).orElse(name));
+    return context.isDefined("fence device", name, "fence-devices", known, position)
+        && DefinedNames.good(name, 255);
+  }
+
+  /** An element of {@code fence-topology}. */
+  Optional<FencingLevel> level(Yaml value) {
+    return context.fields(value, "a fencing level", LEVEL).flatMap(this::level);
+  }
+
+  private Optional<FencingLevel> level(Fields fields) {
+    Optional<Target> target = target(fields);
+    Optional<Integer> index = fields.given("level").map(Integer::valueOf);
+    List<DeviceId> names = fields.each("devices", this::name);
+    return target
+        .filter(_ -> index.isPresent() && !names.isEmpty())
+        .map(nodes -> new FencingLevel(nodes, index.get(), names, fields.position()));
+  }
+
+  private Optional<Target> target(Fields fields) {
+    Optional<Yaml> node = fields.take("node");
+    Optional<Yaml> pattern = fields.take("nodes-matching");
+    Optional<String> attribute = fields.given("node-attribute");
+    Optional<String> value = fields.given("value");
+    long given = Stream.of(node, pattern, attribute).filter(Optional::isPresent).count();
+    if (given != 1 || attribute.isPresent() != value.isPresent()) {
+      fields.error(
+          "it is not clear which nodes this fencing level is for",
+          "node, or nodes-matching, or node-attribute with value",
+          "write it as in node: alice");
+      return Optional.empty();
+    }
+    if (node.isPresent()) {
+      return context.node(node.get()).map(Target.Node::new);
+    }
+    if (pattern.isPresent()) {
+      return fields.given("nodes-matching").map(Target.Pattern::new);
+    }
+    return attribute.map(name -> new Target.Attribute(name, value.get()));
+  }
+}

@@ -1,0 +1,57 @@
+package ha.model.yaml.read;
+import ha.model.yaml.syntax.Yaml;
+import ha.model.yaml.syntax.Findings;
+
+import ha.model.Nearest;
+import ha.model.key.Keys;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * A misspelt key of a resource is told of, and from there on read as what was meant: else all that
+ * builds on it ({@code promotabel}, and who needs the promoted one) would be wrong, too.
+ */
+public record MisspeltKeys(Keys keys, Findings findings) {
+
+  /** The whole file, with the keys of its resources as they were meant. */
+  public Yaml mended(Yaml root) {
+    return values(
+        root,
+        section ->
+            section.key().equals("resources")
+                ? values(section.value(), this::resource)
+                : section.value());
+  }
+
+  private Yaml resource(Yaml.Entry resource) {
+    return resource.value().has(BundleReader.CONTAINERS)
+        ? resource.value()
+        : entries(
+            resource.value(),
+            entry -> keys.find(entry.key()).isPresent() ? entry : meant(entry, resource));
+  }
+
+  private Yaml.Entry meant(Yaml.Entry entry, Yaml.Entry resource) {
+    Optional<String> meant =
+        Nearest.to(entry.key(), keys.names())
+            .filter(key -> !key.equals("options") && !resource.value().has(key));
+    meant.ifPresent(key ->
+        findings.error(
+            entry.position(),
+            "unknown key '" + entry.key() + "' in resource '" + resource.key() + "'",
+            "a key that docs/CONFIGURATION.md lists for it",
+            "write " + key));
+    return new Yaml.Entry(meant.orElse(entry.key()), entry.position(), entry.value());
+  }
+
+  private static Yaml values(Yaml mapping, Function<Yaml.Entry, Yaml> change) {
+    return entries(mapping, e -> new Yaml.Entry(e.key(), e.position(), change.apply(e)));
+  }
+
+  private static Yaml entries(Yaml value, UnaryOperator<Yaml.Entry> change) {
+    return value instanceof Yaml.Mapping
+        ? new Yaml.Mapping(value.entries().stream().map(change).toList(), value.position())
+        : value;
+  }
+}

@@ -1,0 +1,189 @@
+package ha.model.yaml.read;
+import ha.model.yaml.syntax.Yaml;
+import ha.model.yaml.syntax.MissingSpace;
+
+import ha.model.Score;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.DefinitionKeys;
+import ha.model.definition.OptionNames;
+import ha.model.key.Key;
+import ha.model.key.Keys;
+import ha.model.key.Kind;
+import ha.model.key.Spelling;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads options, parameters and the like: plain values, or sets with priorities and rules. */
+public final class OptionReader {
+  /** What Pacemaker has and this cluster does not act on, as docs/CONFIGURATION.md says. */
+  private static final Set<String> IDLE =
+      Set.of(
+          OptionNames.Cluster.SHUTDOWN_LOCK,
+          OptionNames.Cluster.SHUTDOWN_LOCK_LIMIT,
+          OptionNames.Cluster.PRIORITY_FENCING_DELAY,
+          OptionNames.Operation.START_DELAY);
+
+  private static final Keys SET = DefinitionKeys.of("set");
+
+  private OptionReader() {}
+
+  /** How the values of a set are read. */
+  @FunctionalInterface
+  interface ValueReader {
+    /** The value's text, or empty after a finding. */
+    Optional<String> read(Yaml.Entry entry);
+  }
+
+  /** The options of a mapping: those that stand among its keys, then its list of sets. */
+  static List<AttributeSet> options(Fields fields, String id, Keys beside, Keys listed) {
+    return joined(id, Score.ZERO, beside(fields, beside), listed(fields, id, listed));
+  }
+
+  /** Those options that stand among the keys of a mapping. */
+  static SortedMap<String, String> beside(Fields fields, Keys options) {
+    return plain(fields.among(options), optionsOf(fields.context, options));
+  }
+
+  /** The key {@code options}: a list of sets. */
+  static List<AttributeSet> listed(Fields fields, String standardId, Keys options) {
+    Optional<String> advice =
+        fields.entry("options").flatMap(e -> PlainOptions.advice("options", e.value(), options));
+    if (advice.isPresent()) {
+      fields.wrong("options", "a list of sets; what always holds stands beside", advice.get());
+      return List.of();
+    }
+    return sets(
+        fields.context, fields.items("options"), standardId, optionsOf(fields.context, options));
+  }
+
+  /** What is written as the values of each set of a list, be it right or wrong. */
+  static Stream<Yaml> listedValues(Optional<Yaml> list) {
+    return list.filter(Yaml.Sequence.class::isInstance).stream()
+        .flatMap(sets -> sets.items().stream())
+        .flatMap(set -> set.get("values").stream());
+  }
+
+  /** One key of {@code defaults}: a mapping of options, or a list of sets. */
+  static List<AttributeSet> defaults(Fields fields, String key, String id, Keys options) {
+    ValueReader reader = optionsOf(fields.context, options);
+    Optional<Yaml> value = fields.take(key).filter(v -> !v.isNull());
+    if (value.isEmpty()) {
+      return List.of();
+    }
+    return value.get() instanceof Yaml.Sequence list
+        ? sets(fields.context, list.items(), id, reader)
+        : joined(id, Score.ZERO, plain(fields.entries(key), reader), List.of());
+  }
+
+  /** Plain options first, as one set that always holds, then the listed ones. */
+  static List<AttributeSet> joined(
+      String id, Score priority, SortedMap<String, String> plain, List<AttributeSet> listed) {
+    List<AttributeSet> all = new ArrayList<>();
+    if (!plain.isEmpty()) {
+      all.add(new AttributeSet(id, priority, Optional.empty(), plain));
+    }
+    all.addAll(listed);
+    return all;
+  }
+
+  /** The key {@code with} of what holds resources of several agents. */
+  static List<AttributeSet> parameters(Fields fields, String owner) {
+    return under(fields, "with", owner, new AgentReader(fields.context)::parameter);
+  }
+
+  /** The key {@code utilization} of a node or resource: numbers, or sizes turned into bytes. */
+  static List<AttributeSet> utilization(Fields fields, String owner) {
+    return under(
+        fields,
+        "utilization",
+        owner,
+        e -> fields.context.plain(e.value(), e.key(), new Kind.Capacity()));
+  }
+
+  /** What stands under {@code key}: plain values, which make one set, or a list of sets. */
+  static List<AttributeSet> under(Fields fields, String key, String owner, ValueReader reader) {
+    String id = owner + "-" + key;
+    return switch (fields.take(key).orElse(null)) {
+      case null -> List.of();
+      case Yaml.Mapping mapping ->
+          joined(id, Score.ZERO, plain(mapping.entries(), reader), List.of());
+      case Yaml.Sequence list -> sets(fields.context, list.items(), id, reader);
+      case Yaml.Scalar scalar -> {
+        fields.context.mapping(scalar, key, key + ": {name: value}");
+        yield List.of();
+      }
+    };
+  }
+
+  private static SortedMap<String, String> plain(List<Yaml.Entry> entries, ValueReader reader) {
+    SortedMap<String, String> found = new TreeMap<>();
+    for (Yaml.Entry entry : entries) {
+      reader.read(entry).ifPresent(text -> found.put(entry.key(), text));
+    }
+    return found;
+  }
+
+  private static List<AttributeSet> sets(
+      ReadContext context, List<Yaml> items, String standardId, ValueReader reader) {
+    List<AttributeSet> sets = new ArrayList<>();
+    for (int i = 0; i < items.size(); i++) {
+      String standard = listedId(standardId, i);
+      context
+          .fields(items.get(i), "a set", SET)
+          .ifPresent(fields -> sets.add(set(fields, standard, reader)));
+    }
+    return sets;
+  }
+
+  /** What the set at this place of a list is called where nothing is written. */
+  public static String listedId(String standardId, int index) {
+    return standardId + "-" + (index + 1);
+  }
+
+  private static AttributeSet set(Fields fields, String standardId, ValueReader reader) {
+    String id = fields.id(standardId);
+    var rule =
+        fields
+            .take("rule")
+            .flatMap(value -> new RuleReader(fields.context).read(value, id + "-rule"));
+    Score priority =
+        fields.given("priority").map(Score::parse).orElse(usualPriority(rule.isPresent()));
+    return new AttributeSet(id, priority, rule, plain(fields.entries("values"), reader));
+  }
+
+  /** What holds under a condition is meant to win over what always holds. */
+  public static Score usualPriority(boolean hasRule) {
+    return hasRule ? new Score(1) : Score.ZERO;
+  }
+
+  /** Reads these options in a set. */
+  private static ValueReader optionsOf(ReadContext context, Keys options) {
+    return entry -> {
+      Optional<Key> option = options.find(entry.key());
+      if (option.isEmpty() && !MissingSpace.told(entry, context.findings)) {
+        context.findings.error(
+            entry.position(),
+            "unknown option '" + entry.key() + "'",
+            "an option that docs/CONFIGURATION.md lists, or one of your own that begins with x-",
+            Spelling.meant(entry.key(), options.names()));
+      }
+      return option.flatMap(known -> value(context, known, entry));
+    };
+  }
+
+  private static Optional<String> value(ReadContext context, Key option, Yaml.Entry entry) {
+    if (IDLE.contains(entry.key())) {
+      context.findings.warning(
+          entry.value().position(),
+          "'" + entry.key() + "' changes nothing in this cluster: it is there for simulations",
+          "",
+          "take it out");
+    }
+    return context.plain(entry.value(), entry.key(), option.kind());
+  }
+}

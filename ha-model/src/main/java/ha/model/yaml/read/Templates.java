@@ -1,0 +1,149 @@
+package ha.model.yaml.read;
+import ha.model.yaml.syntax.Yaml;
+
+import ha.model.definition.DefinitionKeys;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Joins resources with the templates they name. The resource's own keys win; {@code with}, {@code
+ * utilization} and {@code operations} are joined key by key.
+ */
+final class Templates {
+  private static final Set<String> JOINED = Set.of("with", "utilization", "operations");
+
+  private final ReadContext context;
+  private final Map<String, Yaml.Mapping> bodies = new LinkedHashMap<>();
+  private final Set<String> cyclic = new LinkedHashSet<>();
+
+  Templates(ReadContext context) {
+    this.context = context;
+  }
+
+  /** Reads all of a file, and returns them by name. */
+  Map<String, Yaml.Mapping> read(List<Yaml.Entry> all) {
+    for (Yaml.Entry entry : all) {
+      String owner = "template '" + entry.key() + "'";
+      if (context.isName(entry, "template")) {
+        Yaml body =
+            entry.value().isNull() ? new Yaml.Mapping(List.of(), entry.position()) : entry.value();
+        context
+            .mapping(body, owner, entry.key() + ": {agent: xen}")
+            .ifPresent(found -> bodies.put(entry.key(), found));
+      }
+    }
+    bodies.keySet().forEach(this::checkCycle);
+    return bodies;
+  }
+
+  private void checkCycle(String start) {
+    List<String> path = new ArrayList<>();
+    Optional<String> next = Optional.of(start);
+    while (next.isPresent() && !cyclic.contains(next.get())) {
+      if (path.contains(next.get())) {
+        List<String> cycle = new ArrayList<>(path.subList(path.indexOf(next.get()), path.size()));
+        cyclic.addAll(cycle);
+        cycle.add(cycle.getFirst());
+        context.findings.error(
+            use(cycle.getFirst()).orElseThrow().position(),
+            "templates take their values from each other: " + String.join(" → ", cycle),
+            "templates that end somewhere",
+            "remove template: from one of them");
+        return;
+      }
+      path.add(next.get());
+      next = use(next.get()).flatMap(Yaml::asText);
+    }
+  }
+
+  /** Which template a template names. */
+  private Optional<Yaml> use(String template) {
+    return Optional.ofNullable(bodies.get(template))
+        .flatMap(body -> body.get("template"))
+        .filter(name -> !name.isNull());
+  }
+
+  /** A template's name where it is used, or empty after a finding. */
+  Optional<String> name(Yaml value) {
+    Set<String> known = context.names.templates;
+    return context
+        .text(value, "template")
+        .filter(name -> context.isDefined("template", name, "templates", known, value.position()));
+  }
+
+  /** Whether what the template hands on can be told: it is defined, and not by itself. */
+  boolean sound(String name) {
+    return bodies.containsKey(name) && !cyclic.contains(name);
+  }
+
+  /** {@code own} with everything it takes from its template, and from that one's. */
+  Yaml.Mapping applied(Yaml.Mapping own) {
+    Optional<String> name = own.text("template").filter(this::sound);
+    return name.flatMap(template -> Optional.ofNullable(bodies.get(template)))
+        .map(base -> join(own, applied(base)))
+        .orElse(own);
+  }
+
+  private Yaml.Mapping join(Yaml.Mapping own, Yaml.Mapping base) {
+    Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
+    own.entries().forEach(entry -> entries.put(entry.key(), entry));
+    for (Yaml.Entry entry : base.entries()) {
+      if (isHandedOn(entry.key())) {
+        entries.merge(entry.key(), entry, Templates::joinValues);
+      }
+    }
+    return new Yaml.Mapping(List.copyOf(entries.values()), own.position());
+  }
+
+  private static boolean isHandedOn(String key) {
+    return key.equals("agent")
+        || key.equals("options")
+        || JOINED.contains(key)
+        || DefinitionKeys.RESOURCE_OPTIONS.find(key).isPresent();
+  }
+
+  private static Yaml.Entry joinValues(Yaml.Entry own, Yaml.Entry base) {
+    Yaml joined = own.value();
+    if (own.key().equals("options")) {
+      joined = concatenated(own.value(), base.value());
+    } else if (JOINED.contains(own.key())) {
+      joined =
+          own.value() instanceof Yaml.Mapping o && base.value() instanceof Yaml.Mapping b
+              ? keyByKey(o, b)
+              : own.key().equals("operations")
+                  ? own.value()
+                  : concatenated(own.value(), base.value());
+    }
+    return new Yaml.Entry(own.key(), own.position(), joined);
+  }
+
+  private static Yaml keyByKey(Yaml.Mapping own, Yaml.Mapping base) {
+    Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
+    own.entries().forEach(entry -> entries.put(entry.key(), entry));
+    base.entries().forEach(entry -> entries.putIfAbsent(entry.key(), entry));
+    return new Yaml.Mapping(List.copyOf(entries.values()), own.position());
+  }
+
+  /** Sets of both; those of the resource first, so that they win. */
+  private static Yaml concatenated(Yaml own, Yaml base) {
+    if (own instanceof Yaml.Scalar || base instanceof Yaml.Scalar) {
+      return own;
+    }
+    List<Yaml> sets = new ArrayList<>(sets(own));
+    sets.addAll(sets(base));
+    return new Yaml.Sequence(sets, own.position());
+  }
+
+  private static List<Yaml> sets(Yaml value) {
+    return value instanceof Yaml.Sequence list
+        ? list.items()
+        : List.of(
+            new Yaml.Mapping(
+                List.of(new Yaml.Entry("values", value.position(), value)), value.position()));
+  }
+}

@@ -1,0 +1,76 @@
+package ha.model.yaml.syntax;
+
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
+
+/** Ends where a text holds more than any honest file, before anything recursive gets to see it. */
+final class BoundedParser extends ParserImpl {
+  /** Deeper than any definition by far, and safe for recursion. */
+  private static final int DEEPEST = 40;
+
+  /** Values after aliases are resolved; with these a daemon needs 100 MiB to read them. */
+  static final long MOST_VALUES = 250_000;
+
+  /** A key or value is one; a list and a mapping have an end, too. */
+  private static final long MOST_EVENTS = 2 * MOST_VALUES;
+
+  private int depth;
+  private int documents;
+  private long events;
+
+  BoundedParser(LoadSettings settings, String text) {
+    super(settings, new StreamReader(settings, text));
+  }
+
+  @Override
+  public Event next() {
+    Event event = super.next();
+    switch (event.getEventId()) {
+      case DocumentStart -> documents++;
+      case MappingStart, SequenceStart -> depth++;
+      case MappingEnd, SequenceEnd -> depth--;
+      case Alias, Scalar, Comment, DocumentEnd, StreamStart, StreamEnd -> {}
+    }
+    if (++events > MOST_EVENTS) {
+      throw new OutOfBounds(
+          event,
+          "the file holds more than " + MOST_VALUES + " values",
+          "definitions that a daemon's memory holds",
+          "use templates and defaults, or divide the resources among several clusters");
+    }
+    if (documents > 1) {
+      throw new OutOfBounds(
+          event,
+          "a second document begins here",
+          "one document in a file",
+          "remove the line '---' or put the rest into a file of its own");
+    }
+    if (depth > DEEPEST) {
+      throw new OutOfBounds(
+          event,
+          "values are nested more than " + DEEPEST + " deep",
+          "definitions of ordinary depth",
+          "");
+    }
+    return event;
+  }
+
+  /** The text goes on, and nobody wants to know how. */
+  static final class OutOfBounds extends YamlEngineException {
+    private static final long serialVersionUID = 1L;
+
+    final transient Event event;
+    final String expected;
+    final String fix;
+
+    private OutOfBounds(Event event, String message, String expected, String fix) {
+      super(message);
+      this.event = event;
+      this.expected = expected;
+      this.fix = fix;
+    }
+  }
+}

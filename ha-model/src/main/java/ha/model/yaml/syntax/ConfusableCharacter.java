@@ -1,0 +1,68 @@
+package ha.model.yaml.syntax;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A character that word processors and web pages put in place of one that YAML knows.
+ *
+ * @param index where it stands in the text that was searched
+ */
+record ConfusableCharacter(char character, int index) {
+  private static final String DASHES = "\u2010\u2011\u2012\u2013\u2014\u2212";
+  private static final String SPACES = "\u00A0\u2007\u202F";
+  private static final String QUOTES = "\u201C\u201D\u201E\u2018\u2019\u201A\u00AB\u00BB";
+
+  /** What may stand before a value, besides spaces. */
+  private static final String BEFORE_VALUES = ":,[{-";
+
+  /** The first one in an unquoted key or value that was probably meant as another character. */
+  static Optional<ConfusableCharacter> in(String text, boolean key) {
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      boolean begins = i == 0 || text.charAt(i - 1) == ':';
+      if (isOne(c) && (begins || (key && QUOTES.indexOf(c) < 0))) {
+        return Optional.of(new ConfusableCharacter(c, i));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The first one in a line of a file that stands where a key or value begins. */
+  static Optional<ConfusableCharacter> inLine(String line) {
+    char before = ':';
+    for (int i = 0; i < line.length() && line.charAt(i) != '#'; i++) {
+      char c = line.charAt(i);
+      if (isOne(c) && BEFORE_VALUES.indexOf(before) >= 0) {
+        return Optional.of(new ConfusableCharacter(c, i));
+      }
+      before = c == ' ' ? before : c;
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isOne(char c) {
+    return List.of(DASHES, SPACES, QUOTES).stream().anyMatch(some -> some.indexOf(c) >= 0);
+  }
+
+  String message() {
+    String name = Character.getName(character).toLowerCase(Locale.ROOT);
+    return String.format(
+        Locale.ROOT, "a character that YAML takes for a letter: U+%04X, %s", (int) character, name);
+  }
+
+  String expected() {
+    return SPACES.indexOf(character) >= 0
+        ? "an ordinary space"
+        : DASHES.indexOf(character) >= 0 ? "the hyphen -" : "the quotation mark \"";
+  }
+
+  String fix() {
+    return SPACES.indexOf(character) >= 0
+        ? "delete it and press the space bar"
+        : DASHES.indexOf(character) >= 0
+            ? "delete it and type -"
+            : "type \" in its place, and at the end of the text";
+  }
+}

@@ -1,0 +1,158 @@
+package ha.model.yaml.syntax;
+
+import ha.model.definition.SourcePosition;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+/** Says what the YAML parser stumbled over, in words for those who wrote the file. */
+final class SyntaxErrors {
+  /** What the parser says, what that means, and the way out; the first that fits counts. */
+  private record Meaning(String sign, String message, String expected, String fix) {}
+
+  private static final List<Meaning> MEANINGS =
+      List.of(
+          new Meaning(
+              "'\\t(tab)'",
+              "a tab stands where YAML wants spaces",
+              "spaces for indentation",
+              "replace each tab by two spaces"),
+          new Meaning(
+              "undefined alias",
+              "this alias names no anchor above it",
+              "an anchor &NAME before its alias *NAME",
+              "define the anchor, or quote the text if it is meant to begin with *"),
+          new Meaning(
+              "mapping values are not allowed here",
+              "a colon and a space in the middle of a value",
+              "one key: value on a line",
+              "quote the value, or correct the indentation"),
+          new Meaning(
+              "could not find expected ':'",
+              "a line is neither key: value nor part of the value before",
+              "key: value",
+              "write the missing colon, or correct the indentation"),
+          new Meaning(
+              "expected ',' or '}'",
+              "a mapping in braces is not closed here",
+              "a comma or }",
+              "write the missing comma or brace"),
+          new Meaning(
+              "expected ',' or ']'",
+              "a list in brackets is not closed here",
+              "a comma or ]",
+              "write the missing comma or bracket"),
+          new Meaning(
+              "expected <block end>",
+              "this line is indented unlike its neighbours",
+              "the same indentation for all keys of one mapping",
+              "align it with the lines above"),
+          new Meaning(
+              "unexpected end of stream",
+              "a quoted text does not end",
+              "a closing quote",
+              "write the missing quote"),
+          new Meaning(
+              "cannot start any token",
+              "this character cannot begin a value",
+              "a value, quoted if it begins with @, ` or %",
+              "quote the value"));
+
+  private SyntaxErrors() {}
+
+  static void report(String file, String text, YamlEngineException e, Findings findings) {
+    switch (e) {
+      case ReaderException reader ->
+          findings.error(
+              position(file, text, reader.getPosition()),
+              String.format(
+                  Locale.ROOT, "character U+%04X is not allowed in YAML", reader.getCodePoint()),
+              "printable text",
+              "remove it; in double quotes it can be written as an escape");
+      case MarkedYamlEngineException marked -> marked(file, text, marked, findings);
+      case BoundedParser.OutOfBounds bounds ->
+          findings.error(
+              position(file, bounds.event.getStartMark()),
+              oneLine(bounds.getMessage()),
+              bounds.expected,
+              bounds.fix);
+      default ->
+          findings.error(
+              new SourcePosition(file, 1, 1), "not YAML: " + oneLine(e.getMessage()), "YAML", "");
+    }
+  }
+
+  /** Place of the character with this index. */
+  private static SourcePosition position(String file, String text, int index) {
+    String before = text.substring(0, Math.clamp(index, 0, text.length()));
+    int line = 1 + (int) before.chars().filter(c -> c == '\n').count();
+    return new SourcePosition(
+        file, line, 1 + before.codePointCount(before.lastIndexOf('\n') + 1, before.length()));
+  }
+
+  static SourcePosition position(String file, Optional<Mark> mark) {
+    return mark.map(m -> new SourcePosition(file, m.getLine() + 1, m.getColumn() + 1))
+        .orElse(new SourcePosition(file, 1, 1));
+  }
+
+  private static void marked(
+      String file, String text, MarkedYamlEngineException e, Findings findings) {
+    String said = e.getProblem() == null ? "" : e.getProblem();
+    Optional<Mark> mark = e.getProblemMark().or(e::getContextMark);
+    SourcePosition where = position(file, mark);
+    if (holdsLookAlike(file, text, where.line(), findings)
+        || lacksSpace(file, text, where.line(), findings)) {
+      return;
+    }
+    String sign = said.toLowerCase(Locale.ROOT);
+    Meaning meaning =
+        MEANINGS.stream()
+            .filter(known -> sign.contains(known.sign()))
+            .findFirst()
+            .orElse(new Meaning("", "not YAML: " + oneLine(said), "YAML", ""));
+    String since =
+        e.getContextMark()
+            .filter(m -> m.getLine() + 1 < where.line())
+            .map(m -> " (what is being read began on line " + (m.getLine() + 1) + ")")
+            .orElse("");
+    findings.error(where, meaning.message() + since, meaning.expected(), meaning.fix());
+  }
+
+  /** They are told of up to one line late. */
+  private static boolean holdsLookAlike(String file, String text, int line, Findings findings) {
+    List<String> lines = text.lines().limit(line).toList();
+    for (int i = Math.max(1, line - 1); i <= lines.size(); i++) {
+      Optional<ConfusableCharacter> found = ConfusableCharacter.inLine(lines.get(i - 1));
+      if (found.isPresent()) {
+        ConfusableCharacter one = found.get();
+        SourcePosition where = new SourcePosition(file, i, one.index() + 1);
+        findings.error(where, one.message(), one.expected(), one.fix());
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether a key on this line or the one above runs into its value; if so, after a finding. */
+  private static boolean lacksSpace(String file, String text, int line, Findings findings) {
+    List<String> lines = text.lines().limit(line).toList();
+    for (int i = lines.size(); i > Math.max(0, line - 2); i--) {
+      String written = lines.get(i - 1);
+      String entry = written.strip().replaceFirst("^- +", "");
+      int column = written.indexOf(entry) + 1;
+      if (MissingSpace.told(entry, new SourcePosition(file, i, column), findings)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static String oneLine(@Nullable String message) {
+    return message == null ? "no reason given" : message.lines().findFirst().orElse("").strip();
+  }
+}

@@ -1,0 +1,251 @@
+package ha.model.yaml.syntax;
+
+import ha.model.definition.SourcePosition;
+import ha.model.limit.Unicode;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.composer.Composer;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
+
+/**
+ * Turns text into {@link Yaml}, refusing what no honest file holds: several documents, own tags,
+ * nesting without end, aliases that multiply.
+ */
+public final class YamlParser {
+  private static final Set<Tag> STANDARD_TAGS =
+      Set.of(Tag.STR, Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL, Tag.SEQ, Tag.MAP, Tag.MERGE);
+
+  /** Entries that merge keys may copy, including those that another entry overrides. */
+  private static final long MAX_MERGED = 1_000_000;
+
+  private final String file;
+  private final Findings findings;
+  private final DuplicateKeys repeated;
+  private final IdentityHashMap<Node, Yaml> done = new IdentityHashMap<>();
+  private final IdentityHashMap<Node, Boolean> open = new IdentityHashMap<>();
+  private long mergesLeft;
+
+  private YamlParser(String file, Findings findings, DuplicateKeys repeated, long maxMerged) {
+    this.file = file;
+    this.findings = findings;
+    this.repeated = repeated;
+    this.mergesLeft = maxMerged;
+  }
+
+  /** The document's root, or empty after a finding that says why there is none. */
+  public static Optional<Yaml> parse(String file, String text, Findings findings, DuplicateKeys repeated) {
+    return new YamlParser(file, findings, repeated, MAX_MERGED).root(text);
+  }
+
+  /** As {@link #parse}, for a file that was accepted earlier. Merges are not limited. */
+  public static Optional<Yaml> parseRecorded(String file, String text, Findings findings) {
+    return new YamlParser(file, findings, DuplicateKeys.AN_ERROR, Long.MAX_VALUE).root(text);
+  }
+
+  private Optional<Yaml> root(String text) {
+    LoadSettings settings =
+        LoadSettings.builder()
+            .setLabel(file)
+            .setAllowDuplicateKeys(true)
+            .setAllowNonScalarKeys(true)
+            .setMaxAliasesForCollections(Integer.MAX_VALUE)
+            .setCodePointLimit(Integer.MAX_VALUE)
+            // The reader copies a value each time it refills its buffer, which is quadratic.
+            .setBufferSize(Math.max(1024, text.length() / 16))
+            .build();
+    try {
+      Optional<Node> node =
+          new Composer(settings, new BoundedParser(settings, text)).getSingleNode();
+      if (node.isEmpty()) {
+        empty(new SourcePosition(file, 1, 1));
+        return Optional.empty();
+      }
+      return checked(convert(node.get()));
+    } catch (YamlEngineException e) {
+      SyntaxErrors.report(file, text, e, findings);
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Yaml> checked(Yaml root) {
+    if (mergesLeft < 0) {
+      return Optional.empty();
+    }
+    if (isTooLarge(root)) {
+      findings.error(
+          root.position(),
+          "aliases make more than " + BoundedParser.MOST_VALUES + " values of this file",
+          "aliases that repeat a few lines",
+          "write out what they stand for, or use templates");
+      return Optional.empty();
+    }
+    if (root.isNull()) {
+      empty(root.position());
+      return Optional.empty();
+    }
+    return Optional.of(root);
+  }
+
+  /** Values that are used several times count as often. */
+  private static boolean isTooLarge(Yaml root) {
+    List<Yaml> all = new ArrayList<>(List.of(root));
+    for (int i = 0; i < all.size() && all.size() <= BoundedParser.MOST_VALUES; i++) {
+      all.get(i).entries().forEach(entry -> all.add(entry.value()));
+      if (all.get(i) instanceof Yaml.Sequence list) {
+        all.addAll(list.items());
+      }
+    }
+    return all.size() > BoundedParser.MOST_VALUES;
+  }
+
+  private void empty(SourcePosition position) {
+    findings.error(
+        position,
+        "the file is empty",
+        "a mapping with cluster:, nodes: and resources:",
+        "start from one of config-examples/");
+  }
+
+  private Yaml convert(Node node) {
+    Yaml known = done.get(node);
+    if (known != null) {
+      return known;
+    }
+    SourcePosition position = position(node.getStartMark());
+    if (open.put(node, true) != null) {
+      findings.error(position, "this value contains itself by an alias", "", "write it out");
+      return new Yaml.Scalar("", true, position);
+    }
+    if (!STANDARD_TAGS.contains(node.getTag())) {
+      findings.error(
+          position,
+          "tag " + node.getTag().getValue() + " means nothing here",
+          "a value without a tag",
+          "remove the tag");
+    }
+    Yaml result =
+        switch (node) {
+          case ScalarNode scalar -> {
+            lookAt(scalar, position, false);
+            yield new Yaml.Scalar(text(scalar), scalar.isPlain(), position);
+          }
+          case SequenceNode sequence ->
+              new Yaml.Sequence(sequence.getValue().stream().map(this::convert).toList(), position);
+          case MappingNode mapping -> mapping(mapping, position);
+          default -> throw new IllegalStateException("unresolved " + node.getNodeType());
+        };
+    open.remove(node);
+    done.put(node, result);
+    return result;
+  }
+
+  private static String text(ScalarNode scalar) {
+    return Unicode.repaired(scalar.getValue());
+  }
+
+  private void lookAt(ScalarNode scalar, SourcePosition position, boolean key) {
+    if (!Unicode.isWellFormed(scalar.getValue())) {
+      findings.warning(
+          position,
+          "an escape stands for half of a surrogate pair, and is read as U+FFFD",
+          "valid Unicode",
+          "write the character itself");
+    }
+    if (scalar.isPlain()) {
+      ConfusableCharacter.in(scalar.getValue(), key)
+          .ifPresent(one -> findings.suspect(position, one));
+    }
+  }
+
+  private Yaml mapping(MappingNode node, SourcePosition position) {
+    Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
+    List<Yaml> sources = new ArrayList<>();
+    for (NodeTuple tuple : node.getValue()) {
+      SourcePosition where = position(tuple.getKeyNode().getStartMark());
+      if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
+        findings.error(where, "a key is a list or a mapping", "a name as key", "");
+        continue;
+      }
+      lookAt(key, where, true);
+      Yaml value = atKey(convert(tuple.getValueNode()), where);
+      if (key.isPlain() && key.getValue().equals("<<")) {
+        if (mayMerge(value.items().size(), where)) {
+          sources.addAll(value.items());
+        }
+      } else {
+        enter(entries, new Yaml.Entry(text(key), where, value));
+      }
+    }
+    for (Yaml source : sources) {
+      if (mayMerge(source.entries().size(), position)) {
+        merged(source).forEach(entry -> entries.putIfAbsent(entry.key(), entry)); // First wins.
+      }
+    }
+    return new Yaml.Mapping(List.copyOf(entries.values()), position);
+  }
+
+  /** Counts entries before they are copied, and reports the first excess. */
+  private boolean mayMerge(int count, SourcePosition position) {
+    if (mergesLeft >= 0 && count > mergesLeft) {
+      findings.error(
+          position,
+          "merge keys (<<) copy more than " + MAX_MERGED + " entries in this file",
+          "",
+          "merge smaller mappings, or use templates");
+    }
+    mergesLeft -= count;
+    return mergesLeft >= 0;
+  }
+
+  private void enter(Map<String, Yaml.Entry> entries, Yaml.Entry entry) {
+    Yaml.Entry earlier = entries.putIfAbsent(entry.key(), entry);
+    if (earlier == null) {
+      return;
+    }
+    findings.add(
+        repeated == DuplicateKeys.AN_ERROR,
+        entry.position(),
+        "key '" + entry.key() + "' is there twice, first on line " + earlier.position().line(),
+        "each key once",
+        "remove one of them or join their values");
+    if (repeated == DuplicateKeys.THE_LAST_COUNTS) {
+      entries.put(entry.key(), entry);
+    }
+  }
+
+  /** Nothing written has no place of its own; it is told of at its key. */
+  private static Yaml atKey(Yaml value, SourcePosition key) {
+    return value instanceof Yaml.Scalar scalar && scalar.isNull()
+        ? new Yaml.Scalar(scalar.text(), true, key)
+        : value;
+  }
+
+  /** What one of the values of a merge key brings in. */
+  private List<Yaml.Entry> merged(Yaml source) {
+    if (!(source instanceof Yaml.Mapping)) {
+      findings.error(
+          source.position(),
+          "<< merges " + source.kind(),
+          "an alias of a mapping, as in <<: *common",
+          "");
+    }
+    return source.entries();
+  }
+
+  private SourcePosition position(Optional<Mark> mark) {
+    return SyntaxErrors.position(file, mark);
+  }
+}

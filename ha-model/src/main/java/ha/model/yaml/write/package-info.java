@@ -1,0 +1,5 @@
+/** Writes a configuration as YAML. */
+@NullMarked
+package ha.model.yaml.write;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,171 @@
+package ha.setup;
+
+import ha.agents.command.CommandJournal;
+import ha.agents.command.CommandRunner;
+import ha.fencing.ipmi.IpmiSettings;
+import ha.membership.links.KeyFile;
+import ha.membership.links.KnownKeys;
+import ha.membership.links.LinksException;
+import ha.membership.links.NodeKey;
+import ha.membership.links.PrivateNodeKey;
+import ha.model.definition.Definitions;
+import ha.model.system.PrivateFiles;
+import ha.model.yaml.NodeConfigReader;
+import ha.model.yaml.NodeConfigReader.InvalidNodeConfig;
+import ha.setup.JoinMessage.TryBmc;
+import ha.setup.preflight.BmcTrial;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.LinkTrial;
+import ha.setup.preflight.HostPreflight;
+import ha.setup.preflight.OtherManagers;
+import ha.setup.preflight.SystemdUnits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The machine that this runs on.
+ *
+ * @param config of the daemon: {@code /etc/had/had.yaml}
+ */
+public record LocalHost(Path config) implements FutureNode {
+  private static final int IPMI_PORT = 623;
+  private static final Duration BMC_LIMIT = Duration.ofSeconds(15);
+
+  /**
+   * The machine, for somebody who may change it.
+   *
+   * @param config the daemon's, which need not exist
+   */
+  public static LocalHost of(Path config) throws SetupFailure {
+    Path directory = config.toAbsolutePath().resolveSibling("");
+    Path there = directory;
+    while (!Files.exists(there)) {
+      there = there.resolveSibling("");
+    }
+    if (!Files.isWritable(there)) {
+      throw new SetupFailure("you may not write to " + directory, "run it as root");
+    }
+    return new LocalHost(config);
+  }
+
+  @Override
+  public HostPreflight survey() {
+    return HostPreflight.here(config);
+  }
+
+  private Path path(String name) {
+    return config.toAbsolutePath().resolveSibling(name).normalize();
+  }
+
+  @Override
+  public Optional<String> read(String name) throws SetupFailure {
+    try {
+      return Optional.of(Files.readString(path(name)));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    } catch (IOException e) {
+      throw new SetupFailure("cannot read " + path(name) + ": " + e.getMessage(), "run it as root");
+    }
+  }
+
+  @Override
+  public void keep(SetupFile file) throws SetupFailure {
+    Path path = path(file.name());
+    Optional<String> there = read(file.name());
+    if (there.equals(Optional.of(file.content()))) {
+      return;
+    }
+    try {
+      if (there.isPresent()) {
+        Files.move(path, Path.of(path + ".old"), StandardCopyOption.REPLACE_EXISTING);
+      }
+      PrivateFiles.replace(path, file.content());
+    } catch (IOException e) {
+      throw new SetupFailure("cannot write " + path + ": " + e.getMessage(), "run it as root");
+    }
+  }
+
+  @Override
+  public void revert(String name, Optional<String> content) throws SetupFailure {
+    try {
+      if (content.isEmpty()) {
+        PrivateFiles.deleteForGood(path(name));
+      } else if (!content.equals(read(name))) {
+        PrivateFiles.replace(path(name), content.get());
+      }
+    } catch (IOException e) {
+      throw new SetupFailure(
+          "cannot revert " + path(name) + ": " + e.getMessage(), "delete it: it may hold a secret");
+    }
+  }
+
+  @Override
+  public void makeKey() throws SetupFailure {
+    try {
+      if (!Files.exists(path("key"))) {
+        KeyFile.create(path("key"));
+      }
+    } catch (LinksException e) {
+      throw new SetupFailure(String.valueOf(e.getMessage()), "run it as root");
+    }
+  }
+
+  @Override
+  public NodeKey introduce(KnownKeys others) throws SetupFailure {
+    try {
+      Path state = NodeConfigReader.read(config, _ -> {}).stateDirectory();
+      PrivateFiles.makeDirectory(state);
+      others.write(state.resolve(KnownKeys.FILE));
+      return PrivateNodeKey.readOrMake(state.resolve(PrivateNodeKey.FILE)).shown();
+    } catch (InvalidNodeConfig | IOException | LinksException e) {
+      throw new SetupFailure("this server gets no key: " + e.getMessage(), "run it as root");
+    }
+  }
+
+  @Override
+  public Links listen(String node, List<String> own, int port, String token) {
+    LinkTrial trial = LinkTrial.open(node, own, port, token);
+    return new Links() {
+      @Override
+      public LinkTrial.Heard run(List<String> peers, Duration limit) {
+        return trial.run(peers, limit);
+      }
+
+      @Override
+      public void close() {
+        trial.close();
+      }
+    };
+  }
+
+  @Override
+  public List<PreflightIssue> tryBmc(TryBmc trial) {
+    return BmcTrial.of(
+        IpmiSettings.of(trial.address(), IPMI_PORT, trial.account(), path(trial.passwordFile())),
+        trial.owner(),
+        trial.others(),
+        BMC_LIMIT);
+  }
+
+  @Override
+  public List<PreflightIssue> managers(Definitions definitions) {
+    return OtherManagers.here(definitions);
+  }
+
+  @Override
+  public boolean hasUnit(String unit) {
+    return SystemdUnits.known(unit);
+  }
+
+  @Override
+  public void startDaemon() throws SetupFailure {
+    new DaemonStart(CommandRunner.system(CommandJournal.none()), InstantSource.system()).run();
+  }
+}

@@ -1,0 +1,78 @@
+package ha.setup.preflight;
+
+import ha.model.definition.AttributeSet;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.system.OptionalFiles;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Virtual machines that start with this one. On two nodes they would run twice. */
+final class AutostartedVms {
+  private static final Set<String> AGENTS =
+      Set.of("xen", "ocf:heartbeat:Xen", "ocf:heartbeat:VirtualDomain");
+
+  /** Where libvirt has its links, and how that driver is addressed. */
+  private static final Map<String, String> LIBVIRT =
+      Map.of("qemu", "qemu:///system", "libxl", "xen:///system", "lxc", "lxc:///system");
+
+  /** As {@code vm: 100}, with its settings below it. */
+  private static final Pattern PROXMOX = Pattern.compile("(?m)^(vm|ct):\\s*(\\d+)");
+
+  private AutostartedVms() {}
+
+  /** Those among the resources; others are nobody's concern. */
+  static List<PreflightIssue> of(FactSource source, List<Primitive> resources) {
+    Set<String> managed = new HashSet<>();
+    for (Primitive resource : resources) {
+      if (AGENTS.contains(resource.agent().toString())) {
+        Map<String, String> given = AttributeSet.withoutRule(resource.parameters());
+        String config = given.getOrDefault("config", given.getOrDefault("xmfile", ""));
+        managed.add(plain(Path.of(config)));
+        managed.add(given.getOrDefault("name", resource.id().value()));
+      }
+    }
+    List<PreflightIssue> found = new ArrayList<>();
+    for (Path link : source.in("/etc/xen/auto")) {
+      if (managed.contains(plain(link))
+          || managed.contains(plain(OptionalFiles.target(link).orElse(link)))) {
+        found.add(twice("xendomains", plain(link), "rm /etc/xen/auto/" + last(link)));
+      }
+    }
+    LIBVIRT.forEach((driver, address) -> {
+      for (Path link : source.in("/etc/libvirt/" + driver + "/autostart")) {
+        String name = plain(link);
+        if (link.toString().endsWith(".xml") && managed.contains(name)) {
+          String remedy = "virsh -c " + address + " autostart --disable " + name;
+          found.add(twice("libvirt", name, remedy));
+        }
+      }
+    });
+    source.text("/etc/pve/ha/resources.cfg").stream()
+        .flatMap(text -> PROXMOX.matcher(text).results())
+        .map(guest -> guest.group(1) + ":" + guest.group(2))
+        .forEach(guest ->
+            found.add(
+                PreflightIssue.warns(
+                    "Proxmox HA keeps " + guest + " running, here or elsewhere",
+                    "ha-manager remove " + guest + ", if the cluster is to manage it")));
+    return found;
+  }
+
+  private static PreflightIssue twice(String who, String name, String remedy) {
+    String cause = who + " starts the virtual machine " + name + " at boot";
+    return PreflightIssue.refuses(cause + ", and so would the cluster, perhaps elsewhere", remedy);
+  }
+
+  private static String last(Path path) {
+    return String.valueOf(path.getFileName());
+  }
+
+  private static String plain(Path path) {
+    return last(path).replaceFirst("\\.(cfg|xml|conf|hvm)$", "");
+  }
+}

@@ -1,0 +1,117 @@
+package ha.setup.preflight;
+
+import ha.fencing.device.Cause;
+import ha.fencing.device.Deadline;
+import ha.fencing.device.FenceResult;
+import ha.fencing.device.PowerState;
+import ha.fencing.device.Target;
+import ha.fencing.ipmi.IpmiDevice;
+import ha.fencing.ipmi.IpmiSettings;
+import ha.fencing.ipmi.MachineUuid;
+import ha.model.DeviceId;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Whether this machine could fence another one by its BMC. Switches nothing. */
+public final class BmcTrial {
+  private BmcTrial() {}
+
+  /**
+   * Logs in, asks for the privilege to switch, reads the power, and whose BMC it is.
+   *
+   * @param owner the machine that it is said to belong to, which is on
+   * @param others all others that are known, this one included
+   * @return nothing if the BMC works and is proven to belong to {@code owner}
+   */
+  public static List<PreflightIssue> of(
+      IpmiSettings settings, HostFacts owner, List<HostFacts> others, Duration limit) {
+    IpmiDevice device = new IpmiDevice(new DeviceId(owner.name() + "-bmc"), settings);
+    Deadline deadline = Deadline.after(limit);
+    String bmc = "the BMC of " + owner.name() + " at " + settings.host();
+    FenceResult checked =
+        device.monitor(new Target(new NodeName(owner.name()), Incarnation.UNKNOWN), deadline);
+    if (checked.cause() == Cause.UNREACHABLE) {
+      return List.of(refusal(bmc, settings, checked));
+    }
+    // Known of a BMC whose password is not, too: that may be another one's for this very reason.
+    String guid = device.systemGuid(deadline).map(HexFormat.of()::formatHex).orElse("");
+    Optional<PreflightIssue> whose = whose(bmc, guid, owner, others);
+    if (whose.filter(c -> c.gravity() == PreflightIssue.Gravity.REFUSES).isPresent()) {
+      return List.of(whose.get());
+    }
+    if (!checked.success()) {
+      return List.of(refusal(bmc, settings, checked));
+    }
+    return checked.power() == PowerState.OFF
+        ? List.of(
+            PreflightIssue.refuses(
+                bmc + " says that its machine is off, but " + owner.name() + " is on",
+                "it is another machine's: look up the address in the firmware of " + owner.name()))
+        : whose.stream().toList();
+  }
+
+  private static PreflightIssue refusal(String bmc, IpmiSettings settings, FenceResult result) {
+    String cause = bmc + " cannot be used: " + result.detail();
+    return PreflightIssue.refuses(
+        cause,
+        switch (result.cause()) {
+          case BAD_USER -> "make the account " + settings.user() + " there, or give another one";
+          case BAD_PASSWORD -> "give the password that " + settings.user() + " has there";
+          case PRIVILEGE -> "give " + settings.user() + " the privilege operator there";
+          case CIPHER -> "allow cipher suite 17 or 3 there";
+          case UNREACHABLE, TIMEOUT ->
+              "check address and cable, and that IPMI over LAN is enabled there";
+          default -> "try again; hactl fence test shows more once the cluster runs";
+        });
+  }
+
+  /** Empty only if the system GUID matches the owner and no other server. */
+  static Optional<PreflightIssue> whose(
+      String bmc, String told, HostFacts owner, List<HostFacts> others) {
+    Optional<HostFacts> real =
+        others.stream()
+            .filter(other -> !other.name().equals(owner.name()) && is(told, other))
+            .findFirst();
+    String test = "hactl fence test " + owner.name() + " --really";
+    PreflightIssue unproven =
+        PreflightIssue.warns(
+            "cannot tell whether %s belongs to %s: no system GUID proves it"
+                .formatted(bmc, owner.name()),
+            "compare the address with the server's firmware, then prove it: " + test);
+    if (is(told, owner)) {
+      return real.map(_ -> unproven);
+    }
+    if (real.isPresent()) {
+      String other = real.get().name();
+      return Optional.of(
+          PreflightIssue.refuses(
+              bmc + " is that of " + other + ": whoever fences " + owner.name() + " kills " + other,
+              "swap the addresses of the two BMCs"));
+    }
+    return owner
+        .bmc()
+        .flatMap(HostFacts.OwnBmc::guid)
+        .flatMap(MachineUuid::of)
+        .filter(own -> MachineUuid.of(told).isPresent())
+        .map(own ->
+            PreflightIssue.warns(
+                bmc + " has another number than the one that " + owner.name() + " finds in itself",
+                "make sure that it is the right one: " + test))
+        .or(() -> Optional.of(unproven));
+  }
+
+  private static boolean is(String told, HostFacts machine) {
+    return MachineUuid.of(told).stream()
+        .anyMatch(number ->
+            Stream.concat(
+                    machine.uuid().stream(),
+                    machine.bmc().flatMap(HostFacts.OwnBmc::guid).stream())
+                .flatMap(known -> MachineUuid.of(known).stream())
+                .anyMatch(number::sameAs));
+  }
+}

@@ -1,0 +1,64 @@
+package ha.setup.preflight;
+
+import ha.model.definition.DrbdVolumes;
+import ha.model.definition.ResourceDefinition.Primitive;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Volumes of DRBD that are promoted by others than the cluster: at boot ({@code become-primary-on},
+ * DRBD 8), or by whoever opens them ({@code auto-promote}, which DRBD 9 does unless told not to).
+ */
+final class DrbdPromotion {
+  private static final Pattern AT_BOOT = Pattern.compile("(?m)^\\s*become-primary-on\\s+[^;]+;");
+  private static final Pattern AUTO_PROMOTE =
+      Pattern.compile("(?m)^\\s*auto-promote\\s*(\\w*)\\s*;");
+
+  private DrbdPromotion() {}
+
+  static List<PreflightIssue> of(FactSource source, List<Primitive> resources) {
+    List<PreflightIssue> found = new ArrayList<>();
+    boolean nine =
+        source
+            .text("/sys/module/drbd/version")
+            .filter(version -> !version.startsWith("8"))
+            .isPresent();
+    resources.stream()
+        .flatMap(r -> DrbdVolumes.name(r).stream())
+        .distinct()
+        .forEach(volume -> check(source, volume, nine).ifPresent(found::add));
+    return found;
+  }
+
+  private static Optional<PreflightIssue> check(FactSource source, String volume, boolean nine) {
+    String dump;
+    try {
+      // Without --verbose, drbdadm leaves out the section "common".
+      dump = source.output("drbdadm", "dump", volume, "--verbose");
+    } catch (FactSource.ToolFailure e) {
+      return Optional.of(
+          PreflightIssue.unseen(
+              "the DRBD configuration of " + volume + " cannot be read: " + e.getMessage(),
+              e.remedy()));
+    }
+    if (AT_BOOT.matcher(dump).find()) {
+      return Optional.of(
+          PreflightIssue.refuses(
+              "DRBD promotes " + volume + " at boot, which is for the cluster to do",
+              "take become-primary-on out of its configuration in /etc/drbd.d"));
+    }
+    // The resource is printed after "common" and overrides it, so the last setting counts.
+    String autoPromote =
+        AUTO_PROMOTE.matcher(dump).results().map(m -> m.group(1)).reduce("yes", (_, last) -> last);
+    return nine && !autoPromote.matches("no|false|off")
+        ? Optional.of(
+            PreflightIssue.warns(
+                "DRBD promotes " + volume + " for whoever opens it, not for the cluster alone",
+                "write options { auto-promote no; } into its resource in /etc/drbd.d, then"
+                    + " drbdadm adjust "
+                    + volume))
+        : Optional.empty();
+  }
+}

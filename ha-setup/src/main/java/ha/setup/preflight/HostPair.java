@@ -1,0 +1,183 @@
+package ha.setup.preflight;
+
+import ha.setup.preflight.HostFacts.OwnAddress;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Two machines beside each other. */
+public final class HostPair {
+  /** History is read by its times, and rules go by them; nothing else depends on clocks. */
+  private static final Duration NEAR = Duration.ofSeconds(2);
+
+  private HostPair() {}
+
+  /**
+   * A network that both are in.
+   *
+   * @param here address of the one
+   * @param there address of the other
+   */
+  public record CommonNetwork(String here, String there) {}
+
+  /**
+   * The networks that both are in: first those to propose as links, one for each port, the best
+   * first; then those that somebody may want all the same.
+   */
+  public static List<CommonNetwork> links(HostFacts here, HostFacts there) {
+    List<Pair> pairs = new ArrayList<>(pairs(here, there));
+    here.addresses().stream()
+        .filter(own -> pairs.stream().noneMatch(pair -> pair.here.equals(own)))
+        .filter(own -> !own.address().startsWith("fe80:"))
+        .flatMap(own ->
+            there.addresses().stream()
+                .filter(other -> sameNetwork(own, other))
+                .limit(1)
+                .map(other -> new Pair(own, other)))
+        .toList()
+        .forEach(pairs::add);
+    return pairs.stream()
+        .map(pair -> new CommonNetwork(pair.here.address(), pair.there.address()))
+        .toList();
+  }
+
+  private record Pair(OwnAddress here, OwnAddress there) {}
+
+  private static List<Pair> pairs(HostFacts here, HostFacts there) {
+    List<Pair> pairs = new ArrayList<>();
+    for (OwnAddress own : here.addresses()) {
+      there.addresses().stream()
+          .filter(other -> own.unfit().isEmpty() && other.unfit().isEmpty())
+          .filter(other -> pairs.stream().noneMatch(p -> p.there.equals(other)))
+          .filter(other -> sameNetwork(own, other))
+          .findFirst()
+          .ifPresent(other -> pairs.add(new Pair(own, other)));
+    }
+    return pairs;
+  }
+
+  private static long fit(HostFacts machine) {
+    return machine.addresses().stream().filter(a -> a.unfit().isEmpty()).count();
+  }
+
+  /** The same address on both servers means two separate networks, such as those of their BMCs. */
+  private static boolean sameNetwork(OwnAddress one, OwnAddress other) {
+    return !one.address().equals(other.address())
+        && one.prefix() == other.prefix()
+        && one.neighbours(InetAddress.ofLiteral(other.address()));
+  }
+
+  /** What keeps them from being nodes of one cluster: names, versions, networks. */
+  public static List<PreflightIssue> compare(HostFacts here, HostFacts there) {
+    List<PreflightIssue> concerns = new ArrayList<>();
+    if (here.name().equalsIgnoreCase(there.name())) {
+      return List.of(
+          PreflightIssue.refuses(
+              "both machines are called " + here.name(), "hostnamectl set-hostname NAME on one"));
+    }
+    versions(here, there).ifPresent(concerns::add);
+    if (strangers(here, there) && strangers(there, here)) {
+      concerns.add(
+          PreflightIssue.refuses(
+              here.name() + " and " + there.name() + " have a cluster of their own each",
+              "on the one that is to join the other: systemctl stop had && rm -r /var/lib/had"));
+    }
+    List<Pair> pairs = pairs(here, there);
+    if (pairs.isEmpty()) {
+      concerns.add(
+          PreflightIssue.refuses(
+              here.name() + " and " + there.name() + " have no network in common",
+              "give both an address of one network, or name their addresses yourself"));
+    } else if (pairs.size() == 1 && fit(here) > 1 && fit(there) > 1) {
+      concerns.add(
+          PreflightIssue.warns(
+              "the machines have one network in common, so a broken cable or switch parts them",
+              "connect them by a second cable, with addresses of its own"));
+    }
+    pairs.stream()
+        .filter(pair -> pair.here.mtu() != pair.there.mtu())
+        .forEach(pair -> concerns.add(packets(pair, here.name(), there.name())));
+    return concerns;
+  }
+
+  /** Whether the first has a ledger in which the second is no node. */
+  private static boolean strangers(HostFacts one, HostFacts other) {
+    return one.former().ledger() && !one.former().nodes().contains(other.name());
+  }
+
+  private static Optional<PreflightIssue> versions(HostFacts here, HostFacts there) {
+    if (here.version().equals(there.version())) {
+      return Optional.empty();
+    }
+    String cause =
+        here.name()
+            + " has version "
+            + here.version()
+            + " and "
+            + there.name()
+            + " has "
+            + there.version();
+    boolean apart =
+        here.needsFormat() > there.knowsFormat() || there.needsFormat() > here.knowsFormat();
+    return Optional.of(
+        apart
+            ? PreflightIssue.refuses(cause + ", which do not understand each other", "install the newer")
+            : PreflightIssue.warns(cause, "install the newer on both"));
+  }
+
+  /** Whoever sends the longer ones, such as DRBD, hangs. */
+  private static PreflightIssue packets(Pair pair, String here, String there) {
+    int common = Math.min(pair.here.mtu(), pair.there.mtu());
+    boolean first = pair.here.mtu() > common;
+    OwnAddress longer = first ? pair.here : pair.there;
+    return PreflightIssue.warns(
+        "packets between "
+            + pair.here.address()
+            + " and "
+            + pair.there.address()
+            + " may have "
+            + pair.here.mtu()
+            + " bytes on "
+            + here
+            + " and "
+            + pair.there.mtu()
+            + " on "
+            + there
+            + ", so long ones vanish",
+        "ip link set "
+            + longer.port()
+            + " mtu "
+            + common
+            + " on "
+            + (first ? here : there)
+            + ", and in its network settings");
+  }
+
+  /**
+   * How far their clocks are apart.
+   *
+   * @param asked when the other was asked for its time
+   * @param theirs what it answered
+   * @param answered when that came
+   */
+  public static List<PreflightIssue> clocks(
+      String there, Instant asked, Instant theirs, Instant answered) {
+    Duration doubt = Duration.between(asked, answered).dividedBy(2);
+    Duration ahead = Duration.between(asked.plus(doubt), theirs);
+    return ahead.abs().minus(doubt).compareTo(NEAR) <= 0
+        ? List.of()
+        : List.of(
+            PreflightIssue.warns(
+                "the clock of "
+                    + there
+                    + " is "
+                    + ahead.abs().toSeconds()
+                    + " s "
+                    + (ahead.isNegative() ? "behind" : "ahead")
+                    + ", so nobody can tell from its history what came first",
+                "timedatectl set-ntp true on both"));
+  }
+}

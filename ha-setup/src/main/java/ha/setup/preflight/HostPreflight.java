@@ -1,0 +1,187 @@
+package ha.setup.preflight;
+
+import ha.api.Product;
+import ha.membership.agreement.Build;
+import ha.model.NodeName;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
+import ha.setup.preflight.HostFacts.OwnAddress;
+import ha.setup.preflight.HostFacts.OwnBmc;
+import ha.setup.preflight.HostFacts.WatchdogFound;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * This machine as it is.
+ *
+ * @param concerns with it alone
+ */
+public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
+  /** A ledger seldom has more than some megabytes, but it is written anew beside the old one. */
+  private static final long TOO_LITTLE = 100L << 20;
+
+  private static final long LITTLE = 1L << 30;
+
+  public HostPreflight {
+    concerns = List.copyOf(concerns);
+  }
+
+  /**
+   * Looks at this machine; takes some seconds at most.
+   *
+   * @param config the daemon's, which need not exist: {@code /etc/had/had.yaml}
+   */
+  public static HostPreflight here(Path config) {
+    return of(FactSource.here(), config);
+  }
+
+  static HostPreflight of(FactSource source, Path config) {
+    List<PreflightIssue> concerns = new ArrayList<>();
+    String name = source.text("/proc/sys/kernel/hostname").orElse("");
+    name(name).ifPresent(concerns::add);
+    PreviousSetupCheck former = PreviousSetupCheck.of(source, config, name);
+    concerns.addAll(former.concerns());
+    List<OwnAddress> addresses = List.of();
+    try {
+      addresses = OwnNetworks.of(source, moved(former.definitions()));
+      concerns.addAll(networks(source, addresses));
+    } catch (FactSource.ToolFailure e) {
+      concerns.add(
+          PreflightIssue.refuses(
+              "the addresses of this server cannot be read: " + e.getMessage(), e.remedy()));
+    }
+    List<WatchdogFound> watchdogs = Watchdogs.of(source);
+    concerns.addAll(Watchdogs.concerns(source, watchdogs));
+    Optional<OwnBmc> bmc = bmc();
+    if (bmc.isEmpty()) {
+      concerns.addAll(withoutDriver(source));
+    }
+    long free = room(former.state());
+    room(former.state(), free).ifPresent(concerns::add);
+    Build build = Build.of(Product.version());
+    HostFacts facts =
+        new HostFacts(
+            name,
+            build.version(),
+            build.needs(),
+            build.knows(),
+            source.text("/sys/class/dmi/id/product_uuid"),
+            addresses,
+            watchdogs,
+            bmc,
+            free,
+            former.setup());
+    return new HostPreflight(facts, concerns);
+  }
+
+  /** What resources are told that looks like an address, and is no node's own. */
+  private static Set<String> moved(Optional<Definitions> definitions) {
+    Set<String> moved = new TreeSet<>();
+    definitions.ifPresent(d -> {
+      d.primitives().stream()
+          .flatMap(p -> AttributeSet.withoutRule(p.parameters()).values().stream())
+          .forEach(value -> moved.add(value.split("[%/]", 2)[0]));
+      d.nodes().values().forEach(node -> moved.removeAll(node.links()));
+    });
+    return moved;
+  }
+
+  private static Optional<PreflightIssue> name(String name) {
+    if (name.isEmpty() || name.startsWith("localhost") || !isName(name)) {
+      return Optional.of(
+          PreflightIssue.refuses(
+              "this machine is called '" + name + "', which tells it from no other",
+              "hostnamectl set-hostname NAME"));
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isName(String name) {
+    try {
+      return !new NodeName(name).value().isEmpty();
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  private static List<PreflightIssue> networks(FactSource source, List<OwnAddress> addresses) {
+    List<OwnAddress> links = addresses.stream().filter(a -> a.unfit().isEmpty()).toList();
+    List<PreflightIssue> concerns = new ArrayList<>();
+    if (links.isEmpty()) {
+      concerns.add(
+          PreflightIssue.refuses(
+              "no address of this machine can be a link to another node",
+              "give an interface a fixed address"));
+    } else if (links.size() == 1) {
+      concerns.add(
+          PreflightIssue.warns(
+              "there is one network only, so a broken cable or switch parts the nodes",
+              "connect the machines by a second cable, with addresses of its own"));
+    }
+    Set<String> cables = new TreeSet<>();
+    links.forEach(link -> cables.addAll(OwnNetworks.cables(source, link.port())));
+    if (links.size() > 1 && cables.size() == 1) {
+      concerns.add(
+          PreflightIssue.warns(
+              "all networks of this machine go through the one port " + cables.iterator().next(),
+              "connect the machines by a second cable, with addresses of its own"));
+    }
+    links.stream()
+        .filter(OwnAddress::lent)
+        .forEach(link ->
+            concerns.add(
+                PreflightIssue.warns(
+                    link.address()
+                        + " on "
+                        + link.port()
+                        + " is lent by DHCP; if it changes, the"
+                        + " link is dead",
+                    "give " + link.port() + " a fixed address")));
+    return concerns;
+  }
+
+  private static Optional<OwnBmc> bmc() {
+    return KernelBmc.open()
+        .map(driver -> {
+          try (driver) {
+            return driver.look();
+          }
+        });
+  }
+
+  /** Firmware tells of a BMC in a table of type 38 (SMBIOS 7.39), driver or not. */
+  private static List<PreflightIssue> withoutDriver(FactSource source) {
+    return Files.exists(source.at("/sys/firmware/dmi/entries/38-0"))
+        ? List.of(
+            PreflightIssue.unseen(
+                "this machine has a BMC, but the kernel's driver for it cannot be asked",
+                "modprobe -a ipmi_si ipmi_devintf, as root"))
+        : List.of();
+  }
+
+  private static long room(Path directory) {
+    Path there = directory;
+    while (!Files.exists(there) && there.getParent() != null) {
+      there = there.getParent();
+    }
+    try {
+      return Files.getFileStore(there).getUsableSpace();
+    } catch (IOException e) {
+      return Long.MAX_VALUE;
+    }
+  }
+
+  private static Optional<PreflightIssue> room(Path directory, long free) {
+    String cause = "there are only " + (free >> 20) + " MiB free for " + directory;
+    String remedy = "make room, or put state-directory elsewhere in had.yaml";
+    return free < TOO_LITTLE
+        ? Optional.of(PreflightIssue.refuses(cause, remedy))
+        : free < LITTLE ? Optional.of(PreflightIssue.warns(cause, remedy)) : Optional.empty();
+  }
+}

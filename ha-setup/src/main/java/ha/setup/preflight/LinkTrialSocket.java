@@ -1,0 +1,162 @@
+package ha.setup.preflight;
+
+import ha.membership.links.LinksTuning;
+import ha.setup.preflight.LinkTrial.OverLink;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import jdk.net.ExtendedSocketOptions;
+import org.jspecify.annotations.Nullable;
+
+/** One side of a link that is tried. For one thread. */
+final class LinkTrialSocket {
+  /** So much of it every path carries; it tells a firewall from a path that is too narrow. */
+  private static final int SHORT = 300;
+
+  private static final int WHOLE = LinksTuning.DEFAULT.longestDatagram();
+
+  private static final int UDP = 8;
+  private static final int IP4 = 20;
+  private static final int IP6 = 40;
+
+  private final String own;
+  private final byte[] token;
+  private final @Nullable DatagramChannel listening;
+  private @Nullable DatagramChannel sending;
+  private final ByteBuffer buffer = ByteBuffer.allocate(WHOLE + 1);
+  private String trouble;
+  private String peer = "";
+  private int longest;
+
+  /** What the peer says that it has heard. */
+  private int arrived;
+
+  private LinkTrialSocket(
+      String own, byte[] token, @Nullable DatagramChannel listening, String trouble) {
+    this.own = own;
+    this.token = token;
+    this.listening = listening;
+    this.trouble = trouble;
+  }
+
+  static LinkTrialSocket listen(String own, int port, String token) {
+    byte[] bytes = token.getBytes(StandardCharsets.UTF_8);
+    DatagramChannel channel = null;
+    try {
+      channel = DatagramChannel.open();
+      channel.configureBlocking(false);
+      channel.bind(new InetSocketAddress(InetAddress.ofLiteral(own), port));
+      return new LinkTrialSocket(own, bytes, channel, "");
+    } catch (BindException e) {
+      close(channel);
+      boolean taken = String.valueOf(e.getMessage()).contains("in use");
+      return new LinkTrialSocket(
+          own, bytes, null, taken ? PORT_TAKEN : String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      close(channel);
+      return new LinkTrialSocket(own, bytes, null, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** What is in the way where the daemon runs already. */
+  static final String PORT_TAKEN = "the port is in use";
+
+  void begin(Selector selector, String to, int port) throws IOException {
+    peer = to;
+    if (listening != null) {
+      listening.register(selector, SelectionKey.OP_READ);
+    }
+    try {
+      DatagramChannel channel = DatagramChannel.open();
+      sending = channel;
+      channel.configureBlocking(false);
+      if (channel.supportedOptions().contains(ExtendedSocketOptions.IP_DONTFRAGMENT)) {
+        channel.setOption(ExtendedSocketOptions.IP_DONTFRAGMENT, true);
+      }
+      channel.bind(new InetSocketAddress(InetAddress.ofLiteral(own), 0));
+      channel.connect(new InetSocketAddress(InetAddress.ofLiteral(to), port));
+    } catch (IOException e) {
+      trouble = trouble.isEmpty() ? String.valueOf(e.getMessage()) : trouble;
+    }
+  }
+
+  /** A short one and a long one, each with what was heard so far. */
+  void send() {
+    send(SHORT);
+    send(WHOLE);
+  }
+
+  private void send(int length) {
+    DatagramChannel channel = sending;
+    try {
+      if (channel != null && channel.isConnected()) {
+        byte[] datagram = new byte[length];
+        ByteBuffer.wrap(datagram).putInt(token.length).put(token).putInt(longest);
+        channel.write(ByteBuffer.wrap(datagram));
+      }
+    } catch (IOException e) {
+      return; // Whether it arrives is what the other side tells.
+    }
+  }
+
+  void receive() {
+    try {
+      while (listening != null && listening.receive(buffer.clear()) != null) {
+        buffer.flip();
+        int length = buffer.remaining();
+        if (length >= SHORT && buffer.getInt() == token.length) {
+          byte[] theirs = new byte[token.length];
+          buffer.get(theirs);
+          if (Arrays.equals(theirs, token)) {
+            longest = Math.max(longest, length);
+            arrived = Math.max(arrived, buffer.getInt());
+          }
+        }
+      }
+    } catch (IOException e) {
+      failed(e);
+    }
+  }
+
+  /** Whether more time would tell more. */
+  boolean isKnown() {
+    return longest == WHOLE && arrived == WHOLE;
+  }
+
+  void failed(IOException e) {
+    trouble = String.valueOf(e.getMessage());
+  }
+
+  String peer() {
+    return peer;
+  }
+
+  OverLink heard(boolean neighbour) {
+    int headers = UDP + (InetAddress.ofLiteral(own) instanceof Inet6Address ? IP6 : IP4);
+    return new OverLink(
+        own, peer, longest == 0 ? 0 : longest + headers, WHOLE + headers, neighbour, trouble);
+  }
+
+  void close() {
+    close(listening);
+    close(sending);
+  }
+
+  private static void close(@Nullable DatagramChannel channel) {
+    try {
+      if (channel != null) {
+        channel.close();
+      }
+    } catch (IOException e) {
+      return; // Nothing is lost with it.
+    }
+  }
+}

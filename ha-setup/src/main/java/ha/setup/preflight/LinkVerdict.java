@@ -1,0 +1,100 @@
+package ha.setup.preflight;
+
+import ha.setup.preflight.LinkTrial.Heard;
+import ha.setup.preflight.LinkTrial.OverLink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** What is wrong with links, from what came over them. */
+public final class LinkVerdict {
+  private LinkVerdict() {}
+
+  /** From what both machines heard. */
+  public static List<PreflightIssue> of(Heard here, Heard there) {
+    List<PreflightIssue> concerns = new ArrayList<>();
+    firewall(there, here).ifPresent(concerns::add);
+    firewall(here, there).ifPresent(concerns::add);
+    for (int i = 0; i < Math.min(here.links().size(), there.links().size()); i++) {
+      OverLink to = here.links().get(i);
+      OverLink back = there.links().get(i);
+      if (apart(to, back)) {
+        concerns.add(
+            PreflightIssue.refuses(
+                "link " + i + ": " + to.own() + " and " + back.own() + " do not see each other",
+                "check cable, switch and VLAN, and that both addresses are of one network"));
+      } else {
+        direction(i, there.node(), here, to).ifPresent(concerns::add);
+        direction(i, here.node(), there, back).ifPresent(concerns::add);
+      }
+    }
+    return concerns;
+  }
+
+  /** What lets nothing through on one link is seldom open on the next: it is said once. */
+  private static Optional<PreflightIssue> firewall(Heard from, Heard at) {
+    List<OverLink> silent = new ArrayList<>();
+    for (int i = 0; i < Math.min(from.links().size(), at.links().size()); i++) {
+      OverLink link = at.links().get(i);
+      if (nothing(link) && !apart(link, from.links().get(i))) {
+        silent.add(link);
+      }
+    }
+    return silent.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            PreflightIssue.refuses(
+                "from "
+                    + from.node()
+                    + " to "
+                    + at.node()
+                    + " ("
+                    + silent.stream().map(OverLink::own).collect(Collectors.joining(", "))
+                    + ") nothing arrives on UDP port "
+                    + at.port()
+                    + ", though the machines see each other: a firewall drops it",
+                "on " + at.node() + ": " + at.openPort()));
+  }
+
+  /** Whether neither machine has found the other in this network. */
+  private static boolean apart(OverLink to, OverLink back) {
+    return nothing(to) && nothing(back) && !to.neighbour() && !back.neighbour();
+  }
+
+  private static boolean nothing(OverLink link) {
+    return link.longest() == 0 && link.trouble().isEmpty();
+  }
+
+  /** From {@code sender} to whoever heard, or did not. */
+  private static Optional<PreflightIssue> direction(int i, String sender, Heard at, OverLink link) {
+    String way = "link " + i + ": from " + sender + " (" + link.peer() + ") to " + at.node();
+    if (link.trouble().equals(LinkTrialSocket.PORT_TAKEN)) {
+      return Optional.of(
+          PreflightIssue.unseen(
+              way + " could not be tried, for the daemon or another program has the port there",
+              "hactl status shows all links once both are members"));
+    }
+    if (!link.trouble().isEmpty()) {
+      return Optional.of(
+          PreflightIssue.refuses(
+              way + " nothing can come: " + link.own() + ": " + link.trouble(),
+              "check that " + at.node() + " has this address: ip address"));
+    }
+    return link.longest() > 0 && link.longest() < link.wanted()
+        ? Optional.of(
+            PreflightIssue.warns(
+                way
+                    + " short packets arrive, and none of "
+                    + link.wanted()
+                    + " bytes: something between them carries less (MTU)",
+                "ping -M do -s "
+                    + (link.wanted() - (link.own().contains(":") ? 48 : 28))
+                    + " "
+                    + link.own()
+                    + " on "
+                    + sender
+                    + " fails until it is mended; the cluster works, but DRBD may hang"))
+        : Optional.empty();
+  }
+}

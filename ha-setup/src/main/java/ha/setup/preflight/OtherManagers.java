@@ -1,0 +1,201 @@
+package ha.setup.preflight;
+
+import ha.agents.service.UnitState;
+import ha.model.definition.Definitions;
+import ha.model.definition.ResourceDefinition.Primitive;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Who else starts, mounts or promotes here what the cluster is to manage. */
+public final class OtherManagers {
+  private static final String ANY = ".*";
+  private static final String XEN = "xen|ocf:heartbeat:(Xen|VirtualDomain)";
+  private static final String DRBD = "drbd|ocf:linbit:drbd";
+  private static final String MOUNTS = "filesystem|ocf:heartbeat:Filesystem";
+
+  /**
+   * Somebody else's unit.
+   *
+   * @param rules it goes by its own mind, whatever this cluster does
+   * @param always it matters as long as it runs, and not only when the machine boots
+   * @param of agents whose work it does
+   * @param remedy stops nothing at once that may be in use, unless it says so
+   */
+  private record Manager(
+      String unit, boolean rules, boolean always, String of, String does, String remedy) {
+    /** One that acts when the machine boots or halts, so that it is enough to disable it. */
+    static Manager atBoot(String unit, String of, String does) {
+      return new Manager(unit, false, false, of, does, "systemctl disable " + unit);
+    }
+
+    /** Who may do anything matters also to a cluster that has no resource yet. */
+    boolean matters(List<Primitive> resources) {
+      return of.equals(ANY)
+          || resources.stream().anyMatch(resource -> resource.agent().toString().matches(of));
+    }
+  }
+
+  private static final List<Manager> MANAGERS =
+      List.of(
+          new Manager(
+              "pacemaker",
+              true,
+              true,
+              ANY,
+              "manages resources; hactl import takes them over",
+              "systemctl disable --now pacemaker; it stops what it runs, unless it is in"
+                  + " maintenance mode"),
+          new Manager(
+              "heartbeat",
+              true,
+              true,
+              ANY,
+              "manages resources; hactl import takes them over",
+              "systemctl disable --now heartbeat, which stops what it runs"),
+          new Manager(
+              "keepalived",
+              false,
+              true,
+              ANY,
+              "moves addresses; hactl import takes them over",
+              "systemctl disable --now keepalived, which takes its addresses away"),
+          Manager.atBoot("patroni", ".*(pgsql|postgres|patroni).*", "manages PostgreSQL"),
+          Manager.atBoot("drbd-reactor", DRBD, "promotes volumes of DRBD"),
+          Manager.atBoot("drbd", DRBD, "brings volumes of DRBD up"),
+          Manager.atBoot("sbd", ANY, "resets this machine on the word of another cluster"),
+          Manager.atBoot("xendomains", XEN, "starts, saves and restores virtual machines"),
+          Manager.atBoot("libvirt-guests", XEN, "stops virtual machines when this one halts"),
+          Manager.atBoot("ocfs2", MOUNTS, "mounts file systems of OCFS2"),
+          Manager.atBoot("o2cb", "o2cb|ocf:ocfs2:o2cb", "sets up the cluster of OCFS2"));
+
+  /** Units that do the work of OCF agents: a name for each distribution. */
+  private static final Map<String, List<String>> UNITS_OF_AGENTS =
+      Map.of(
+          "apache", List.of("apache2", "httpd"),
+          "nginx", List.of("nginx"),
+          "pgsql", List.of("postgresql"),
+          "mysql", List.of("mariadb", "mysql", "mysqld"),
+          "mariadb", List.of("mariadb"),
+          "nfsserver", List.of("nfs-server"),
+          "named", List.of("named"),
+          "squid", List.of("squid"),
+          "tomcat", List.of("tomcat9", "tomcat10", "tomcat"));
+
+  private static final String PROPERTIES =
+      "--property=LoadState,ActiveState,UnitFileState,WantedBy";
+
+  private OtherManagers() {}
+
+  /**
+   * Looks for them; takes some seconds at most.
+   *
+   * @param definitions what the cluster will manage
+   */
+  public static List<PreflightIssue> here(Definitions definitions) {
+    return of(FactSource.here(), definitions.primitives());
+  }
+
+  static List<PreflightIssue> of(FactSource source, List<Primitive> resources) {
+    List<PreflightIssue> concerns = new ArrayList<>(units(source, resources));
+    concerns.addAll(AutostartedVms.of(source, resources));
+    concerns.addAll(BootMounts.of(source, resources));
+    concerns.addAll(DrbdPromotion.of(source, resources));
+    return concerns;
+  }
+
+  private static List<PreflightIssue> units(FactSource source, List<Primitive> resources) {
+    Map<String, List<String>> managed = new LinkedHashMap<>();
+    for (Primitive resource : resources) {
+      units(resource)
+          .forEach(unit ->
+              managed.computeIfAbsent(unit, _ -> new ArrayList<>()).add(resource.id().value()));
+    }
+    List<String> names =
+        Stream.concat(MANAGERS.stream().map(m -> m.unit + ".service"), managed.keySet().stream())
+            .toList();
+    List<String> words = new ArrayList<>(List.of("show", PROPERTIES, "--"));
+    words.addAll(names);
+    String unknown = "systemd does not say what it starts here";
+    String remedy = "systemctl list-unit-files, as root";
+    String shown;
+    try {
+      shown = source.output("systemctl", words.toArray(String[]::new));
+    } catch (FactSource.ToolFailure e) {
+      return List.of(PreflightIssue.unseen(unknown + ": " + e.getMessage(), remedy));
+    }
+    List<Optional<UnitState>> states =
+        Stream.of(shown.strip().split("\n\\s*\n")).map(UnitState::parse).toList();
+    if (states.size() != names.size()) {
+      return List.of(PreflightIssue.unseen(unknown, remedy));
+    }
+    List<PreflightIssue> found = new ArrayList<>();
+    for (int i = 0; i < names.size(); i++) {
+      Optional<UnitState> state = states.get(i);
+      boolean boots = state.filter(OtherManagers::boots).isPresent();
+      if (i < MANAGERS.size()) {
+        Manager manager = MANAGERS.get(i);
+        boolean runs = manager.always && state.filter(UnitState::up).isPresent();
+        if ((boots || runs) && manager.matters(resources)) {
+          found.add(manager(manager, runs));
+        }
+      } else if (boots) {
+        List<String> of = managed.getOrDefault(names.get(i), List.of());
+        found.add(startedTwice(names.get(i), of, state.orElseThrow()));
+      } else if (state.filter(s -> s.load().equals("not-found")).isPresent()) {
+        found.addAll(missingUnit(source, names.get(i), resources));
+      }
+    }
+    return found;
+  }
+
+  /** The units of OCF agents are only guessed, so those may be missing. */
+  private static List<PreflightIssue> missingUnit(
+      FactSource source, String unit, List<Primitive> resources) {
+    String host = source.text("/proc/sys/kernel/hostname").orElse("this server");
+    return resources.stream()
+        .filter(r -> r.agent().standard().equals("systemd") && units(r).anyMatch(unit::equals))
+        .map(r ->
+            PreflightIssue.warns(
+                "'" + r.id() + "' cannot run on " + host + ": there is no unit " + unit,
+                "install the unit on " + host + " if the resource should be able to run there"))
+        .toList();
+  }
+
+  /** Scripts of init.d have no links of their own, but are wanted where runlevels name them. */
+  private static boolean boots(UnitState state) {
+    return state.enabled()
+        || (state.enablement().equals("generated")
+            && state.wantedBy().stream().anyMatch(unit -> !unit.isBlank()));
+  }
+
+  private static Stream<String> units(Primitive resource) {
+    String type = resource.agent().type();
+    return switch (resource.agent().standard()) {
+      case "systemd", "lsb" -> Stream.of(type.contains(".") ? type : type + ".service");
+      case "ocf" -> UNITS_OF_AGENTS.getOrDefault(type, List.of()).stream().map(u -> u + ".service");
+      default -> Stream.of();
+    };
+  }
+
+  private static PreflightIssue manager(Manager manager, boolean runs) {
+    String cause =
+        manager.unit + (runs ? " runs here: it " : " starts at boot: it ") + manager.does;
+    return manager.rules
+        ? PreflightIssue.refuses(cause, manager.remedy)
+        : PreflightIssue.warns(cause, manager.remedy);
+  }
+
+  private static PreflightIssue startedTwice(String unit, List<String> resources, UnitState state) {
+    List<String> by = state.startedBy().isEmpty() ? List.of(unit) : state.startedBy();
+    return PreflightIssue.warns(
+        "systemd starts "
+            + unit
+            + " at boot, which is for the cluster to do as "
+            + String.join(", ", resources),
+        "systemctl disable " + String.join(" ", by));
+  }
+}

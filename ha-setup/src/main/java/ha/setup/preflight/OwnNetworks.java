@@ -1,0 +1,164 @@
+package ha.setup.preflight;
+
+import ha.setup.preflight.FactSource.ToolFailure;
+import ha.setup.preflight.IpInterface.Address;
+import ha.setup.preflight.HostFacts.OwnAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** The addresses of a machine, and which of them may be links. */
+final class OwnNetworks {
+  /** A bond of VLANs on a bridge has three floors. */
+  private static final int DEEPEST = 6;
+
+  /** Of the links by which the kernel shows what a port stands on. */
+  private static final String BELOW = "lower_";
+
+  /** The drivers of network devices that another computer emulates over USB. */
+  private static final Pattern USB_DRIVER =
+      Pattern.compile("DRIVER=(cdc_ether|cdc_eem|cdc_ncm|cdc_subset|rndis_host)");
+
+  private final FactSource source;
+  private final Set<String> moved;
+
+  /** Which address each port has as a link already. */
+  private final Map<String, String> links = new HashMap<>();
+
+  private OwnNetworks(FactSource source, Set<String> moved) {
+    this.source = source;
+    this.moved = moved;
+  }
+
+  /**
+   * Those that may be links come first.
+   *
+   * @param moved addresses that the cluster moves
+   */
+  static List<OwnAddress> of(FactSource source, Set<String> moved) throws ToolFailure {
+    OwnNetworks networks = new OwnNetworks(source, moved);
+    List<OwnAddress> all = new ArrayList<>();
+    interfaces(source).stream()
+        .filter(port -> !port.is("LOOPBACK"))
+        .forEach(port -> all.addAll(networks.on(port)));
+    // USB adapters and direct cables can look like a BMC port. Keep them if nothing else is there.
+    if (all.stream().anyMatch(a -> a.unfit().isEmpty() && !networks.looksLikeBmcPort(a))) {
+      all.replaceAll(a -> a.unfit().isEmpty() && networks.looksLikeBmcPort(a) ? ofBmcPort(a) : a);
+    }
+    all.sort(Comparator.comparing(a -> a.unfit().isPresent()));
+    return all;
+  }
+
+  private static List<IpInterface> interfaces(FactSource source) throws ToolFailure {
+    try {
+      return IpInterface.read(source.output("ip", "-json", "address", "show"));
+    } catch (IllegalArgumentException e) {
+      throw new ToolFailure(
+          "the output of ip is not the expected JSON", "check it: ip -json address show");
+    }
+  }
+
+  /** Many servers reach their own BMC through USB, with the same address on every server. */
+  private boolean looksLikeBmcPort(OwnAddress own) {
+    return own.address().startsWith("169.254.")
+        || source.text("/sys/class/net/" + own.port() + "/device/uevent").stream()
+            .flatMap(String::lines)
+            .anyMatch(USB_DRIVER.asMatchPredicate());
+  }
+
+  private static OwnAddress ofBmcPort(OwnAddress own) {
+    String why = "is on " + own.port() + ", which looks like the USB port to this server's BMC";
+    return new OwnAddress(
+        own.port(), own.address(), own.prefix(), own.mtu(), own.lent(), Optional.of(why));
+  }
+
+  private List<OwnAddress> on(IpInterface port) {
+    List<OwnAddress> found = new ArrayList<>();
+    String name = String.valueOf(port.name());
+    for (Address held : port.addresses() == null ? List.<Address>of() : port.addresses()) {
+      String address = held.local();
+      // Every interface has an fe80:: address, and none of them can be a link.
+      if (address != null && !address.startsWith("fe80:")) {
+        int prefix = held.prefix() == null ? 0 : held.prefix();
+        Optional<String> unfit = unfit(port, name, held, address, prefix);
+        if (unfit.isEmpty()) {
+          links.put(name, address);
+        }
+        int mtu = port.mtu() == null ? 0 : port.mtu();
+        boolean lent = Boolean.TRUE.equals(held.dynamic());
+        found.add(new OwnAddress(name, address, prefix, mtu, lent, unfit));
+      }
+    }
+    return found;
+  }
+
+  private Optional<String> unfit(
+      IpInterface port, String name, Address held, String address, int prefix) {
+    if ("link".equals(held.scope())) {
+      return Optional.of("is known on " + name + " alone");
+    }
+    if (moved.contains(address)) {
+      return Optional.of("is one that the cluster moves");
+    }
+    if (held.passing()) {
+      return Optional.of("changes by itself");
+    }
+    if (prefix == (address.contains(":") ? 128 : 32)) {
+      return Optional.of("is in no network with others");
+    }
+    if (forGuests(name)) {
+      return Optional.of("belongs to the virtual machines or containers on " + name);
+    }
+    if (!port.is("LOWER_UP")) {
+      return Optional.of("is on " + name + ", which has no cable or is down");
+    }
+    if (Boolean.TRUE.equals(held.secondary()) || links.containsKey(name)) {
+      return Optional.of("shares " + name + " with " + links.getOrDefault(name, "another one"));
+    }
+    return Optional.empty();
+  }
+
+  /** Whether it is a bridge or tunnel that ends in this machine. */
+  private boolean forGuests(String name) {
+    Path port = source.at("/sys/class/net/" + name);
+    return Files.exists(port.resolve("tun_flags"))
+        || (Files.exists(port.resolve("bridge")) && !leadsOut(port, DEEPEST));
+  }
+
+  /** The ports without any below them that packets of this one go through. */
+  static Set<String> cables(FactSource source, String name) {
+    Set<String> cables = new TreeSet<>();
+    collect(source, name, DEEPEST, cables);
+    return cables;
+  }
+
+  private static void collect(FactSource source, String name, int floors, Set<String> cables) {
+    List<String> below =
+        source.in("/sys/class/net/" + name).stream()
+            .map(entry -> entry.getFileName().toString())
+            .filter(entry -> entry.startsWith(BELOW))
+            .map(entry -> entry.substring(BELOW.length()))
+            .toList();
+    if (below.isEmpty() || floors == 0) {
+      cables.add(name);
+    } else {
+      below.forEach(port -> collect(source, port, floors - 1, cables));
+    }
+  }
+
+  private boolean leadsOut(Path port, int floors) {
+    return Files.exists(port.resolve("device"))
+        || (floors > 0
+            && source.in(port).stream()
+                .filter(below -> below.getFileName().toString().startsWith(BELOW))
+                .anyMatch(below -> leadsOut(below, floors - 1)));
+  }
+}

@@ -1,0 +1,107 @@
+package ha.setup.preflight;
+
+import ha.model.system.OptionalFiles;
+import ha.setup.preflight.HostFacts.WatchdogFound;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The watchdogs of a machine, and who feeds them. */
+final class Watchdogs {
+  /** What the kernel calls its own, which needs no hardware and dies with the kernel. */
+  private static final String SOFTWARE = "Software Watchdog";
+
+  /** Our daemon is a Java program. */
+  private static final List<String> OURS = List.of("had", "java");
+
+  private Watchdogs() {}
+
+  /** Free ones first, of those in hardware first. */
+  static List<WatchdogFound> of(FactSource source) {
+    List<Path> watchdogs = source.in("/sys/class/watchdog");
+    Map<String, String> users = watchdogs.isEmpty() ? Map.of() : users(source);
+    List<WatchdogFound> found = new ArrayList<>();
+    for (Path watchdog : watchdogs) {
+      String device = "/dev/" + watchdog.getFileName();
+      boolean runs = source.text(watchdog.resolve("state")).filter("active"::equals).isPresent();
+      Optional<String> user =
+          Optional.ofNullable(users.get(device))
+              .or(() ->
+                  device.equals("/dev/watchdog0")
+                      ? Optional.ofNullable(users.get("/dev/watchdog"))
+                      : Optional.empty())
+              .or(() -> runs ? Optional.of("another program") : Optional.empty());
+      found.add(
+          new WatchdogFound(device, source.text(watchdog.resolve("identity")).orElse(""), user));
+    }
+    found.sort(
+        Comparator.<WatchdogFound, Boolean>comparing(w -> w.user().isPresent())
+            .thenComparing(w -> w.identity().equals(SOFTWARE)));
+    return found;
+  }
+
+  /** Which program has which of them open; only root sees those of others. */
+  private static Map<String, String> users(FactSource source) {
+    Map<String, String> users = new HashMap<>();
+    for (Path process : source.in("/proc")) {
+      if (process.getFileName().toString().matches("[0-9]+")) {
+        for (Path file : source.in(process.resolve("fd"))) {
+          OptionalFiles.target(file)
+              .map(Path::toString)
+              .filter(t -> t.startsWith("/dev/watchdog"))
+              .ifPresent(t -> users.put(t, source.text(process.resolve("comm")).orElse("?")));
+        }
+      }
+    }
+    return users;
+  }
+
+  /** What to say of them. */
+  static List<PreflightIssue> concerns(FactSource source, List<WatchdogFound> watchdogs) {
+    if (watchdogs.isEmpty()) {
+      return List.of(
+          PreflightIssue.warns(
+              "there is no watchdog, so nothing resets this machine when its daemon hangs;"
+                  + " one is recommended, but you can go on without",
+              "modprobe softdog && " + atEachBoot(source)));
+    }
+    WatchdogFound best = watchdogs.getFirst();
+    return best.user().filter(user -> !OURS.contains(user)).stream()
+        .map(user ->
+            PreflightIssue.warns(
+                best.device() + " is in use by " + user + ", so the cluster cannot have it",
+                release(user)))
+        .toList();
+  }
+
+  /** Ubuntu's kernels come with a list of what systemd must not load by itself. */
+  private static String atEachBoot(FactSource source) {
+    boolean denied =
+        Stream.of("/lib/modprobe.d", "/etc/modprobe.d")
+            .flatMap(directory -> source.in(source.at(directory)).stream())
+            .flatMap(file -> source.text(file).stream())
+            .flatMap(String::lines)
+            .anyMatch(line -> line.strip().equals("blacklist softdog"));
+    return denied
+        ? "mkdir -p /etc/systemd/system/had.service.d && printf"
+            + " '[Service]\\nExecStartPre=+modprobe softdog\\n'"
+            + " > /etc/systemd/system/had.service.d/softdog.conf && systemctl daemon-reload"
+        : "echo softdog > /etc/modules-load.d/softdog.conf";
+  }
+
+  private static String release(String user) {
+    return switch (user) {
+      case "systemd" ->
+          "set RuntimeWatchdogSec=0 in /etc/systemd/system.conf, then systemctl daemon-reexec";
+      case "watchdog", "wd_keepalive" -> "systemctl disable --now watchdog wd_keepalive";
+      case "watchdog-mux" -> "leave it to Proxmox, or systemctl disable --now watchdog-mux";
+      case "sbd" -> "systemctl disable --now sbd";
+      default -> "find it with fuser -v /dev/watchdog*, or do without a watchdog";
+    };
+  }
+}

@@ -1,0 +1,156 @@
+package ha.setup.preflight;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.fencing.ipmi.IpmiSettings;
+import ha.fencing.ipmi.sim.BmcUser;
+import ha.fencing.ipmi.sim.MemoryPower;
+import ha.fencing.ipmi.sim.SimulatedBmc;
+import ha.fencing.ipmi.wire.Privilege;
+import ha.setup.preflight.PreflightIssue.Gravity;
+import ha.setup.preflight.HostFacts.OwnBmc;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BmcTrialTest {
+  private static final String ALICE = "1b4e28ba-2fa1-11d2-883f-0016d3cca427";
+  private static final String BOB = "6ba7b810-9dad-11d1-80b4-00c04fd430c8";
+  private static final HostFacts alice = of("alice", ALICE);
+  private static final HostFacts bob = of("bob", BOB);
+  private static final Duration LIMIT = Duration.ofSeconds(20);
+
+  private final Path password;
+
+  BmcTrialTest(@TempDir Path directory) {
+    this.password = directory.resolve("password");
+  }
+
+  private static HostFacts of(String name, String uuid) {
+    return Machines.numbered(Machines.of(name), uuid, Optional.empty());
+  }
+
+  @BeforeEach
+  void write() throws IOException {
+    write("secret");
+  }
+
+  private void write(String secret) throws IOException {
+    Files.writeString(password, secret);
+    Files.setPosixFilePermissions(password, PosixFilePermissions.fromString("rw-------"));
+  }
+
+  private static SimulatedBmc bmc(boolean on, Privilege most, String number) {
+    BmcUser user = new BmcUser("ha", "secret".getBytes(StandardCharsets.US_ASCII), most);
+    return SimulatedBmc.of(new MemoryPower(on), user)
+        .guid(HexFormat.of().parseHex(number.replace("-", "")))
+        .start();
+  }
+
+  private List<PreflightIssue> tried(SimulatedBmc bmc, HostFacts owner) {
+    IpmiSettings settings = IpmiSettings.of("127.0.0.1", bmc.port(), "ha", password);
+    return BmcTrial.of(settings, owner, List.of(alice, bob), LIMIT);
+  }
+
+  @Test
+  void rightOneIsNoConcern() {
+    try (SimulatedBmc bmc = bmc(true, Privilege.OPERATOR, BOB)) {
+      assertThat(tried(bmc, bob)).isEmpty();
+    }
+  }
+
+  @Test
+  void swappedOneIsToldWithItsOwner() {
+    try (SimulatedBmc bmc = bmc(true, Privilege.OPERATOR, ALICE)) {
+      assertThat(tried(bmc, bob))
+          .singleElement()
+          .satisfies(c -> {
+            assertThat(c.gravity()).isEqualTo(Gravity.REFUSES);
+            assertThat(c.cause()).endsWith("is that of alice: whoever fences bob kills alice");
+          });
+    }
+  }
+
+  @Test
+  void swappedOneIsToldAlsoWhereEachHasItsOwnPassword() throws IOException {
+    write("of bob");
+    try (SimulatedBmc bmc = bmc(true, Privilege.OPERATOR, ALICE)) {
+      assertThat(tried(bmc, bob))
+          .singleElement()
+          .satisfies(c -> assertThat(c.remedy()).isEqualTo("swap the addresses of the two BMCs"));
+    }
+  }
+
+  @Test
+  void numberOfNobodyProvesNothing() {
+    try (SimulatedBmc bmc = bmc(true, Privilege.OPERATOR, "11111111-2222-3333-4444-555555555555")) {
+      assertUnproven(tried(bmc, bob));
+      OwnBmc own = new OwnBmc(Optional.empty(), Optional.of(BOB.replace("-", "")));
+      assertThat(tried(bmc, Machines.numbered(bob, BOB, Optional.of(own))))
+          .singleElement()
+          .satisfies(c -> assertThat(c.gravity()).isEqualTo(Gravity.WARNS));
+    }
+  }
+
+  @Test
+  void serversWithoutUuidsGetAWarningInsteadOfACheckMark() {
+    try (SimulatedBmc bmc = bmc(true, Privilege.OPERATOR, "0".repeat(32))) {
+      assertUnproven(tried(bmc, bob));
+    }
+  }
+
+  @Test
+  void aUuidThatTwoServersShareProvesNothing() {
+    HostFacts clone = Machines.numbered(alice, BOB, Optional.empty());
+    assertUnproven(BmcTrial.whose("bmc", BOB, bob, List.of(clone)).stream().toList());
+  }
+
+  private static void assertUnproven(List<PreflightIssue> concerns) {
+    assertThat(concerns)
+        .singleElement()
+        .satisfies(c -> {
+          assertThat(c.gravity()).isEqualTo(Gravity.WARNS);
+          assertThat(c.cause()).startsWith("cannot tell whether").contains("belongs to bob");
+        });
+  }
+
+  @Test
+  void powerThatIsOffIsAnotherMachines() {
+    try (SimulatedBmc bmc = bmc(false, Privilege.OPERATOR, BOB)) {
+      assertThat(tried(bmc, bob))
+          .singleElement()
+          .satisfies(c -> assertThat(c.cause()).contains("is off, but bob is on"));
+    }
+  }
+
+  @Test
+  void accountThatMayOnlyReadIsRefused() {
+    try (SimulatedBmc bmc = bmc(true, Privilege.USER, BOB)) {
+      assertThat(tried(bmc, bob))
+          .singleElement()
+          .satisfies(c -> assertThat(c.remedy()).isEqualTo("give ha the privilege operator there"));
+    }
+  }
+
+  @Test
+  void wrongPasswordIsToldWithoutIt() throws IOException {
+    write("guess");
+    try (SimulatedBmc bmc = bmc(true, Privilege.OPERATOR, BOB)) {
+      assertThat(tried(bmc, bob))
+          .singleElement()
+          .satisfies(c -> {
+            assertThat(c.remedy()).isEqualTo("give the password that ha has there");
+            assertThat(c.toString()).doesNotContain("guess");
+          });
+    }
+  }
+}
