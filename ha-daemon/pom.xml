@@ -19,6 +19,7 @@
     <dependency><groupId>ha</groupId><artifactId>ha-membership</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-fencing</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-posix</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-api</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-console</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.quartz-scheduler</groupId><artifactId>quartz</artifactId></dependency>

@@ -1,14 +1,37 @@
 package ha.api;
 
+import ha.model.message.Code;
+import ha.model.message.Coded;
+import ha.model.message.Fix;
+import java.util.List;
+import java.util.Optional;
+
 /**
- * Why a request was not done, in words that help.
+ * Why a request failed.
  *
  * @param message what is wrong, one sentence
- * @param where the thing it is about ({@code resource web}, {@code ha.yaml:12:3}), or empty
- * @param expected what would have been right, or empty
- * @param remedy what to do now, preferably a command, or empty
+ * @param where what it is about ({@code resource web}, {@code ha.yaml:12:3}), or empty
+ * @param expected what would have been valid, or empty
+ * @param remedy the text of {@code fixes}
+ * @param code absent in the answers of older daemons
+ * @param fixes alternatives, the best one first
  */
-public record ApiError(Kind kind, String message, String where, String expected, String remedy) {
+public record ApiError(
+    Kind kind,
+    String message,
+    String where,
+    String expected,
+    String remedy,
+    Optional<Code> code,
+    List<Fix> fixes) {
+  public ApiError {
+    fixes = List.copyOf(fixes);
+  }
+
+  /** An error without a code. */
+  public ApiError(Kind kind, String message, String where, String expected, String remedy) {
+    this(kind, message, where, expected, remedy, Optional.empty(), List.of());
+  }
 
   /** What sort of failure; decides the HTTP status and the exit code of {@code hactl}. */
   public enum Kind {
@@ -51,6 +74,25 @@ public record ApiError(Kind kind, String message, String where, String expected,
     public int exitCode() {
       return exitCode;
     }
+  }
+
+  public static ApiError of(Kind kind, Coded code, String message, Fix... fixes) {
+    List<Fix> all = List.of(fixes);
+    return new ApiError(kind, message, "", "", Fix.text(all), Optional.of(code.code()), all);
+  }
+
+  /** The same error with its place and what was expected there; either may be empty. */
+  public ApiError at(String place, String valid) {
+    return new ApiError(kind, message, place, valid, remedy, code, fixes);
+  }
+
+  /** The same error, passed on with another message. */
+  public ApiError withMessage(String other) {
+    return new ApiError(kind, other, where, expected, remedy, code, fixes);
+  }
+
+  public boolean is(Coded other) {
+    return code.equals(Optional.of(other.code()));
   }
 
   /** An error that needs no more than a sentence and a way out. */

@@ -1,4 +1,6 @@
 package ha.api;
+import ha.model.message.Fix;
+import ha.model.message.Coded;
 
 /** Carries why something is not done to the one who asked for it. */
 public final class Refusal extends Exception {
@@ -12,6 +14,10 @@ public final class Refusal extends Exception {
 
   public Refusal(ApiError.Kind kind, String message, String remedy) {
     this(ApiError.of(kind, message, remedy));
+  }
+
+  public Refusal(ApiError.Kind kind, Coded code, String message, Fix... fixes) {
+    this(ApiError.of(kind, code, message, fixes));
   }
 
   public ApiError error() {

@@ -1,19 +1,27 @@
 package ha.api;
 
+import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.message.Code;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
- * Something that keeps the cluster from its aim.
+ * A problem that the status shows. The components from {@code code} on are absent or empty in the
+ * answers of older daemons; {@link ProblemKind} describes them.
  *
  * @param text what is wrong, one sentence
- * @param since when it began (UTC)
- * @param next what the cluster will do about it by itself, or empty: nothing
- * @param nextAt when it will do so at the latest (UTC)
- * @param remedy command that helps, or empty
+ * @param since when it started (UTC)
+ * @param next what the cluster does about it automatically; empty if nothing
+ * @param nextAt when it does so at the latest (UTC)
+ * @param remedy the text of {@code fixes}
  */
 public record StatusProblem(
     Problem.Severity severity,
@@ -23,4 +31,66 @@ public record StatusProblem(
     Optional<Instant> since,
     String next,
     Optional<Instant> nextAt,
-    String remedy) {}
+    String remedy,
+    Optional<Code> code,
+    SortedMap<String, String> fields,
+    List<Fix> fixes,
+    Optional<String> subject,
+    Optional<Boolean> needsAction) {
+  public StatusProblem {
+    fields = FixedMap.copyOf(fields);
+    fixes = List.copyOf(fixes);
+  }
+
+  /** A problem without a code. */
+  public StatusProblem(
+      Problem.Severity severity,
+      Optional<ResourceId> resource,
+      Optional<NodeName> node,
+      String text,
+      Optional<Instant> since,
+      String next,
+      Optional<Instant> nextAt,
+      String remedy) {
+    this(severity, resource, node, text, since, next, nextAt, remedy, Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty());
+  }
+
+  public static StatusProblem of(
+      Problem.Severity severity,
+      Optional<ResourceId> resource,
+      Optional<NodeName> node,
+      ProblemKind kind) {
+    return new StatusProblem(
+        severity,
+        resource,
+        node,
+        kind.text(),
+        Optional.empty(),
+        kind.next(),
+        Optional.empty(),
+        Fix.text(kind.fixes()),
+        Optional.of(kind.code()),
+        kind.fields(),
+        kind.fixes(),
+        Optional.of(kind.subject()).filter(subject -> !subject.isEmpty()),
+        Optional.of(kind.needsAction()));
+  }
+
+  /** A problem of one node. */
+  public static StatusProblem of(Problem.Severity severity, NodeName node, ProblemKind kind) {
+    return of(severity, Optional.empty(), Optional.of(node), kind);
+  }
+
+  /** A problem of the whole cluster. */
+  public static StatusProblem of(Problem.Severity severity, ProblemKind kind) {
+    return of(severity, Optional.empty(), Optional.empty(), kind);
+  }
+
+  public StatusProblem withTimes(Optional<Instant> start, Optional<Instant> nextAction) {
+    return new StatusProblem(severity, resource, node, text, start, next, nextAction, remedy, code, fields, fixes, subject, needsAction);
+  }
+
+  public StatusProblem withFixes(List<Fix> others) {
+    return new StatusProblem(severity, resource, node, text, since, next, nextAt, Fix.text(others), code, fields, others, subject, needsAction);
+  }
+}

@@ -1,4 +1,6 @@
 package ha.cli;
+import ha.model.message.Fix;
+import ha.model.message.Coded;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -13,6 +15,10 @@ public final class CommandFailure extends RuntimeException {
   public CommandFailure(ApiError error) {
     super(error.message(), null, false, false);
     this.error = error;
+  }
+
+  public CommandFailure(Kind kind, Coded code, String message, Fix... fixes) {
+    this(ApiError.of(kind, code, message, fixes));
   }
 
   /** Ends the command with a sentence and a way out. */

@@ -1,5 +1,10 @@
 package ha.checks.modules;
 
+import static ha.checks.modules.ProductClasses.BESIDE;
+import static ha.checks.modules.ProductClasses.MAIN;
+import static ha.checks.modules.ProductClasses.ROOT;
+import static ha.checks.modules.ProductClasses.TABLE;
+import static ha.checks.modules.ProductClasses.imported;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -19,14 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** The product's classes keep the module table and the rules of purity. */
 class ModuleTableTest {
-  private static final Path ROOT = Project.thisOne().root();
-  private static final Map<String, Set<String>> TABLE =
-      ModuleTable.read(new ProjectFile(ROOT, "docs/ARCHITECTURE.md").lines());
   private static final Modules MODULES = Modules.compiled(ROOT, TABLE.keySet());
-  private static final JavaClasses MAIN = imported("target/classes");
-
-  /** Has tests only, which may be compiled while these run; so their sources are read. */
-  private static final String BESIDE = "ha-e2e";
 
   private static final Pattern SLEEP = Pattern.compile("\\bsleep\\(|::sleep\\b");
 
@@ -104,16 +102,5 @@ class ModuleTableTest {
   @Test
   void packagesHaveNoCycles() {
     MODULES.classes().values().forEach(classes -> CodeRules.noCycles("ha").check(classes));
-  }
-
-  private static JavaClasses imported(String output) {
-    List<Path> directories = new ArrayList<>();
-    for (String module : TABLE.keySet()) {
-      Path directory = ROOT.resolve(module).resolve(output);
-      if (Files.isDirectory(directory) && !module.equals(BESIDE)) {
-        directories.add(directory);
-      }
-    }
-    return new ClassFileImporter().importPaths(directories);
   }
 }

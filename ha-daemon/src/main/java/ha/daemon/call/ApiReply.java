@@ -1,4 +1,6 @@
 package ha.daemon.call;
+import ha.model.message.Fix;
+import ha.model.message.Coded;
 
 import ha.api.ApiError;
 import ha.api.ApiJson;
@@ -22,6 +24,10 @@ public record ApiReply(int status, String body) {
   /** The answer that says why not. */
   public static ApiReply failed(ApiError error) {
     return new ApiReply(error.kind().httpStatus(), Json.text(error));
+  }
+
+  public static ApiReply failed(ApiError.Kind kind, Coded code, String message, Fix... fixes) {
+    return failed(ApiError.of(kind, code, message, fixes));
   }
 
   /** As {@link #failed(ApiError)}, with a sentence and a way out. */

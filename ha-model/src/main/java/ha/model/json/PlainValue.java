@@ -1,4 +1,5 @@
 package ha.model.json;
+import ha.model.message.Code;
 
 import ha.model.DeviceId;
 import ha.model.Incarnation;
@@ -17,6 +18,7 @@ record PlainValue<T, V>(Class<T> type, Function<T, V> write, Function<V, T> read
           new PlainValue<>(NodeName.class, NodeName::value, NodeName::new),
           new PlainValue<>(ResourceId.class, ResourceId::value, ResourceId::new),
           new PlainValue<>(DeviceId.class, DeviceId::value, DeviceId::new),
+          new PlainValue<>(Code.class, Code::value, Code::new),
           new PlainValue<Score, String>(Score.class, Score::toString, Score::parse),
           new PlainValue<>(JsonText.class, JsonText::text, JsonText::written));
 
