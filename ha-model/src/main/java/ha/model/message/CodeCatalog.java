@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 public final class CodeCatalog {
   private static final List<String> AREAS =
-      List.of("cluster", "resources", "history", "requests", "commands", "configuration", "setup");
+      List.of("cluster", "resources", "history", "requests", "commands", "daemon", "configuration", "setup");
 
   /**
    * The description of one code.
