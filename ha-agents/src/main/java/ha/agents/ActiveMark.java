@@ -46,7 +46,7 @@ public final class ActiveMark {
       PrivateFiles.replace(file(call), note + "\n");
       return AgentResult.OK;
     } catch (IOException e) {
-      return AgentResult.failed("it cannot be noted that it is active: " + e.getMessage());
+      return AgentResult.failed("cannot record that the resource is active: " + e.getMessage());
     }
   }
 
@@ -56,7 +56,7 @@ public final class ActiveMark {
       Files.deleteIfExists(file(call));
       return AgentResult.OK;
     } catch (IOException e) {
-      return AgentResult.failed("it cannot be noted that it is stopped: " + e.getMessage());
+      return AgentResult.failed("cannot record that the resource is stopped: " + e.getMessage());
     }
   }
 }

@@ -152,9 +152,9 @@ public record AgentMetadata(
     /** An absolute path. */
     PATH("an absolute path"),
     /** IPv4 or IPv6, in figures. */
-    ADDRESS("an IPv4 or IPv6 address in figures"),
+    ADDRESS("a numeric IPv4 or IPv6 address"),
     /** One of some words. */
-    SELECT("one of some words");
+    SELECT("one of the listed values");
 
     private final String words;
 

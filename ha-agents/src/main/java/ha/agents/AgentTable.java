@@ -1,4 +1,5 @@
 package ha.agents;
+import ha.model.definition.DefinitionKeys;
 
 import ha.agents.AgentMetadata.Action;
 import ha.agents.AgentMetadata.Parameter;
@@ -15,7 +16,7 @@ import java.util.Optional;
 
 /** What built-in agents say about themselves, from {@code agents.keys}. */
 public final class AgentTable {
-  private static final Map<String, Keys> TABLES = Keys.read(AgentTable.class, "agents.keys");
+  private static final Map<String, Keys> TABLES = Keys.read(DefinitionKeys.class, "agents.keys");
   private static final String OPERATIONS = "Operations: ";
 
   private AgentTable() {}

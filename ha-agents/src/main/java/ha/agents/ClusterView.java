@@ -38,7 +38,7 @@ public interface ClusterView {
    */
   default Declaration declareBehind(
       String device, NodeName peer, Optional<Long> epoch, Duration asking) {
-    return new Declaration(epoch, false, "the cluster cannot be asked");
+    return new Declaration(epoch, false, "cannot query the cluster");
   }
 
   /**

@@ -30,7 +30,7 @@ public final class Settling {
         return AgentResult.OK;
       }
       case Promoted promoted -> {
-        return AgentResult.failed("it runs already, and is promoted");
+        return AgentResult.failed("the resource is already running and promoted");
       }
       case TimedOut timedOut -> {
         return timedOut;
@@ -79,7 +79,7 @@ public final class Settling {
   }
 
   private static AgentResult late(AgentCall call, String wanted, AgentResult last) {
-    String seen = last.reason().isEmpty() ? "" : "; last seen: " + last.reason();
+    String seen = last.reason().isEmpty() ? "" : "; last status: " + last.reason();
     return new TimedOut("not " + wanted + " after " + Durations.rounded(call.timeout()) + seen);
   }
 }

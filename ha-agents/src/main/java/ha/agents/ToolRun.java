@@ -33,7 +33,7 @@ public record ToolRun(AgentCall call) {
         List<String> lines = output.lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
         int from = Math.max(0, lines.size() - 3);
         String last = String.join("; ", lines.subList(from, lines.size()));
-        return tool + " ended with exit code " + code + (last.isEmpty() ? "" : ": " + last);
+        return tool + " exited with code " + code + (last.isEmpty() ? "" : ": " + last);
       }
     }
 
@@ -82,7 +82,7 @@ public record ToolRun(AgentCall call) {
     return switch (call.commands().run(command, deadline)) {
       case CommandOutcome.Exited exited -> new Answer.Exited(exited.code(), exited.output());
       case CommandOutcome.Signalled signalled ->
-          new Answer.Lost(new Unknown(tool + " was ended by signal " + signalled.signal()));
+          new Answer.Lost(new Unknown(tool + " was killed by signal " + signalled.signal()));
       case CommandOutcome.Expired expired ->
           new Answer.Lost(
               new TimedOut(tool + " was " + expired.sentence(call.clock().now().since(began))));
@@ -92,7 +92,7 @@ public record ToolRun(AgentCall call) {
           new Answer.Lost(
               new Failed(
                   Kind.NOT_INSTALLED,
-                  failed.reason() + "; install the package that holds " + tool));
+                  failed.reason() + "; install the package that provides " + tool));
     };
   }
 }

@@ -55,7 +55,7 @@ public final class Tools {
     return outcome instanceof CommandOutcome.Exited exited
         ? exited.code() == 0
             ? AgentResult.OK
-            : AgentResult.failed(command + " ended with " + exited.code() + said(exited.output()))
+            : AgentResult.failed(command + " exited with code " + exited.code() + said(exited.output()))
         : unfinished(call, command, outcome);
   }
 
@@ -75,11 +75,11 @@ public final class Tools {
   public static AgentResult unfinished(AgentCall call, Command command, CommandOutcome outcome) {
     return switch (outcome) {
       case CommandOutcome.Exited exited ->
-          new Unknown(command + " ended with " + exited.code() + said(exited.output()));
+          new Unknown(command + " exited with code " + exited.code() + said(exited.output()));
       case CommandOutcome.Expired expired ->
           new TimedOut(command + ": " + expired.sentence(call.timeout()));
       case CommandOutcome.Signalled signalled ->
-          new Unknown(command + " was ended by signal " + signalled.signal());
+          new Unknown(command + " was killed by signal " + signalled.signal());
       case CommandOutcome.NotStarted not ->
           call.operation() == Operation.START && !not.passes()
               ? new Failed(Kind.NOT_INSTALLED, not.reason())
@@ -95,7 +95,7 @@ public final class Tools {
     List<String> lines = log.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
     String words =
         String.join(" | ", lines.reversed().stream().distinct().limit(3).toList().reversed());
-    return words.isEmpty() ? "" : "; it last wrote: " + words;
+    return words.isEmpty() ? "" : "; last output: " + words;
   }
 
   /** The last line of an output, as the end of a sentence; empty if it wrote nothing. */

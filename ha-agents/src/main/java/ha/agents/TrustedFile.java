@@ -20,7 +20,7 @@ public final class TrustedFile {
       return wrong;
     }
     if (!Files.isRegularFile(file)) {
-      return Optional.of(file + " is no plain file");
+      return Optional.of(file + " is not a regular file");
     }
     return Files.isExecutable(file)
         ? Optional.empty()
@@ -39,7 +39,7 @@ public final class TrustedFile {
             path + " belongs to " + file.owner().getName() + "; it must belong to root");
       }
       return file.permissions().contains(PosixFilePermission.OTHERS_WRITE)
-          ? Optional.of(path + " can be written to by everybody; run chmod o-w on it")
+          ? Optional.of(path + " is world-writable; run chmod o-w on it")
           : Optional.empty();
     } catch (IOException e) {
       return Optional.of(path + " cannot be examined: " + e.getMessage());

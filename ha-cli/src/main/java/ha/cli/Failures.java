@@ -99,7 +99,7 @@ record Failures(Context context) {
       return known.error().kind().exitCode();
     }
     if (failure instanceof SetupFailure setup) {
-      show(ApiError.of(Kind.REFUSED, String.valueOf(setup.getMessage()), setup.remedy()));
+      show(setup.error());
       return ExitCode.REFUSED;
     }
     show(

@@ -131,7 +131,7 @@ class GivenFilesTest {
     Path file = Files.writeString(directory.resolve("ha.yaml"), "cluster: {name: x}\n");
 
     assertThat(run("import", "pacemaker", file.toString()).err())
-        .contains("this is a file of definitions already", "hactl check " + file);
+        .contains("this is already a cluster configuration file", "hactl check " + file);
   }
 
   private Run run(String... arguments) {

@@ -87,7 +87,7 @@ class ImportTest {
     assertThat(run("import", "keepalived", keepalived.toString()).out())
         .contains("address: 10.0.0.81");
     assertThat(run("import", "heartbeat", keepalived.toString()).err())
-        .contains("this is a configuration of keepalived");
+        .contains("this is a keepalived configuration");
     assertThat(run("import", Path.of("pom.xml").toString()).err())
         .contains("it cannot be told what this is");
   }

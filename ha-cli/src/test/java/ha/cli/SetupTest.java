@@ -21,7 +21,7 @@ class SetupTest extends CommandTest {
     String config = directory().resolve("had.yaml").toString();
     Run run = run().hactl((command + " --config " + config).split(" "));
     assertThat(run.err())
-        .contains("there is no cluster yet", "systemctl stop had; then type the same command again")
+        .contains("there is no cluster yet", "run systemctl stop had, then run this command again")
         .doesNotContain("config history");
     assertThat(run.code()).isNotZero();
   }

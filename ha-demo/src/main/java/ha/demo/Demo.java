@@ -108,21 +108,21 @@ final class Demo {
 
   private void comeUp(DemoCluster cluster, ServiceClient client)
       throws InterruptedException, DemoFailed {
-    title(count + " nodes start, each a daemon of its own, with two links and a BMC");
+    title(count + " nodes start, each with its own daemon, two links and a BMC");
     long began = System.nanoTime();
     cluster.start();
     cluster.await("all nodes are members and web runs", FORMATION, DemoCluster::isHealthy);
-    await(client::isAnswering, "web does not answer");
+    await(client::isAnswering, "web is not responding");
     say("  up after " + Duration.ofNanos(System.nanoTime() - began).toMillis() + " ms");
     hactl(cluster, cluster.anyAnswering(), "status");
   }
 
   private void moveLive(DemoCluster cluster) throws InterruptedException, DemoFailed {
-    title("A virtual machine (a stand-in) is migrated live");
+    title("A simulated virtual machine is migrated live");
     ClusterStatus status = status(cluster);
     NodeName from =
         DemoCluster.whereIs(status, DemoPlan.VM)
-            .orElseThrow(() -> new DemoFailed("vm runs nowhere"));
+            .orElseThrow(() -> new DemoFailed("vm is not running"));
     NodeName to =
         cluster.plan().nodes().stream().filter(n -> !n.equals(from)).findFirst().orElseThrow();
     hactl(cluster, cluster.anyAnswering(), "migrate", "vm", "--to", to.value());
@@ -148,10 +148,10 @@ final class Demo {
 
   private DemoTimeline lose(DemoCluster cluster, ServiceClient client)
       throws IOException, InterruptedException, DemoFailed {
-    await(client::isAnswering, "web does not answer");
+    await(client::isAnswering, "web is not responding");
     NodeName victim =
         DemoCluster.whereIs(status(cluster), DemoPlan.WEB)
-            .orElseThrow(() -> new DemoFailed("web runs nowhere"));
+            .orElseThrow(() -> new DemoFailed("web is not running"));
     title(fault.title() + " on " + victim + ", which runs web");
     Instant struck = Instant.now();
     DemoTimeline timeline = new DemoTimeline(struck);
@@ -164,7 +164,7 @@ final class Demo {
             s -> DemoCluster.whereIs(s, DemoPlan.WEB).filter(n -> !n.equals(victim)).isPresent());
     await(
         () -> client.firstAfterGap().filter(struck::isBefore).isPresent(),
-        "web does not answer again");
+        "web did not respond after the failover");
     timeline.add(client.lastBeforeGap(), "last answer", victim.value());
     timeline.add(client.firstAfterGap(), "first answer again", "");
     collect(cluster, after.answeredBy(), struck, timeline);
@@ -207,7 +207,7 @@ final class Demo {
         "  all nodes are members again after "
             + timeline.find("all nodes members").map(Event::ms).orElse(0L)
             + " ms");
-    title("The cluster is whole again");
+    title("The cluster is healthy again");
     hactl(cluster, whole.answeredBy(), "status");
   }
 
@@ -243,7 +243,7 @@ final class Demo {
             context.surroundings());
     if (code != ExitCode.OK) {
       throw new DemoFailed(
-          "hactl " + String.join(" ", arguments) + " ended with exit code " + code);
+          "hactl " + String.join(" ", arguments) + " exited with code " + code);
     }
   }
 
@@ -272,17 +272,17 @@ final class Demo {
 
   private void keepRunning(DemoCluster cluster) throws InterruptedException {
     say("");
-    say("The cluster goes on. In another terminal:");
+    say("The cluster keeps running. Try these commands in another terminal:");
     for (NodeName node : cluster.plan().nodes()) {
       say("  hactl --socket " + cluster.directory().socket(node) + " status");
     }
     say("  curl http://" + DemoPlan.SERVICE_ADDRESS + ":" + cluster.plan().servicePort() + "/");
-    say("For a link to the web console, which lets your browser in once:");
+    say("To get a one-time login link for the web console:");
     say(
         "  hactl --socket "
             + cluster.directory().socket(cluster.plan().nodes().getFirst())
             + " console");
-    say("Logs and definitions: " + cluster.directory().root());
+    say("Logs and configuration: " + cluster.directory().root());
     say("To stop everything: Ctrl-C here, or kill " + ProcessHandle.current().pid());
     Thread.currentThread().join();
   }

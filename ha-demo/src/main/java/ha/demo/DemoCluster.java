@@ -93,7 +93,7 @@ final class DemoCluster implements AutoCloseable {
     throw new DemoFailed(
         "waited "
             + patience.toSeconds()
-            + " s in vain until "
+            + " s without success; expected: "
             + what
             + last.map(s -> "; problems: " + s.problems()).orElse(""));
   }

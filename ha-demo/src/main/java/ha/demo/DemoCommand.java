@@ -25,14 +25,14 @@ final class DemoCommand implements Callable<Integer> {
       names = "--nodes",
       paramLabel = "N",
       defaultValue = "3",
-      description = "How many nodes, 2 to 8 (default ${DEFAULT-VALUE}).")
+      description = "Number of nodes, 2 to 8 (default ${DEFAULT-VALUE}).")
   private int nodes;
 
   @Option(
       names = "--fault",
       paramLabel = "kill|freeze",
       defaultValue = "kill",
-      description = "What strikes the node that runs the service (default ${DEFAULT-VALUE}).")
+      description = "The fault to inject on the node that runs the service (default ${DEFAULT-VALUE}).")
   private DemoFault fault = DemoFault.KILL;
 
   @Option(names = "--keep", description = "Leave the cluster running afterwards, until Ctrl-C.")

@@ -24,7 +24,7 @@ record DemoDirectory(Path root) {
             .start();
     String said = new String(key.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (key.waitFor() != 0) {
-      throw new IOException("the demo's key cannot be made: " + said);
+      throw new IOException("cannot create the demo's key: " + said);
     }
     for (NodeName node : nodes) {
       Files.createDirectories(directory.node(node));

@@ -79,7 +79,7 @@ public final class WebService {
       out.write(body);
       out.flush();
     } catch (IOException e) {
-      System.err.println("request broken off: " + e.getMessage());
+      System.err.println("request aborted: " + e.getMessage());
     }
   }
 }

@@ -41,7 +41,7 @@ final class DeviceCall {
           return new FenceAttempt(level, device.id(), step, at, took, answer);
         });
     result.completeOnTimeout(
-        FenceResult.failed(Cause.TIMEOUT, "the device did not answer by its deadline"),
+        FenceResult.failed(Cause.TIMEOUT, "the device did not respond within its timeout"),
         within.plus(GRACE).toNanos(),
         TimeUnit.NANOSECONDS);
     thread.start();
@@ -51,7 +51,7 @@ final class DeviceCall {
     try {
       return operation.apply(deadline);
     } catch (RuntimeException e) {
-      return FenceResult.failed(Cause.FAILED, "the device's code broke: " + e);
+      return FenceResult.failed(Cause.FAILED, "internal error in the device driver: " + e);
     }
   }
 

@@ -112,7 +112,7 @@ final class Fence {
   void supersede() {
     if (!requests.areOverruled()) {
       Ending ending = isUntouched() ? Ending.CANCELLED : Ending.SUPERSEDED;
-      requests.stop(ending, "another request took its place");
+      requests.stop(ending, "replaced by another request");
       endIdleCalls();
     }
   }
@@ -146,7 +146,7 @@ final class Fence {
   /** Devices that have got no order have nothing to do any more. */
   private void endIdleCalls() {
     if (orders.areNone()) {
-      calls.giveUp("withdrawn before anything was switched");
+      calls.giveUp("canceled before any power command was sent");
     }
   }
 
@@ -176,7 +176,7 @@ final class Fence {
       case FenceEvent.Withdrawn e when requests.have(e.number()) -> withdraw(e.number(), e.back());
       case FenceEvent.BrokenOff e when requests.have(e.number()) -> {
         requests.stop(Ending.BROKEN_OFF, e.why());
-        calls.giveUp("broken off: " + e.why());
+        calls.giveUp("interrupted: " + e.why());
       }
       case FenceEvent.Closed ignored when stage.compareTo(FenceStage.SWITCHING_OFF) < 0 -> {
         requests.withdrawAll();

@@ -103,7 +103,7 @@ public final class FenceMachine {
             OnPhase.NOT_ASKED,
             List.of(),
             Duration.ZERO,
-            request.target() + " was not fenced: incarnation " + newest + " is known already");
+            request.target() + " was not fenced: incarnation " + newest + " is already known");
     effects.add(new FenceEffect.Finished(List.of(requested.number()), outcome));
   }
 

@@ -1,4 +1,5 @@
 package ha.fencing;
+import java.util.Optional;
 
 import ha.model.DeviceId;
 import ha.model.Incarnation;
@@ -15,7 +16,8 @@ import java.util.List;
  *     Ending#CONFIRMED}
  * @param on how switching on again went
  * @param attempts in the order in which they ended; the oldest readings of a long wait are left out
- * @param summary one sentence for the history
+ * @param summary one sentence for the log
+ * @param poweredOff of a node that is confirmed off: whether this fence may have cut the power
  */
 public record FenceOutcome(
     NodeName node,
@@ -26,10 +28,16 @@ public record FenceOutcome(
     OnPhase on,
     List<FenceAttempt> attempts,
     Duration took,
-    String summary) {
+    String summary,
+    Optional<Boolean> poweredOff) {
   public FenceOutcome {
     confirmedBy = List.copyOf(confirmedBy);
     attempts = List.copyOf(attempts);
+  }
+
+  /** An outcome that does not confirm a power-off. */
+  public FenceOutcome(NodeName node, Incarnation incarnation, FenceMode mode, Ending ending, List<DeviceId> confirmedBy, OnPhase on, List<FenceAttempt> attempts, Duration took, String summary) {
+    this(node, incarnation, mode, ending, confirmedBy, on, attempts, took, summary, Optional.empty());
   }
 
   /** How a request ended. */

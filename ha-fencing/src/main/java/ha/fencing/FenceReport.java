@@ -1,4 +1,6 @@
 package ha.fencing;
+import ha.model.key.Spelling;
+import ha.fencing.device.FenceResult;
 
 import ha.fencing.FenceAttempt.Step;
 import ha.fencing.FenceOutcome.Ending;
@@ -57,13 +59,15 @@ final class FenceReport {
     return requests.stop().orElse(limit.isPresent() ? Ending.LIMITED : Ending.FAILED);
   }
 
-  /** That the node is off, and whether this fence may have brought that about. */
+  /** Whether this fence may have cut the power, as opposed to finding the node off. */
+  private boolean poweredOff() {
+    return orders.areTakenOver()
+        || attempts.stream().anyMatch(a -> a.step() == Step.OFF && a.result().cause().mayHaveActed());
+  }
+
+  /** Released daemons count power-offs by these words, so they must not change. */
   private String offText() {
-    boolean switched =
-        orders.areTakenOver()
-            || attempts.stream()
-                .anyMatch(a -> a.step() == Step.OFF && a.result().cause().mayHaveActed());
-    return (switched ? FenceFact.SWITCHED : FenceFact.OFF_BEFORE + ", read") + " by " + BY;
+    return (poweredOff() ? FenceFact.SWITCHED : FenceFact.OFF_BEFORE + ", read") + " by " + BY;
   }
 
   /** The latest failure of each device. */
@@ -71,10 +75,12 @@ final class FenceReport {
     Map<String, String> latest = new LinkedHashMap<>();
     for (FenceAttempt attempt : attempts) {
       if (attempt.step() != Step.WATCH) {
-        latest.put(attempt.device().value(), attempt.result().toString());
+        FenceResult result = attempt.result();
+        String why = result.detail().isEmpty() ? Spelling.of(result.cause()) : result.detail();
+        latest.put(attempt.device().value(), attempt.device() + ": " + why);
       }
     }
-    return latest.isEmpty() ? "there was no time to try" : latest.toString();
+    return latest.isEmpty() ? "timed out before any attempt" : String.join("; ", latest.values());
   }
 
   /** The reason for {@link #endingInVain}. */
@@ -82,7 +88,7 @@ final class FenceReport {
     return switch (endingInVain()) {
       case BROKEN_OFF, SUPERSEDED -> requests.whyStopped();
       case CANCELLED ->
-          orders.areNone() ? "withdrawn before anything was switched" : "withdrawn too late";
+          orders.areNone() ? "canceled before any power command was sent" : "canceled after the power command was sent";
       case LIMITED -> limit.orElseThrow();
       case CONFIRMED, FAILED, STALE -> failures();
     };
@@ -100,12 +106,12 @@ final class FenceReport {
 
   /** For one of several merged requests, which was withdrawn in time. */
   FenceOutcome withdrawn(Incarnation life, MonoTime now) {
-    String text = "was not fenced for this request: withdrawn";
+    String text = "was not fenced: the request was canceled";
     return outcome(life, Ending.CANCELLED, OnPhase.NOT_ASKED, text, now);
   }
 
   FenceOutcome inVain(Incarnation life, String why, MonoTime now) {
-    String what = request.mode() == FenceMode.ON ? "was not switched on: " : "was not fenced: ";
+    String what = request.mode() == FenceMode.ON ? "was not powered on: " : "was not fenced: ";
     return outcome(life, endingInVain(), OnPhase.NOT_ASKED, what + why, now);
   }
 
@@ -114,9 +120,9 @@ final class FenceReport {
       String failure =
           requests.areOverruled()
               ? "; it stays off: " + requests.whyStopped()
-              : "; switching on again failed: " + failures();
+              : "; the power-on failed: " + failures();
       return off(
-          life, on ? OnPhase.DONE : OnPhase.FAILED, on ? "; switched on again" : failure, now);
+          life, on ? OnPhase.DONE : OnPhase.FAILED, on ? "; powered on again" : failure, now);
     }
     if (request.mode() != FenceMode.ON) {
       return inVain(life, whyInVain() + "; " + failures(), now);
@@ -125,7 +131,7 @@ final class FenceReport {
       return inVain(life, whyInVain(), now);
     }
     by = phase.isEmpty() ? by : phase.devices();
-    String text = phase.isEmpty() ? "was cut off, not switched off" : "is on, read back by " + BY;
+    String text = phase.isEmpty() ? "was isolated, not powered off" : "is on, confirmed by " + BY;
     return outcome(life, Ending.CONFIRMED, OnPhase.DONE, text, now);
   }
 
@@ -144,6 +150,7 @@ final class FenceReport {
         on,
         attempts,
         took,
-        summary);
+        summary,
+        Optional.of(poweredOff()).filter(_ -> ending == Ending.CONFIRMED && request.mode() != FenceMode.ON));
   }
 }

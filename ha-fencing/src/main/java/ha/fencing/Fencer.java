@@ -141,7 +141,7 @@ public final class Fencer implements AutoCloseable {
         what.accept(listener);
       }
     } catch (RuntimeException e) {
-      LOG.error("a listener of a fence broke", e);
+      LOG.error("Bug: a fence listener failed", e);
     }
   }
 
@@ -243,7 +243,7 @@ public final class Fencer implements AutoCloseable {
         return results.getFirst();
       }
       if (deadline.passed()) {
-        return FenceResult.failed(Cause.TIMEOUT, "off was read, but not for long enough");
+        return FenceResult.failed(Cause.TIMEOUT, "the power was reported as off, but not for long enough");
       }
       LockSupport.parkNanos(
           Durations.min(pause.dividedBy(2), FencerSettings.DEFAULT.watchInterval()).toNanos());

@@ -36,7 +36,7 @@ final class PowerOffLimit {
     }
     if (spent.size() >= settings.offsPerWindow() && !spent.isEmpty()) {
       return Optional.of(
-          "it was switched off too often lately" + next(spent.getFirst().plus(window), now));
+          "the node has been powered off too often recently" + next(spent.getFirst().plus(window), now));
     }
     return unconfirmed
         .filter(last -> anew && last.life.equals(life) && now.before(last.at.plus(pause(last))))
@@ -51,7 +51,7 @@ final class PowerOffLimit {
   }
 
   private static String next(MonoTime then, MonoTime now) {
-    return " (the next time may be in "
+    return " (the next power-off is allowed in "
         + Math.ceilDiv(then.since(now).toMillis(), 60_000)
         + " min)";
   }

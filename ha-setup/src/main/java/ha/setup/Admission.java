@@ -1,4 +1,5 @@
 package ha.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.membership.links.KnownKeys;
 import ha.membership.links.NodeKey;
@@ -88,26 +89,26 @@ public final class Admission {
     boolean welcome =
         questions.prepared()
             ? questions.ask("admit", "", answer -> "").equals(there.name())
-            : questions.yes("admit", "Is " + there.name() + ", from " + from + ", to join?", false);
+            : questions.yes("admit", "Is " + there.name() + ", from " + from + ", allowed to join?", false);
     if (!welcome) {
-      connection.say(new Refused(here.name() + " did not let this server in", ""));
+      connection.say(new Refused(here.name() + " refused to add this server", ""));
     }
     return welcome;
   }
 
   private String replacement() {
-    String place = "This server takes the place of the former " + there.name();
+    String place = "This server replaces the previous " + there.name();
     return cluster.keys().isEmpty()
         ? place
-        : place + ": letting it in accepts its new key instead of the former one's";
+        : place + ": adding it replaces the previous server's key";
   }
 
   /** What nobody needs to answer a question for. */
   private Optional<PreflightIssue> against() throws SetupFailure {
     return there.name().equals(here.name()) && there.addresses().equals(here.addresses())
         ? Optional.of(
-            PreflightIssue.refuses(
-                "this is the server that made the code", "type the line on the other one"))
+            PreflightIssue.refuses(SetupCode.JOIN_REFUSED, 
+                "this is the server that created the code", "run the command on the other server"))
         : PreflightIssue.refusal(cluster.against(there.name()));
   }
 
@@ -118,7 +119,7 @@ public final class Admission {
     List<PreflightIssue> compared = HostPair.compare(here, there);
     terminals.requireNoRefusal(compared);
     terminals.check(
-        "Names, versions and networks fit",
+        "Names, versions and networks are compatible",
         () -> {
           List<PreflightIssue> all = new ArrayList<>(compared);
           all.addAll(cluster.against(there.name()));
@@ -127,13 +128,13 @@ public final class Admission {
     terminals.check("The clocks agree", this::clocks);
     List<String> links = links();
     terminals.check(
-        "Each link carries full packets both ways",
+        "Each link carries full-size packets in both directions",
         () -> cluster.inForce() ? List.of(linksUntried()) : tryLinks(links));
     BmcAccess theirs = bmcs();
     String text = NodeYaml.withNode(cluster.read(), definitions(), there.name(), links, theirs);
     Definitions definitions = read(text);
     terminals.check(
-        "Nothing else manages what the cluster will",
+        "No other program manages the cluster's resources",
         () -> {
           List<PreflightIssue> all = new ArrayList<>(machine.managers(definitions));
           all.addAll(done(new LookForManagers(text)));
@@ -147,11 +148,11 @@ public final class Admission {
   }
 
   static Definitions read(String text) throws SetupFailure {
-    ReadResult read = new YamlReader().lenient().read("the definitions", text);
+    ReadResult read = new YamlReader().lenient().read("the configuration", text);
     return read.definitions()
         .orElseThrow(() ->
-            new SetupFailure(
-                read.error().map(Object::toString).orElse("the definitions cannot be read"),
+            new SetupFailure(SetupCode.SETUP_CONFIG_INVALID, 
+                read.error().map(Object::toString).orElse("the configuration cannot be read"),
                 "hactl check /etc/had/" + FirstServer.DEFINITIONS));
   }
 
@@ -177,15 +178,15 @@ public final class Admission {
               .map(HostPair.CommonNetwork::there)
               .findFirst()
               .orElseThrow(() ->
-                  new SetupFailure(
+                  new SetupFailure(SetupCode.NO_COMMON_NETWORK, 
                       there.addresses().stream().anyMatch(other -> other.address().equals(own))
                           ? "both servers have the address " + own + ", so it cannot be a link"
                           : there.name() + " has no address in the network of " + own,
                       "give "
                           + there.name()
-                          + " its own address in that network, or take "
+                          + " its own address in that network, or remove "
                           + own
-                          + " out of the links in /etc/had/"
+                          + " from the links in /etc/had/"
                           + FirstServer.DEFINITIONS
                           + "; then: hactl init")));
     }
@@ -195,18 +196,18 @@ public final class Admission {
   private List<String> ownLinks(Definitions definitions) throws SetupFailure {
     var own = definitions.nodes().get(new NodeName(here.name()));
     if (own == null) {
-      throw new SetupFailure(
-          "the definitions do not name " + here.name() + ", which is this server",
+      throw new SetupFailure(SetupCode.SETUP_CONFIG_INVALID, 
+          "the configuration does not list " + here.name() + ", which is this server",
           "correct /etc/had/" + FirstServer.DEFINITIONS);
     }
     return own.links();
   }
 
   private PreflightIssue linksUntried() {
-    return PreflightIssue.unseen(
-        "whether each link carries full packets is not tried: had uses their port on "
+    return PreflightIssue.unseen(SetupCode.CHECK_SKIPPED, 
+        "the links were not tested, because had is using their port on "
             + here.name(),
-        "once " + there.name() + " has joined, look at its links: hactl status");
+        "once " + there.name() + " has joined, check its links: hactl status");
   }
 
   private List<PreflightIssue> tryLinks(List<String> theirs) throws SetupFailure {
@@ -229,13 +230,13 @@ public final class Admission {
     while (true) {
       List<PreflightIssue> concerns = tryTheirs(theirs, secret);
       if (PreflightIssue.refusal(concerns).isEmpty()) {
-        terminals.check(here.name() + " can switch " + there.name() + " off", () -> concerns);
+        terminals.check(here.name() + " can power off " + there.name(), () -> concerns);
         break;
       }
       PreflightIssue refusal = PreflightIssue.refusal(concerns).get();
       String complaint = refusal.cause();
       questions.dialogue().concern(refusal);
-      questions.dialogue().say(there.name() + " asks for it again");
+      questions.dialogue().say(there.name() + " is asking for the settings again");
       theirs = connection.ask(new AskBmc(complaint), BmcTold.class, PERSON).bmc();
     }
     ownBmc(theirs);
@@ -264,7 +265,7 @@ public final class Admission {
               ? List.of(NodeYaml.shared(own.address(), there.name(), here.name(), false))
               : done(new TryBmc(own.address(), own.account(), secret, here, List.of(there)));
       if (PreflightIssue.refusal(concerns).isEmpty() || questions.prepared() || cluster.inForce()) {
-        terminals.check(there.name() + " can switch " + here.name() + " off", () -> concerns);
+        terminals.check(there.name() + " can power off " + here.name(), () -> concerns);
         return;
       }
       questions.dialogue().concern(PreflightIssue.refusal(concerns).get());

@@ -1,4 +1,5 @@
 package ha.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.model.system.SecretFile;
 import ha.model.yaml.YamlReader;
@@ -62,13 +63,13 @@ final class BmcQuestions {
       try {
         return new String(SecretFile.read(file), StandardCharsets.UTF_8);
       } catch (SecretFile.Unusable e) {
-        throw new SetupFailure(String.valueOf(e.getMessage()), "mend it and repeat the command");
+        throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, String.valueOf(e.getMessage()), "fix it and run the command again");
       }
     }
     String hint = former.isEmpty() ? "" : " [as before]";
     while (true) {
       String typed =
-          questions.dialogue().askHidden("Password of " + account + hint + " (is not shown): ");
+          questions.dialogue().askHidden("Password of " + account + hint + " (input is hidden): ");
       if (!typed.isEmpty() || !former.isEmpty()) {
         return typed.isEmpty() ? former : typed;
       }

@@ -31,7 +31,7 @@ record BothTerminals(SetupQuestions questions, JoinConnection connection) {
     if (refusal.isPresent()) {
       String remedy = refusal.get().remedy() + "; then run hactl join again";
       connection.say(new JoinMessage.Refused(refusal.get().cause(), remedy));
-      throw new SetupFailure(refusal.get().cause(), remedy);
+      throw new SetupFailure(refusal.get().withRemedy(remedy));
     }
   }
 
@@ -54,8 +54,8 @@ record BothTerminals(SetupQuestions questions, JoinConnection connection) {
       if (refusal.isEmpty()) {
         return;
       }
-      if (questions.prepared() || !questions.yes("again", "Mended? Look again?", true)) {
-        throw new SetupFailure(refusal.get().cause(), refusal.get().remedy());
+      if (questions.prepared() || !questions.yes("again", "Run the check again?", true)) {
+        throw new SetupFailure(refusal.get());
       }
     }
   }

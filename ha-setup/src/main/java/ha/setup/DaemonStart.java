@@ -1,4 +1,5 @@
 package ha.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.agents.Tools;
 import ha.agents.command.CommandOutcome;
@@ -21,8 +22,8 @@ record DaemonStart(Commands commands, InstantSource clock) {
     String since = "--since=@" + clock.instant().getEpochSecond();
     CommandOutcome started = run("systemctl", "enable", "--now", "had");
     if (started instanceof CommandOutcome.NotStarted(String reason)) {
-      throw new SetupFailure(
-          "had cannot be started by systemd: " + reason, "start it by hand: had");
+      throw new SetupFailure(SetupCode.DAEMON_DID_NOT_START, 
+          "had cannot be started by systemd: " + reason, "start it manually: had");
     }
     if (!(started instanceof CommandOutcome.Exited exited) || exited.code() != 0) {
       // By the process, for what systemd says about the unit is in the unit's log, too.
@@ -32,7 +33,7 @@ record DaemonStart(Commands commands, InstantSource clock) {
       // Systemd would try on, and have it start in the middle of the next attempt.
       run("systemctl", "disable", "--now", "had");
       String cause = own.isBlank() ? started.output() : own;
-      throw new SetupFailure("had does not start" + Tools.said(cause), "journalctl -u had -n 20");
+      throw new SetupFailure(SetupCode.DAEMON_DID_NOT_START, "had does not start" + Tools.said(cause), "journalctl -u had -n 20");
     }
   }
 
@@ -41,7 +42,7 @@ record DaemonStart(Commands commands, InstantSource clock) {
       return commands.run(Tools.command(program, words), MonoClock.SYSTEM.now().plus(PATIENCE));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new SetupFailure("interrupted", "");
+      throw new SetupFailure(SetupCode.DAEMON_DID_NOT_START, "interrupted", "");
     }
   }
 }

@@ -1,4 +1,5 @@
 package ha.setup;
+import ha.setup.preflight.SetupCode;
 
 import static java.util.stream.Collectors.joining;
 
@@ -54,7 +55,7 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
       return text; // It was written by hand.
     }
     if (!questions.prepared()) {
-      questions.dialogue().say("This was answered before; Enter keeps it:");
+      questions.dialogue().say("Previous answers are shown. Press Enter to keep one:");
     }
     String name = known.cluster().name();
     String cluster = questions.ask("cluster", name, FirstServer::nameObjection);
@@ -116,7 +117,7 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
         ? words(answer).stream()
             .filter(unit -> !machine.hasUnit(unit))
             .findFirst()
-            .map(unit -> typed("systemd knows no unit '" + unit + "' on this server"))
+            .map(unit -> typed("there is no systemd unit '" + unit + "' on this server"))
             .orElse("")
         : wrong;
   }
@@ -124,7 +125,7 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
   /** A script may make the address's network, or install the unit, afterwards. */
   private String typed(String objection) {
     if (questions.prepared()) {
-      questions.dialogue().concern(PreflightIssue.warns(objection, ""));
+      questions.dialogue().concern(PreflightIssue.warns(SetupCode.ANSWER_INVALID, objection, ""));
       return "";
     }
     return objection;
@@ -204,7 +205,7 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
     return words(answer).isEmpty()
         ? "an address is needed; this server has " + String.join(", ", own)
         : foreign
-            .map(a -> a + " is no address of this server; it has " + String.join(", ", own))
+            .map(a -> a + " is not an address of this server; it has " + String.join(", ", own))
             .orElse("");
   }
 

@@ -69,7 +69,7 @@ record FirstService(String address, List<String> units) {
     String prefix = parts.length == 1 ? "0" : parts[1];
     boolean good =
         parts.length <= 2 && prefix.matches("[0-9]{1,3}") && Integer.parseInt(prefix) <= most;
-    return good ? "" : "'" + answer + "' is no address with its network, as in 10.0.0.100/24";
+    return good ? "" : "'" + answer + "' is not an address with a prefix length, such as 10.0.0.100/24";
   }
 
   private static Optional<InetAddress> figures(String text) {
@@ -84,7 +84,7 @@ record FirstService(String address, List<String> units) {
     return FirstServer.words(answer).stream()
         .filter(unit -> !unit.matches("[A-Za-z0-9:_.@\\\\-]+"))
         .findFirst()
-        .map(unit -> "'" + unit + "' is no name of a unit")
+        .map(unit -> "'" + unit + "' is not a valid unit name")
         .orElse("");
   }
 }

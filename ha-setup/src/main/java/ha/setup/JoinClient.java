@@ -1,4 +1,5 @@
 package ha.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.setup.JoinMessage.Knock;
 import ha.setup.JoinMessage.Known;
@@ -63,16 +64,16 @@ record JoinClient(Known host, JoinConnection connection) {
       } catch (IOException | GeneralSecurityException e) {
         JoinConnection.close(plain);
         if (e.getCause() instanceof CertificateException) {
-          throw new SetupFailure(
-              "what answers at " + address.getHostAddress() + " did not make this code",
-              "take the line that hactl init shows there this time");
+          throw new SetupFailure(SetupCode.JOIN_CODE_INVALID, 
+              "the server at " + address.getHostAddress() + " did not create this code",
+              "use the code that hactl init currently shows on that server");
         }
         failures.add(address.getHostAddress());
       }
     }
-    throw new SetupFailure(
-        "nobody opens at " + String.join(" or ", failures),
-        "see that hactl init still waits there, and that its firewall lets TCP port "
+    throw new SetupFailure(SetupCode.JOIN_CONNECTION_FAILED, 
+        "cannot connect to " + String.join(" or ", failures),
+        "check that hactl init is still waiting on that server, and that its firewall lets TCP port "
             + code.port()
             + " through");
   }
@@ -93,7 +94,7 @@ record JoinClient(Known host, JoinConnection connection) {
 
     private void check(X509Certificate[] chain) throws CertificateException {
       if (!JoinCode.fingerprint(chain[0]).equals(fingerprint)) {
-        throw new CertificateException("another certificate than the code names");
+        throw new CertificateException("the certificate does not match the join code");
       }
     }
 
@@ -123,7 +124,7 @@ record JoinClient(Known host, JoinConnection connection) {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type)
         throws CertificateException {
-      throw new CertificateException("no client is known by a certificate");
+      throw new CertificateException("client certificates are not supported");
     }
 
     @Override

@@ -52,10 +52,10 @@ record JoinCode(List<InetAddress> addresses, int port, String fingerprint, Strin
     byte[] all = digits(text);
     int length = all.length - CHECK_BYTES;
     if (length < 0 || ByteBuffer.wrap(all, length, CHECK_BYTES).getShort() != check(all, length)) {
-      throw new IllegalArgumentException("the code is not whole, or has a mistake in it");
+      throw new IllegalArgumentException("the code is incomplete or mistyped");
     }
     if (all[0] != VERSION) {
-      throw new IllegalArgumentException("the code is of another version of hactl");
+      throw new IllegalArgumentException("the code is from a different version of hactl");
     }
     ByteBuffer bytes = ByteBuffer.wrap(all, 1, length - 1);
     int port = Short.toUnsignedInt(bytes.getShort());
@@ -66,7 +66,7 @@ record JoinCode(List<InetAddress> addresses, int port, String fingerprint, Strin
       try {
         addresses.add(InetAddress.getByAddress(take(bytes, bytes.get())));
       } catch (UnknownHostException e) {
-        throw new IllegalArgumentException("the code holds no address", e);
+        throw new IllegalArgumentException("the code contains no address", e);
       }
     }
     return new JoinCode(addresses, port, fingerprint, secret);
@@ -77,7 +77,7 @@ record JoinCode(List<InetAddress> addresses, int port, String fingerprint, Strin
       String typed = text.replaceAll("\\s", "").toLowerCase(Locale.ROOT);
       return new BigInteger(typed, RADIX).toByteArray();
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("the code has letters and digits only", e);
+      throw new IllegalArgumentException("the code may contain only letters and digits", e);
     }
   }
 

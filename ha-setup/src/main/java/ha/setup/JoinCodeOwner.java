@@ -1,4 +1,5 @@
 package ha.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.setup.JoinMessage.Refused;
 import java.util.Optional;
@@ -24,7 +25,7 @@ public final class JoinCodeOwner {
     if (owner.isPresent() && !owner.get().equals(identity(applicant))) {
       String remedy = "to add another server, restart hactl init and use the new code";
       applicant.connection().say(new Refused("another server has already used this code", remedy));
-      throw new SetupFailure(
+      throw new SetupFailure(SetupCode.JOIN_REFUSED, 
           identity(applicant) + " was refused: the code is reserved for " + owner.get(), remedy);
     }
   }

@@ -1,4 +1,5 @@
 package ha.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.model.json.Json;
 import java.io.BufferedInputStream;
@@ -73,8 +74,8 @@ public final class JoinConnection implements AutoCloseable {
       }
       return Json.read(line.toByteArray(), Envelope.class).message();
     } catch (SocketTimeoutException e) {
-      throw new SetupFailure(
-          "the other server has not answered for " + limit.toSeconds() + " s", AGAIN);
+      throw new SetupFailure(SetupCode.JOIN_CONNECTION_FAILED, 
+          "the other server has not responded for " + limit.toSeconds() + " s", AGAIN);
     } catch (IOException | IllegalArgumentException e) {
       throw lost(e);
     }
@@ -88,7 +89,7 @@ public final class JoinConnection implements AutoCloseable {
   public <A extends JoinMessage> A hear(Class<A> type, Duration limit) throws SetupFailure {
     JoinMessage heard = hear(limit);
     if (heard instanceof JoinMessage.Refused(String why, String remedy)) {
-      throw new SetupFailure(why, remedy);
+      throw new SetupFailure(SetupCode.JOIN_REFUSED, why, remedy);
     }
     if (!type.isInstance(heard)) {
       throw otherVersion();
@@ -104,12 +105,12 @@ public final class JoinConnection implements AutoCloseable {
   }
 
   static SetupFailure otherVersion() {
-    return new SetupFailure(
-        "the other server speaks another version", "install the same version on both");
+    return new SetupFailure(SetupCode.SETUP_VERSION_MISMATCH, 
+        "the other server runs an incompatible version", "install the same version on both");
   }
 
   private static SetupFailure lost(Exception cause) {
-    return new SetupFailure(
+    return new SetupFailure(SetupCode.JOIN_CONNECTION_FAILED, 
         "the connection to the other server was lost (" + cause.getMessage() + ")", AGAIN);
   }
 

@@ -194,7 +194,7 @@ public final class JoinListener implements AutoCloseable {
       if (!applicants.offer(applicant, 1, TimeUnit.SECONDS)) {
         connection.say(
             new Refused(
-                "another server is being let in", "wait until that is done, and try again"));
+                "another server is currently joining", "wait until that is done, and try again"));
         connection.close();
       }
     } catch (SetupFailure | IOException | IllegalArgumentException e) {

@@ -1,4 +1,5 @@
 package ha.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.membership.links.KnownKeys;
 import ha.model.yaml.YamlReader;
@@ -53,10 +54,10 @@ public final class JoiningServer {
     try (JoinConnection connection = client.connection();
         ReceivedFiles received = new ReceivedFiles(machine, dialogue)) {
       String host = client.host().facts().name();
-      dialogue.well(host + " has made this code, for the cluster " + client.host().cluster());
+      dialogue.well(host + " created this code for the cluster " + client.host().cluster());
       BmcQuestions bmc = BmcQuestions.of(questions, machine, here, client.host().account());
       BmcAccess told = bmc.ask();
-      dialogue.say(host + " asks whether this server is to join: answer there");
+      dialogue.say(host + " is asking whether this server may join. Confirm it in that terminal");
       JoinMessage wanted = connection.hear(PERSON);
       while (!(wanted instanceof Farewell)) {
         if (wanted instanceof AskBmc(String complaint) && !complaint.isEmpty()) {
@@ -72,7 +73,7 @@ public final class JoiningServer {
     try {
       return JoinClient.knock(code, here);
     } catch (IllegalArgumentException e) {
-      throw new SetupFailure(
+      throw new SetupFailure(SetupCode.JOIN_CODE_INVALID, 
           String.valueOf(e.getMessage()), "copy the whole line that hactl init has shown");
     }
   }
@@ -82,9 +83,9 @@ public final class JoiningServer {
       throws SetupFailure {
     if (questions.prepared()) {
       connection.say(new Refused(complaint, "correct the answers on " + here.name()));
-      throw new SetupFailure(complaint, "correct the answers, and repeat the command");
+      throw new SetupFailure(SetupCode.ANSWER_INVALID, complaint, "correct the answers, and repeat the command");
     }
-    dialogue.concern(PreflightIssue.refuses(host + " says: " + complaint, ""));
+    dialogue.concern(PreflightIssue.refuses(SetupCode.ANSWER_INVALID, host + " reports: " + complaint, ""));
     return bmc.ask();
   }
 
@@ -105,7 +106,7 @@ public final class JoiningServer {
       case LookForManagers(String text) ->
           connection.say(
               new Done(
-                  YamlReader.definitionsIn("the definitions", text)
+                  YamlReader.definitionsIn("the configuration", text)
                       .map(machine::managers)
                       .orElse(List.of())));
       case JoinMessage.AskKey(KnownKeys known) ->
@@ -117,7 +118,7 @@ public final class JoiningServer {
       }
       case Show(String well, var concern) ->
           concern.ifPresentOrElse(dialogue::concern, () -> dialogue.well(well));
-      case Refused(String why, String remedy) -> throw new SetupFailure(why, remedy);
+      case Refused(String why, String remedy) -> throw new SetupFailure(SetupCode.JOIN_REFUSED, why, remedy);
       default -> throw JoinConnection.otherVersion();
     }
   }

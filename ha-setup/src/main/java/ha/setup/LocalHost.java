@@ -1,4 +1,5 @@
 package ha.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.agents.command.CommandJournal;
 import ha.agents.command.CommandRunner;
@@ -50,7 +51,7 @@ public record LocalHost(Path config) implements FutureNode {
       there = there.resolveSibling("");
     }
     if (!Files.isWritable(there)) {
-      throw new SetupFailure("you may not write to " + directory, "run it as root");
+      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "no permission to write to " + directory, "run it as root");
     }
     return new LocalHost(config);
   }
@@ -71,7 +72,7 @@ public record LocalHost(Path config) implements FutureNode {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
-      throw new SetupFailure("cannot read " + path(name) + ": " + e.getMessage(), "run it as root");
+      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "cannot read " + path(name) + ": " + e.getMessage(), "run it as root");
     }
   }
 
@@ -88,7 +89,7 @@ public record LocalHost(Path config) implements FutureNode {
       }
       PrivateFiles.replace(path, file.content());
     } catch (IOException e) {
-      throw new SetupFailure("cannot write " + path + ": " + e.getMessage(), "run it as root");
+      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "cannot write " + path + ": " + e.getMessage(), "run it as root");
     }
   }
 
@@ -101,8 +102,8 @@ public record LocalHost(Path config) implements FutureNode {
         PrivateFiles.replace(path(name), content.get());
       }
     } catch (IOException e) {
-      throw new SetupFailure(
-          "cannot revert " + path(name) + ": " + e.getMessage(), "delete it: it may hold a secret");
+      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, 
+          "cannot revert " + path(name) + ": " + e.getMessage(), "delete it, because it may contain a secret");
     }
   }
 
@@ -113,7 +114,7 @@ public record LocalHost(Path config) implements FutureNode {
         KeyFile.create(path("key"));
       }
     } catch (LinksException e) {
-      throw new SetupFailure(String.valueOf(e.getMessage()), "run it as root");
+      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, String.valueOf(e.getMessage()), "run it as root");
     }
   }
 
@@ -125,7 +126,7 @@ public record LocalHost(Path config) implements FutureNode {
       others.write(state.resolve(KnownKeys.FILE));
       return PrivateNodeKey.readOrMake(state.resolve(PrivateNodeKey.FILE)).shown();
     } catch (InvalidNodeConfig | IOException | LinksException e) {
-      throw new SetupFailure("this server gets no key: " + e.getMessage(), "run it as root");
+      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "cannot create this server's key: " + e.getMessage(), "run it as root");
     }
   }
 

@@ -1,4 +1,5 @@
 package ha.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.model.DeviceId;
 import ha.model.NodeName;
@@ -40,13 +41,13 @@ final class NodeYaml {
 
   /** Whoever fences one of two through the controller of the other switches off the wrong one. */
   static PreflightIssue shared(String address, String owner, String node, boolean running) {
-    return PreflightIssue.refuses(
-        address + " is given as the BMC of " + owner + " already; " + node + " has its own",
-        "if it is that of "
+    return PreflightIssue.refuses(SetupCode.BMC_OF_ANOTHER_SERVER, 
+        address + " is already set as the BMC of " + owner + "; " + node + " needs its own BMC address",
+        "if it belongs to "
             + node
-            + ", correct what is said of "
+            + ", correct the BMC address of "
             + owner
-            + (running ? " in the definitions: hactl apply" : ": Ctrl-C, then hactl init"));
+            + (running ? " with: hactl config edit" : ": press Ctrl-C, then run hactl init"));
   }
 
   /** The files with what its nodes need to use the fence devices, and to send alerts. */

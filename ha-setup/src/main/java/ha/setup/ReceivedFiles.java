@@ -40,7 +40,7 @@ final class ReceivedFiles implements AutoCloseable {
       try {
         machine.revert(file.getKey(), file.getValue());
       } catch (SetupFailure e) {
-        dialogue.concern(PreflightIssue.refuses(String.valueOf(e.getMessage()), e.remedy()));
+        dialogue.concern(e.issue());
         complete = false;
       }
     }

@@ -1,4 +1,5 @@
 package ha.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.model.system.OptionalFiles;
 import ha.model.system.PrivateFiles;
@@ -38,7 +39,7 @@ final class SavedAnswers {
               .map(entry -> entry.getKey() + "=" + entry.getValue() + "\n")
               .collect(Collectors.joining()));
     } catch (IOException e) {
-      throw new SetupFailure("cannot write " + file + ": " + e.getMessage(), "run it as root");
+      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "cannot write " + file + ": " + e.getMessage(), "run it as root");
     }
   }
 
@@ -46,7 +47,7 @@ final class SavedAnswers {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      throw new SetupFailure("cannot delete " + file + ": " + e.getMessage(), "run it as root");
+      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "cannot delete " + file + ": " + e.getMessage(), "run it as root");
     }
   }
 }

@@ -1,4 +1,5 @@
 package ha.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.model.key.Key;
 import ha.model.key.Keys;
@@ -52,7 +53,7 @@ public final class SetupQuestions {
     PlainFile answers = new PlainFile(file, text, table(table), DuplicateKeys.AN_ERROR);
     List<Finding> findings = answers.findings();
     if (!findings.isEmpty()) {
-      throw new SetupFailure(findings.getFirst().toString(), "mend it and repeat the command");
+      throw new SetupFailure(SetupCode.ANSWER_INVALID, findings.getFirst().toString(), "fix it and run the command again");
     }
     return new SetupQuestions(table(table), dialogue, file, Optional.of(answers));
   }
@@ -116,7 +117,7 @@ public final class SetupQuestions {
       String answer = answers.get().value(name).orElse(usual);
       String wrong = wrong(key, answer, objection);
       if (!wrong.isEmpty()) {
-        throw new SetupFailure(file + ": " + name + ": " + wrong, "write " + name + ": … into it");
+        throw new SetupFailure(SetupCode.ANSWER_INVALID, file + ": " + name + ": " + wrong, "write " + name + ": … into it");
       }
       return answer;
     }
@@ -133,7 +134,7 @@ public final class SetupQuestions {
         }
         return answer;
       }
-      dialogue.concern(PreflightIssue.refuses(wrong, ""));
+      dialogue.concern(PreflightIssue.refuses(SetupCode.ANSWER_INVALID, wrong, ""));
     }
   }
 
@@ -142,7 +143,7 @@ public final class SetupQuestions {
       return "an answer is needed" + (key.example().isEmpty() ? "" : ", such as " + key.example());
     }
     if (!answer.isEmpty() && key.kind().readKindly(answer).isEmpty()) {
-      return "'" + answer + "' will not do; expected " + key.kind().expected();
+      return "'" + answer + "' is not valid; expected " + key.kind().expected();
     }
     return objection.apply(answer);
   }
@@ -171,9 +172,9 @@ public final class SetupQuestions {
 
   private void requireSomebody(String name) throws SetupFailure {
     if (!dialogue.canAsk()) {
-      throw new SetupFailure(
-          "'" + name + "' is not answered, and there is no terminal to ask on",
-          "write the answers into a file, and give it with --answers");
+      throw new SetupFailure(SetupCode.ANSWER_INVALID, 
+          "'" + name + "' has no answer, and there is no terminal to ask for it",
+          "put the answers in a file and pass it with --answers");
     }
   }
 }

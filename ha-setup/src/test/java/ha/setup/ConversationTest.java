@@ -1,4 +1,6 @@
 package ha.setup;
+import java.util.Optional;
+import ha.setup.preflight.SetupCode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -159,7 +161,7 @@ class ConversationTest {
     assertThat(atAlice.heard.getFirst()).contains("place of the former bob", "its new key");
     assertThat(atAlice.heard.get(1)).contains("to join?");
     String untried =
-        "UNSEEN: whether each link carries full packets is not tried: had uses their port on alice";
+        "UNSEEN: the links were not tested, because had is using their port on alice";
     assertThat(atAlice.heard).contains(untried).noneMatch(s -> s.startsWith("well: Each link"));
     assertThat(atBob.heard).contains(untried);
   }
@@ -209,7 +211,7 @@ class ConversationTest {
       assertThat(admits(door.next().orElseThrow())).isTrue();
       joining.join();
     }
-    assertThat(atBob.heard).contains("REFUSES: alice says: the password is wrong");
+    assertThat(atBob.heard).contains("REFUSES: alice reports: the password is wrong");
     assertThat(alice.files.get("secrets/bob-bmc")).isEqualTo("right\n");
     assertThat(alice.files.get("secrets/alice-bmc")).isEqualTo("right\n");
     assertThat(bob.files.get("secrets/alice-bmc")).isEqualTo("right\n");
@@ -224,9 +226,9 @@ class ConversationTest {
       assertThat(admits(door.next().orElseThrow())).isTrue();
       joining.join();
     }
-    String refusal = "10.0.9.1 is given as the BMC of alice already; bob has its own";
+    String refusal = "10.0.9.1 is already set as the BMC of alice; bob needs its own BMC address";
     assertThat(atAlice.heard).contains("REFUSES: " + refusal);
-    assertThat(atBob.heard).contains("REFUSES: alice says: " + refusal);
+    assertThat(atBob.heard).contains("REFUSES: alice reports: " + refusal);
     assertThat(alice.tried).containsExactly("bob at ha@10.0.9.2");
   }
 
@@ -239,7 +241,7 @@ class ConversationTest {
       CompletableFuture<Void> joining = comes(door.code(), alice, mistaken);
       assertThat(admits(door.next().orElseThrow())).isFalse();
       assertThatThrownBy(joining::join)
-          .hasMessageContaining("this is the server that made the code");
+          .hasMessageContaining("this is the server that created the code");
     }
     assertThat(mistaken.asked).isEmpty();
     assertThat(atAlice.asked).isEmpty();
@@ -248,11 +250,11 @@ class ConversationTest {
   @Test
   void aMemberIsToldSoBeforeAnyQuestion() throws Exception {
     prepare();
-    against = List.of(new PreflightIssue(PreflightIssue.Gravity.REFUSES, "bob is a member already", ""));
+    against = List.of(new PreflightIssue(Optional.of(SetupCode.ALREADY_A_NODE.code()), PreflightIssue.Severity.REFUSES, "bob is already a member", ""));
     try (JoinListener door = door()) {
       CompletableFuture<Void> joining = comes(door.code());
       assertThat(admits(door.next().orElseThrow())).isFalse();
-      assertThatThrownBy(joining::join).hasMessageContaining("bob is a member already");
+      assertThatThrownBy(joining::join).hasMessageContaining("bob is already a member");
     }
     assertThat(atBob.asked).isEmpty();
   }
@@ -264,7 +266,7 @@ class ConversationTest {
     try (JoinListener door = door()) {
       CompletableFuture<Void> joining = comes(door.code());
       assertThat(admits(door.next().orElseThrow())).isFalse();
-      assertThatThrownBy(joining::join).hasMessageContaining("alice did not let this server in");
+      assertThatThrownBy(joining::join).hasMessageContaining("alice refused to add this server");
     }
     assertThat(bob.files).isEmpty();
     assertThat(alice.files).doesNotContainKey("secrets/bob-bmc");
@@ -297,7 +299,7 @@ class ConversationTest {
         .contains(
             "REFUSES: no interface of this server is in the network of 10.0.1.100;"
                 + " it has 10.0.0.1/24, 192.168.9.1/24",
-            "REFUSES: systemd knows no unit 'ngnix' on this server");
+            "REFUSES: there is no systemd unit 'ngnix' on this server");
     assertThat(definitionsText()).contains("address: 10.0.0.100, prefix: 24", "systemd:nginx}");
   }
 
@@ -314,7 +316,7 @@ class ConversationTest {
                 + " [10.0.0.1, 192.168.9.1]: ",
             "Address of this server's BMC [10.0.9.1]: ",
             "Account on that BMC; privilege operator is enough [ha]: ",
-            "Password of ha [as before] (is not shown): ",
+            "Password of ha [as before] (input is hidden): ",
             "Address that moves to where the service runs (-: none) [10.0.0.100]: ",
             "Systemd units to keep running, separated by commas (-: none)"
                 + " [nginx, postgresql@15-main]: ");

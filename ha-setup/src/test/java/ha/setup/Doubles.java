@@ -1,4 +1,5 @@
 package ha.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.membership.links.KnownKeys;
 import ha.membership.links.NodeKey;
@@ -70,7 +71,7 @@ final class Doubles {
     public void keep(SetupFile file) throws SetupFailure {
       if (loses) {
         loses = false;
-        throw new SetupFailure("the power went", "");
+        throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "the power went", "");
       }
       files.put(file.name(), file.content());
     }
@@ -107,7 +108,7 @@ final class Doubles {
       tried.add(trial.owner().name() + " at " + trial.account() + "@" + trial.address());
       return files.getOrDefault(trial.passwordFile(), "").equals(rightPassword + "\n")
           ? List.of()
-          : List.of(new PreflightIssue(PreflightIssue.Gravity.REFUSES, "the password is wrong", "type it again"));
+          : List.of(new PreflightIssue(Optional.of(SetupCode.BMC_UNUSABLE.code()), PreflightIssue.Severity.REFUSES, "the password is wrong", "type it again"));
     }
 
     @Override

@@ -64,7 +64,7 @@ class JoinListenerTest {
       CompletableFuture<JoinClient> first = CompletableFuture.supplyAsync(() -> knock(door.code()));
       JoinRequest guest = door.next().orElseThrow();
       assertThatThrownBy(() -> JoinClient.knock(door.code(), BOB))
-          .hasMessageContaining("another server is being let in");
+          .hasMessageContaining("another server is currently joining");
       guest.connection().say(new JoinMessage.Known("web", BOB, "ha"));
       assertThat(first.join().host().cluster()).isEqualTo("web");
       first.join().connection().close();

@@ -89,7 +89,7 @@ class DummyAgent implements ResourceAgent {
     String delay = call.parameter("delay").orElse("0s");
     return Durations.readAny(delay).isPresent()
         ? AgentResult.OK
-        : AgentResult.invalid("parameter 'delay': '" + delay + "' is no time such as 500ms or 2s");
+        : AgentResult.invalid("parameter 'delay': '" + delay + "' is not a duration such as 500ms or 2s");
   }
 
   /** What an instance is after its start. */
@@ -127,10 +127,10 @@ class DummyAgent implements ResourceAgent {
   /** A result that the parameters order in place of the true one. */
   private static Optional<AgentResult> orders(AgentCall call) {
     if (named(call, "fail-on")) {
-      return Optional.of(AgentResult.failed("parameter 'fail-on' says so"));
+      return Optional.of(AgentResult.failed("simulated failure (parameter 'fail-on')"));
     }
     return named(call, "unknown-on")
-        ? Optional.of(new Unknown("parameter 'unknown-on' says so"))
+        ? Optional.of(new Unknown("simulated unknown result (parameter 'unknown-on')"))
         : Optional.empty();
   }
 
@@ -162,7 +162,7 @@ class DummyAgent implements ResourceAgent {
     } catch (NoSuchFileException e) {
       return Role.STOPPED;
     } catch (IllegalArgumentException e) {
-      throw new IOException(file(call) + " holds no role", e);
+      throw new IOException(file(call) + " does not contain a role", e);
     }
   }
 }

@@ -36,7 +36,7 @@ final class StatefulAgent extends DummyAgent {
   public AgentResult start(AgentCall call) throws InterruptedException {
     try {
       if (role(call) == Role.PROMOTED) {
-        return AgentResult.failed("it runs already, and is promoted");
+        return AgentResult.failed("the resource is already running and promoted");
       }
     } catch (IOException e) {
       return AgentResult.failed("the state file cannot be read: " + e.getMessage());
@@ -122,7 +122,7 @@ final class StatefulAgent extends DummyAgent {
   public AgentResult validate(AgentCall call) {
     for (String parameter : List.of(UNPROMOTED_SCORE, PROMOTED_SCORE)) {
       if (call.parameter(parameter).isPresent() && score(call, parameter, "0").isEmpty()) {
-        return AgentResult.invalid("parameter '" + parameter + "' is no score");
+        return AgentResult.invalid("parameter '" + parameter + "' is not a valid score");
       }
     }
     return super.validate(call);

@@ -126,8 +126,7 @@ final class DepartureWatch implements Watch {
           return;
         } catch (IOException e) {
           LOG.warn(
-              "OCFS2 is not told that {} is off (attempt {} of {}; without that it waits for"
-                  + " dead-after): {}",
+              "Could not notify OCFS2 that {} is off (attempt {} of {}); without the notification OCFS2 waits for dead-after: {}",
               node,
               attempt,
               ATTEMPTS,
@@ -159,36 +158,35 @@ final class DepartureWatch implements Watch {
     HeartbeatDisk disk = new HeartbeatDisk(call, region, device, scratch);
     HeartbeatBlock first = disk.read(number);
     if (!first.isOf(number) || first.hasLeft()) {
-      LOG.info("{} had left {} before it was off, or never was there", node, region.device());
+      LOG.info("{} was not using {} when it was powered off", node, region.device());
       return;
     }
     Pause.of(silence);
     HeartbeatBlock last = disk.read(number);
     if (last.sequence() != first.sequence() || last.generation() != first.generation()) {
       LOG.error(
-          "{} is off, says the cluster, but it beats on {}: OCFS2 is told nothing. Look whether its"
-              + " fence device switches another machine",
+          "{} is reported as off but still writes heartbeats to {}, so OCFS2 is not notified. Check whether its fence device controls a different server",
           node,
           region.device());
       return;
     }
     MonoTime until = call.clock().now().plus(fresh);
     if (!isStillOff(node)) {
-      LOG.info("OCFS2 is told nothing of {}: it is about to come back", node);
+      LOG.info("OCFS2 is not notified about {}, because that node is rejoining", node);
       return;
     }
     if (!call.clock().now().before(until)) {
-      throw new IOException("the cluster took too long to say whether it still is");
+      throw new IOException("timed out while confirming that the node is still off");
     }
     disk.write(number, last.afterLeaving(), until);
     LOG.info(
-        "OCFS2 on {} is told that {} has gone, and need not wait for it", region.device(), node);
+        "Notified OCFS2 on {} that {} is off, so recovery can start immediately", region.device(), node);
   }
 
   private boolean isStillOff(NodeName node) throws IOException {
     Standing standing = view.facts().nodes().get(node);
     if (standing == null) {
-      throw new IOException("the cluster does not say whether it still is");
+      throw new IOException("could not confirm that the node is still off");
     }
     return ClusterView.isOff(standing);
   }

@@ -58,19 +58,19 @@ public final class DlmAgent implements ResourceAgent {
         return left.isEmpty()
             ? AgentResult.NOT_RUNNING
             : AgentResult.failed(
-                "dlm_controld is gone, and nobody controls the lockspaces "
+                "dlm_controld has exited and left these lockspaces uncontrolled: "
                     + left
-                    + "; only a restart of this node clears them");
+                    + "; reboot this node to clear them");
       }
     } catch (IOException e) {
-      return new Unknown("the processes of this machine cannot be seen: " + e.getMessage());
+      return new Unknown("cannot list the processes of this host: " + e.getMessage());
     }
     Answer status = new ToolRun(call).readWithin(ASK, List.of("dlm_tool", "status"));
     return switch (status) {
       case Answer.Lost lost when lost.result() instanceof TimedOut -> lost.result();
       case Answer.Lost lost -> new Unknown(lost.result().reason());
       case Answer.Exited exited when !exited.ok() ->
-          AgentResult.failed("dlm_controld runs, but " + exited.words("dlm_tool status"));
+          AgentResult.failed("dlm_controld is running, but " + exited.words("dlm_tool status"));
       case Answer.Exited exited -> quorate(exited.output());
     };
   }
@@ -85,10 +85,9 @@ public final class DlmAgent implements ResourceAgent {
     return switch (monitor(call)) {
       case NotRunning n ->
           AgentResult.failed(
-              "dlm_controld does not run; start a resource of agent dlm on this node first (a"
-                  + " clone, ordered before this one)");
+              "dlm_controld is not running; start a resource of agent dlm on this node first (a clone, ordered before this one)");
       case Ok ok when ok.degraded() ->
-          AgentResult.failed(ok.reason() + "; locks are given only with quorum");
+          AgentResult.failed(ok.reason() + "; the lock manager needs quorum to grant locks");
       case Ok ok -> cluster.map(this::hasJoined).orElse(AgentResult.OK);
       case AgentResult other -> other;
     };
@@ -99,22 +98,22 @@ public final class DlmAgent implements ResourceAgent {
     return joined.isEmpty() || joined.equals(wanted)
         ? AgentResult.OK
         : AgentResult.failed(
-            "the file system was made for the cluster '"
+            "the file system was created for the cluster '"
                 + wanted
-                + "', and Corosync's is '"
+                + "', but Corosync's cluster name is '"
                 + joined
-                + "'; name it so in corosync.conf, or see tunegfs2 -o locktable");
+                + "'; change the name in corosync.conf, or see tunegfs2 -o locktable");
   }
 
   /** What {@code dlm_tool status} amounts to. */
   static AgentResult quorate(String status) {
     Matcher quorate = QUORATE.matcher(status);
     if (!quorate.find()) {
-      return new Unknown("dlm_tool status does not say whether Corosync is quorate");
+      return new Unknown("dlm_tool status does not report whether Corosync is quorate");
     }
     return quorate.group(1).equals("1")
         ? AgentResult.OK
-        : new Ok(true, "dlm_controld runs, but Corosync is not quorate");
+        : new Ok(true, "dlm_controld is running, but Corosync is not quorate");
   }
 
   @Override
@@ -146,7 +145,7 @@ public final class DlmAgent implements ResourceAgent {
       }
       if (!call.pause(POLL)) {
         return new TimedOut(
-            seen instanceof Ok ? seen.reason() : "dlm_controld does not answer: " + seen.reason());
+            seen instanceof Ok ? seen.reason() : "dlm_controld is not responding: " + seen.reason());
       }
     }
   }
@@ -158,10 +157,7 @@ public final class DlmAgent implements ResourceAgent {
           ? AgentResult.OK
           : new Failed(
               Kind.NOT_INSTALLED,
-              "dlm_controld would not always ask whether a lost node is off; write into"
-                  + " /etc/dlm/dlm.conf: fence_all /usr/share/ha/dlm/had-fence-node"
-                  + " (/opt/ha/dlm where it was installed by hand), and leave enable_fencing"
-                  + " (-f) and enable_startup_fencing (-s) on");
+              "dlm_controld is not configured to wait for fencing; add this line to /etc/dlm/dlm.conf: fence_all /usr/share/ha/dlm/had-fence-node (/opt/ha/dlm in an installation without packages), and leave enable_fencing (-f) and enable_startup_fencing (-s) on");
     } catch (IOException e) {
       return AgentResult.failed("dlm.conf cannot be read: " + e.getMessage());
     }
@@ -179,7 +175,7 @@ public final class DlmAgent implements ResourceAgent {
 
   private static AgentResult result(String what, Answer answer) {
     return answer instanceof Answer.Exited exited && !exited.ok()
-        ? AgentResult.failed(exited.words(what) + "; does Corosync run?")
+        ? AgentResult.failed(exited.words(what) + "; is Corosync running?")
         : answer.result(what);
   }
 
@@ -210,11 +206,11 @@ public final class DlmAgent implements ResourceAgent {
           return AgentResult.failed(exited.words("kill"));
         }
         if (!machine.daemons().isEmpty() && !call.pause(POLL)) {
-          return new TimedOut("dlm_controld was asked to end and does not: process " + daemons);
+          return new TimedOut("dlm_controld did not exit when asked to stop: process " + daemons);
         }
       }
     } catch (IOException e) {
-      return new Unknown("the lock manager cannot be seen: " + e.getMessage());
+      return new Unknown("cannot read the state of the lock manager: " + e.getMessage());
     }
   }
 }

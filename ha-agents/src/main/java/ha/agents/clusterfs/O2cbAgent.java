@@ -72,7 +72,7 @@ public final class O2cbAgent implements ResourceAgent {
           .<AgentResult>map(AgentResult::failed)
           .orElse(AgentResult.OK);
     } catch (IOException e) {
-      return new Unknown("the kernel's state of O2CB cannot be read: " + e.getMessage());
+      return new Unknown("cannot read the O2CB state from the kernel: " + e.getMessage());
     }
   }
 
@@ -90,9 +90,9 @@ public final class O2cbAgent implements ResourceAgent {
                 + cluster
                 + "' has the nodes "
                 + nodes
-                + " and not this one, '"
+                + " but not this node, '"
                 + self
-                + "'; mend /etc/ocfs2/cluster.conf");
+                + "'; correct /etc/ocfs2/cluster.conf");
   }
 
   @Override
@@ -108,7 +108,7 @@ public final class O2cbAgent implements ResourceAgent {
       others.remove(cluster);
       if (!others.isEmpty()) {
         return AgentResult.failed(
-            "cluster '" + others.getFirst() + "' is registered, and O2CB can have one only");
+            "cluster '" + others.getFirst() + "' is already registered, and O2CB supports only one cluster");
       }
       remembered.put(call.resource(), cluster);
       // Also where it is registered: it then takes over what cluster.conf says now.
@@ -171,7 +171,7 @@ public final class O2cbAgent implements ResourceAgent {
       remembered.forget(call.resource());
       return AgentResult.OK;
     } catch (IOException e) {
-      return new Unknown("the kernel's state of O2CB cannot be read: " + e.getMessage());
+      return new Unknown("cannot read the O2CB state from the kernel: " + e.getMessage());
     }
   }
 
@@ -200,6 +200,6 @@ public final class O2cbAgent implements ResourceAgent {
   }
 
   private static AgentResult run(AgentCall call, String... words) throws InterruptedException {
-    return new ToolRun(call).change(words).result("a tool of O2CB");
+    return new ToolRun(call).change(words).result("an O2CB tool");
   }
 }

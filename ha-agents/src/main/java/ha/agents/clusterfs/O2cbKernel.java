@@ -42,7 +42,7 @@ public record O2cbKernel(Path system) {
     }
     if (!running.equals(stack)) {
       return Optional.of(
-          "the file system was made for the cluster stack '"
+          "the file system was created for the cluster stack '"
               + stack
               + "', and OCFS2 on this node uses '"
               + running
@@ -55,7 +55,7 @@ public record O2cbKernel(Path system) {
     List<String> registered = registered();
     if (registered.isEmpty()) {
       return Optional.of(
-          "no cluster of O2CB is online, the file system wants '"
+          "no O2CB cluster is online; the file system needs '"
               + cluster.orElse("any")
               + "'; "
               + WAY_OUT);
@@ -63,16 +63,15 @@ public record O2cbKernel(Path system) {
     String online = registered.getFirst();
     if (cluster.isPresent() && !registered.contains(cluster.get())) {
       return Optional.of(
-          "the file system was made for the cluster '"
+          "the file system was created for the cluster '"
               + cluster.get()
-              + "', and the one that is online is '"
+              + "', but the online cluster is '"
               + online
-              + "'; name it so in /etc/ocfs2/cluster.conf, or see tunefs.ocfs2"
-              + " --update-cluster-stack");
+              + "'; change the name in /etc/ocfs2/cluster.conf, or see tunefs.ocfs2 --update-cluster-stack");
     }
     return nodes(online).contains(self.value())
         ? Optional.empty()
-        : Optional.of("cluster '" + online + "' of O2CB does not have this node, '" + self + "'");
+        : Optional.of("cluster '" + online + "' of O2CB does not include this node, '" + self + "'");
   }
 
   /** Whether configfs is mounted where it belongs. */

@@ -57,7 +57,7 @@ final class CommandFollower implements Following {
       try {
         once();
       } catch (IOException e) {
-        LOG.debug("{} cannot be followed: {}", command, e.toString());
+        LOG.debug("Cannot read the output of {}: {}", command, e.toString());
       }
       boolean stayed = System.nanoTime() - began > LONGEST_PAUSE.toNanos();
       pause = stayed ? SHORTEST_PAUSE : pause;

@@ -127,7 +127,7 @@ public final class CommandJournal {
     return members.stream()
         .map(m ->
             left.stream().anyMatch(l -> l.pid() == m.pid())
-                ? m + " (killed, but it still waits in the kernel)"
+                ? m + " (killed, but still blocked in the kernel)"
                 : m.toString())
         .toList();
   }

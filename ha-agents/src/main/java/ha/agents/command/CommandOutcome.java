@@ -35,9 +35,9 @@ public sealed interface CommandOutcome {
 
     /** The same in one sentence. */
     public String sentence(Duration timeout) {
-      return "not done after "
+      return "not finished after "
           + timeout.toMillis()
-          + " ms; running then, and killed: "
+          + " ms; processes killed: "
           + (running.isEmpty() ? "nothing" : String.join(", ", running))
           + (survivors.isEmpty() ? "" : "; could not be killed: " + String.join(", ", survivors));
     }

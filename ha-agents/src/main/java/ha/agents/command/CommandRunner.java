@@ -115,7 +115,7 @@ public final class CommandRunner implements Commands {
       return journal.began(process.pid());
     } catch (IOException e) {
       LOG.warn(
-          "Process {} cannot be noted, a killed daemon will not know of it: {}",
+          "Cannot record process {}; if the daemon is killed, it will lose track of that process: {}",
           process.pid(),
           e.toString());
       return Optional.empty();
@@ -128,7 +128,7 @@ public final class CommandRunner implements Commands {
         CommandJournal.ended(note.get());
       }
     } catch (IOException e) {
-      LOG.warn("Note of a finished program cannot be removed: {}", e.toString());
+      LOG.warn("Cannot remove the record of a finished process: {}", e.toString());
     }
   }
 
@@ -161,7 +161,7 @@ public final class CommandRunner implements Commands {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();
       return new CommandOutcome.Expired(
-          output.text(), List.of(), List.of("perhaps its children: " + e.getMessage()));
+          output.text(), List.of(), List.of("possibly its child processes: " + e.getMessage()));
     }
 
     return new CommandOutcome.Expired(output.text(), words(running), words(left));

@@ -101,26 +101,26 @@ public final class Launcher {
 
   private static void requireName(String name) {
     if (name.isEmpty() || name.indexOf('=') >= 0 || name.indexOf('\0') >= 0) {
-      throw new IllegalArgumentException("'" + name + "' cannot name an environment variable");
+      throw new IllegalArgumentException("'" + name + "' is not a valid environment variable name");
     }
   }
 
   /** Refuses what would not arrive as it is; the value itself may be secret. */
   private void requirePassable(String what, String value) throws IOException {
     if (value.indexOf('\0') >= 0) {
-      throw new IOException(what + " holds a NUL character, which no program can be given");
+      throw new IOException(what + " contains a NUL character, which cannot be passed to a program");
     }
     if (!encoding.newEncoder().canEncode(value)) {
       throw new IOException(
           what
-              + " holds characters that this process cannot pass on in the encoding "
+              + " contains characters that cannot be represented in the encoding "
               + encoding
               + "; run it with LC_ALL=C.UTF-8");
     }
     int bytes = value.getBytes(encoding).length;
     if (bytes > LONGEST_BYTES) {
       throw new IOException(
-          what + " has " + bytes + " bytes; a program can be given at most " + LONGEST_BYTES);
+          what + " has " + bytes + " bytes; the maximum is " + LONGEST_BYTES);
     }
   }
 }

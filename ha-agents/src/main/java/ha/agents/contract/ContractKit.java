@@ -53,22 +53,22 @@ public final class ContractKit {
   public static List<ContractCheck> checks(TestBench bench, Path scratch) {
     ContractKit kit = new ContractKit(bench, scratch.resolve("canary"));
     return List.of(
-        kit.check("describes itself", kit::describesItself),
-        kit.check("monitor of what is stopped says not running", kit::monitorOfStopped),
+        kit.check("provides metadata", kit::describesItself),
+        kit.check("monitor reports a stopped resource as not running", kit::monitorOfStopped),
         kit.check("start and stop can be repeated", kit::startAndStopRepeated),
         kit.check("starts again after a stop", kit::startsAgain),
         kit.check("stops when its configuration is gone", kit::stopsWithoutConfiguration),
-        kit.check("a start that was cut short can be stopped", kit::cutShort),
+        kit.check("an interrupted start can be stopped", kit::cutShort),
         kit.check(
-            "programs that cannot be run are not 'stopped'",
+            "a tool that cannot run is not reported as 'stopped'",
             () -> kit.adverse(new NotStarted("no such file or directory"))),
         kit.check(
-            "programs that are killed are not 'stopped'", () -> kit.adverse(new Signalled(9, ""))),
+            "a killed tool is not reported as 'stopped'", () -> kit.adverse(new Signalled(9, ""))),
         kit.check(
-            "programs that fail are not 'stopped'",
+            "a failing tool is not reported as 'stopped'",
             () -> kit.adverse(new Exited(253, "something went wrong", Duration.ZERO))),
-        kit.check("programs that hang end at the deadline", kit::programsStalled),
-        kit.check("hostile values are only data", kit::hostileValues));
+        kit.check("a hanging tool is stopped at the timeout", kit::programsStalled),
+        kit.check("parameter values are never run by a shell", kit::hostileValues));
   }
 
   private ContractCheck check(String name, ContractCheck.Body body) {
@@ -87,16 +87,16 @@ public final class ContractKit {
   private void describesItself() throws Violation {
     AgentDescription description = bench.agent().describe();
     if (!(description instanceof AgentMetadata metadata)) {
-      throw new Violation("it does not describe itself: " + description);
+      throw new Violation("the agent provides no metadata: " + description);
     }
     List<String> wrong = new ArrayList<>(metadata.problems(bench.parameters()));
     for (Operation operation : List.of(Operation.START, Operation.STOP, Operation.MONITOR)) {
       if (!metadata.offers(operation)) {
-        wrong.add("it does not offer " + operation.wireName());
+        wrong.add("the agent does not support " + operation.wireName());
       }
     }
     if (metadata.name().isEmpty() || metadata.summary().isEmpty()) {
-      wrong.add("it lacks a name or a summary");
+      wrong.add("the agent has no name or no summary");
     }
     if (!wrong.isEmpty()) {
       throw new Violation(String.join("; ", wrong));
@@ -108,10 +108,10 @@ public final class ContractKit {
   }
 
   private void startAndStopRepeated() throws InterruptedException, Violation {
-    expectOk(bench, Operation.STOP, "stop of what is stopped");
+    expectOk(bench, Operation.STOP, "stop of a stopped resource");
     expectOk(bench, Operation.START, "start");
     expectOk(bench, Operation.MONITOR, "monitor after start");
-    expectOk(bench, Operation.START, "start of what runs");
+    expectOk(bench, Operation.START, "start of a running resource");
     expectOk(bench, Operation.MONITOR, "monitor after the second start");
     expectOk(bench, Operation.STOP, "stop");
     expectStopped(bench);
@@ -137,7 +137,7 @@ public final class ContractKit {
   private void cutShort() throws InterruptedException, Violation {
     for (long millis : new long[] {0, 1, 20}) {
       bench.within(Duration.ofMillis(millis)).perform(Operation.START);
-      expectOk(bench, Operation.STOP, "stop after a start that had " + millis + " ms");
+      expectOk(bench, Operation.STOP, "stop after a start with a timeout of " + millis + " ms");
       expectStopped(bench);
     }
   }
@@ -157,11 +157,11 @@ public final class ContractKit {
     TestBench blind = bench.with(new Adverse(outcome, new AtomicInteger()));
     AgentResult seen = blind.perform(Operation.MONITOR);
     if (seen instanceof NotRunning) {
-      throw new Violation("it runs, and a monitor that sees nothing said " + seen);
+      throw new Violation("the resource is running, but a monitor whose tools failed returned " + seen);
     }
     AgentResult stopped = blind.perform(Operation.STOP);
     if (stopped instanceof Ok && !(bench.perform(Operation.MONITOR) instanceof NotRunning)) {
-      throw new Violation("a stop that could do nothing said that it succeeded");
+      throw new Violation("a stop reported success although its tools failed");
     }
   }
 
@@ -178,10 +178,10 @@ public final class ContractKit {
       Duration took = Duration.ofNanos(System.nanoTime() - began);
       boolean claimed = result instanceof Ok || result instanceof NotRunning;
       if (asked.get() > 0 && claimed) {
-        throw new Violation(operation.wireName() + " got no answer, and said " + result);
+        throw new Violation(operation.wireName() + " got no response from its tools, but returned " + result);
       }
       if (took.compareTo(SHORT.plus(GRACE)) > 0) {
-        throw new Violation(operation.wireName() + " took " + took + " in place of " + SHORT);
+        throw new Violation(operation.wireName() + " took " + took + " instead of " + SHORT);
       }
     }
   }
@@ -229,14 +229,14 @@ public final class ContractKit {
       throws InterruptedException, Violation {
     AgentResult result = bench.perform(operation);
     if (!(result instanceof Ok)) {
-      throw new Violation(what + " was to succeed, and said " + result);
+      throw new Violation(what + " should have succeeded, but returned " + result);
     }
   }
 
   private static void expectStopped(TestBench bench) throws InterruptedException, Violation {
     AgentResult result = bench.perform(Operation.MONITOR);
     if (!(result instanceof NotRunning)) {
-      throw new Violation("monitor of what is stopped was to say not running, and said " + result);
+      throw new Violation("monitor of a stopped resource should have returned not running, but returned " + result);
     }
   }
 }

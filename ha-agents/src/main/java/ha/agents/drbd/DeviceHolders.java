@@ -32,7 +32,7 @@ record DeviceHolders(Path system) {
         }
       }
     } catch (IOException e) {
-      found.add("perhaps mounted (" + e.getMessage() + ")");
+      found.add("possibly mounted (" + e.getMessage() + ")");
     }
   }
 
@@ -44,7 +44,7 @@ record DeviceHolders(Path system) {
     try (DirectoryStream<Path> all = Files.newDirectoryStream(holders)) {
       all.forEach(h -> found.add("part of " + h.getFileName()));
     } catch (IOException e) {
-      found.add("perhaps part of another device (" + e.getMessage() + ")");
+      found.add("possibly part of another device (" + e.getMessage() + ")");
     }
   }
 }

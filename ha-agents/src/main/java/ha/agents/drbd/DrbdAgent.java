@@ -128,7 +128,7 @@ public final class DrbdAgent implements ResourceAgent {
     return switch (drbd.look()) {
       case Found.Unclear unclear -> unclear.result();
       case Found.There there when there.state().isPrimary() ->
-          AgentResult.failed(resource + " runs already, and is promoted");
+          AgentResult.failed(resource + " is already running and promoted");
       case Found.There there
           when !there.state().volumes().isEmpty() && !there.state().isGivenUp() ->
           started(call, drbd);
@@ -195,7 +195,7 @@ public final class DrbdAgent implements ResourceAgent {
       if (isUnanswered(said)) {
         return said;
       }
-      problem = said instanceof Ok ? "drbdsetup down has left it there" : said.reason();
+      problem = said instanceof Ok ? "the resource still exists after drbdsetup down" : said.reason();
     }
   }
 

@@ -40,10 +40,10 @@ final class DrbdParameters {
       return Optional.of(
           "parameter 'resource': '"
               + call.parameter(RESOURCE).orElse("")
-              + "' is no name of a DRBD resource; expected one of drbd.conf, such as r0");
+              + "' is not a valid DRBD resource name; expected a name from drbd.conf, such as r0");
     }
     return call.parameter(PATIENCE)
         .filter(t -> Durations.readAny(t).isEmpty())
-        .map(t -> "parameter 'connect-timeout': '" + t + "' is no time such as 500ms or 15s");
+        .map(t -> "parameter 'connect-timeout': '" + t + "' is not a duration such as 500ms or 15s");
   }
 }

@@ -154,7 +154,7 @@ record DrbdState(
     for (Connection c : connections) {
       String peer = c.peer().isEmpty() ? "the peer" : c.peer();
       if (c.isGivenUp()) {
-        all.add("connection to " + peer + " given up: split brain, or disconnected by hand");
+        all.add("connection to " + peer + " is StandAlone: split brain, or disconnected manually");
       } else if (!c.isConnected()) {
         all.add("not connected to " + peer + " (" + c.state() + ")");
       } else if (!c.isPeerUpToDate()) {
@@ -162,10 +162,10 @@ record DrbdState(
       }
     }
     if (connections.isEmpty()) {
-      all.add("no connection is set up");
+      all.add("no connection is configured");
     }
     if (isSuspended()) {
-      all.add("writing is held back: " + suspended);
+      all.add("I/O is suspended: " + suspended);
     }
     return String.join("; ", all);
   }

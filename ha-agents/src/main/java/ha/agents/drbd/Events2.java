@@ -42,7 +42,7 @@ final class Events2 {
       output.lines().forEach(events::line);
       return events.reading();
     } catch (NumberFormatException e) {
-      return Found.unknown("drbdsetup wrote a number that is none: " + e.getMessage());
+      return Found.unknown("drbdsetup printed an invalid number: " + e.getMessage());
     }
   }
 
@@ -118,13 +118,13 @@ final class Events2 {
     if (!complete || cut) {
       return Found.unknown(
           cut
-              ? "drbdsetup told of more volumes than can be read at once"
-              : "drbdsetup ended before it had told everything");
+              ? "the output of drbdsetup is too long to read"
+              : "the output of drbdsetup is incomplete");
     }
     if (self.isEmpty()) {
       return volumes.isEmpty() && connections.isEmpty()
           ? new Found.Absent()
-          : Found.unknown("drbdsetup told of parts of " + resource + " only");
+          : Found.unknown("drbdsetup reported parts of " + resource + " only");
     }
     List<Connection> found = new ArrayList<>();
     connections.forEach((key, values) ->

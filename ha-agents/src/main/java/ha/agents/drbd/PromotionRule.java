@@ -19,13 +19,13 @@ final class PromotionRule {
   /** Why the resource must not be promoted now; empty if it may. */
   static Optional<String> refusal(DrbdState state, DrbdPeers peers) {
     if (state.volumes().isEmpty()) {
-      return Optional.of(state.resource() + " has no volume here");
+      return Optional.of(state.resource() + " has no volume on this node");
     }
     boolean connected = state.isConnected();
     if (!connected && !peers.areKnown()) {
       return Optional.of(
           state.resource()
-              + " is not connected to all peers, and how their nodes stand cannot be told");
+              + " is not connected to all peers, and the state of their nodes is unknown");
     }
     SortedMap<NodeName, Standing> apart = peers.apart(state);
     if (!apart.isEmpty()) {
@@ -44,13 +44,10 @@ final class PromotionRule {
 
   private static String wayOut(DrbdState state, DrbdPeers peers) {
     if (state.isGivenUp()) {
-      return "the connection was given up: a split brain, or disconnected by hand; see hactl drbd"
-          + " status";
+      return "the connection is StandAlone (split brain, or disconnected manually); see hactl drbd status";
     }
     return peers.configuration().asksCluster()
-        ? "mend the replication link, or hactl fence confirm NODE once it is off"
-        : "connect it: nobody knows whose data is the newest, for drbd.conf does not have the"
-            + " cluster asked when a connection is lost (fencing resource-and-stonith; fence-peer"
-            + " had-fence-peer)";
+        ? "repair the replication link, or run hactl fence confirm NODE once that node is off"
+        : "reconnect the peer: it is unknown which node has the latest data, because drbd.conf does not call the cluster's fence handler (fencing resource-and-stonith; fence-peer had-fence-peer)";
   }
 }

@@ -38,8 +38,7 @@ final class AgentThreads {
       THREADS.execute(work);
     } catch (OutOfMemoryError noThread) {
       LOG.warn(
-          "an agent waits, for this machine has no thread for it ({}): see whether memory is short,"
-              + " or the limit of tasks is reached (systemctl status had)",
+          "An agent is waiting because no thread can be created ({}). Check for low memory or a reached task limit (systemctl status had)",
           noThread.getMessage());
       var _ = after(SHORT_OF_THREADS, () -> begin(work));
     }

@@ -150,7 +150,7 @@ public final class Executor implements AutoCloseable {
     try {
       alarm.set(moment.since(now()), () -> take(new ExecutorEvent.Woken()));
     } catch (RuntimeException e) {
-      LOG.error("Bug: nothing recurs any more", e);
+      LOG.error("Bug: recurring operations have stopped", e);
     }
   }
 
@@ -171,7 +171,7 @@ public final class Executor implements AutoCloseable {
     try {
       settings.told().accept(result);
     } catch (RuntimeException e) {
-      LOG.error("Bug: the result of an operation was not taken", e);
+      LOG.error("Bug: the result of an operation could not be delivered", e);
     }
   }
 
@@ -346,7 +346,7 @@ public final class Executor implements AutoCloseable {
         return;
       }
       if (next.get() == Operation.FORCE_STOP) {
-        LOG.warn("{} of {}; stopping it by force", escalation.failed(), stop.resource());
+        LOG.warn("{} of {}; forcing it to stop", escalation.failed(), stop.resource());
         tell(new Forcing(job.request(), escalation.failed()));
       }
       AgentCall call = stop.asking(next.get()).from(stop.clock().now());
@@ -370,7 +370,7 @@ public final class Executor implements AutoCloseable {
       released = true;
       tell(step(new ExecutorEvent.Released(job, hanging.map(_ -> action.operation())), this::next));
       hanging.ifPresent(agent -> {
-        LOG.error("The agent hangs in {}; nothing runs beside it", job.request());
+        LOG.error("The agent is hanging in {}; other operations on this resource must wait", job.request());
         var _ = agent.thenRun(() -> take(new ExecutorEvent.HangingEnded(action.resource())));
       });
     }

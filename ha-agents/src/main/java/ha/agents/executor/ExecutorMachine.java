@@ -194,9 +194,9 @@ public final class ExecutorMachine {
       }
       queue.waiting.remove(job);
       String why =
-          "not begun within "
+          "not started within "
               + Durations.rounded(job.request().action().timeout())
-              + ", because the agent still hangs in an earlier '"
+              + ", because the agent is still hanging in an earlier '"
               + queue.hanging.get().operation()
               + "'";
       job.recurring().ifPresent(r -> r.schedule(now));
@@ -246,12 +246,12 @@ public final class ExecutorMachine {
 
   private Optional<Refused> refusal(OperationRequest request, boolean permitted) {
     if (newestTerm.newerThan(request.term())) {
-      String why = "term " + request.term() + " ended, it is now " + newestTerm;
+      String why = "term " + request.term() + " has ended; the current term is " + newestTerm;
       return Optional.of(new Refused(request, why));
     }
     return permitted
         ? Optional.empty()
-        : Optional.of(new Refused(request, "this node may not act at the moment"));
+        : Optional.of(new Refused(request, "this node currently has no lease, so it cannot run operations"));
   }
 
   /** Those that have not run yet were requested for the time after the operation. */

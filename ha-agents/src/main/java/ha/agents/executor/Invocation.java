@@ -90,7 +90,7 @@ final class Invocation {
 
   private void interrupt() {
     String reason =
-        "the agent did not answer within " + Durations.rounded(timeout) + "; it was " + where();
+        "the agent did not finish within " + Durations.rounded(timeout) + "; it was " + where();
     overdue = Optional.of(reason);
     // First, for even interrupting may hang: it closes the file that the thread waits for.
     var _ = AgentThreads.after(PATIENCE, () -> giveUp(reason));
@@ -103,7 +103,7 @@ final class Invocation {
 
   private void giveUp(String reason) {
     if (told.compareAndSet(false, true)) {
-      AgentResult result = new TimedOut(reason + " and does not end");
+      AgentResult result = new TimedOut(reason + " and is still running");
       then.accept(Optional.of(new Ended(result, Optional.of(hangEnded))));
     }
   }
@@ -131,7 +131,7 @@ final class Invocation {
     try {
       return gate.getAsBoolean() ? Optional.of(insist(agent, call, gate)) : Optional.empty();
     } catch (InterruptedException e) {
-      return Optional.of(new TimedOut("interrupted at its deadline"));
+      return Optional.of(new TimedOut("interrupted at the timeout"));
     } catch (RuntimeException | Error e) {
       LOG.error("Bug in the agent of {}: {} failed", call.resource(), call, e);
       return Optional.of(new Unknown("bug in the agent: " + e));
@@ -151,7 +151,7 @@ final class Invocation {
       pause.rest(call.remaining());
       if (!call.remaining().isPositive()) {
         return new TimedOut(
-            "no answer within " + Durations.rounded(call.timeout()) + ": " + unknown.reason());
+            "no result within " + Durations.rounded(call.timeout()) + ": " + unknown.reason());
       }
       if (call.operation() == Operation.START && !gate.getAsBoolean()) {
         return unknown;
@@ -167,7 +167,7 @@ final class Invocation {
       return agent.perform(call);
     } catch (OutOfMemoryError e) {
       // Also thrown where the machine has no thread left for the output of a program.
-      return new Unknown("this node is short of memory: " + e.getMessage());
+      return new Unknown("this node is low on memory: " + e.getMessage());
     }
   }
 

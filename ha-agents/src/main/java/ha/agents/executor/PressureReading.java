@@ -28,6 +28,6 @@ record PressureReading(Pressure before, MonoTime read) {
     String shares = Pressure.now().shares(before, now.since(read));
     return shares.isEmpty()
         ? result
-        : new TimedOut(timedOut.reason() + "; of this time, something here waited for " + shares);
+        : new TimedOut(timedOut.reason() + "; share of that time in which processes on this node were waiting for " + shares);
   }
 }

@@ -48,13 +48,13 @@ final class StopEscalation {
       case MONITOR -> {
         if (answer instanceof NotRunning) {
           result = AgentResult.OK;
-          remark = failed + "; but nothing of it is left";
+          remark = failed + "; however, the resource is no longer running";
         }
         return Optional.empty();
       }
       case FORCE_STOP -> {
         result = isDown ? answer : also(answer);
-        remark = isDown ? failed + "; the stop by force succeeded" : "";
+        remark = isDown ? failed + "; the forced stop succeeded" : "";
       }
       default -> {
         result = answer;
@@ -85,7 +85,7 @@ final class StopEscalation {
   }
 
   private AgentResult also(AgentResult forced) {
-    String reason = forced.reason() + " (by force, after the " + failed + ")";
+    String reason = forced.reason() + " (forced, after the " + failed + ")";
     return switch (forced) {
       case AgentResult.Failed f -> new AgentResult.Failed(f.kind(), f.code(), reason);
       case AgentResult.TimedOut ignored -> new AgentResult.TimedOut(reason);
@@ -99,7 +99,7 @@ final class StopEscalation {
     String why = result.reason().isEmpty() ? "" : " (" + result.reason() + ")";
     return switch (result) {
       case AgentResult.TimedOut ignored -> "timed out" + why;
-      case AgentResult.Unknown ignored -> "came to an unknown end" + why;
+      case AgentResult.Unknown ignored -> "had an unknown result" + why;
       case AgentResult.Failed failed -> "failed with exit code " + failed.code() + why;
       case Ok ignored -> "succeeded";
       case AgentResult.Promoted ignored -> "left it promoted";

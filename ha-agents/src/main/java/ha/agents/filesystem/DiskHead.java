@@ -63,7 +63,7 @@ record DiskHead(ByteBuffer all) {
     ByteBuffer all = ByteBuffer.allocate(words.size());
     for (String word : words) {
       if (!word.matches("[0-9a-f]{2}")) {
-        return new Seen.Unclear<>(AgentResult.failed("od(1) wrote what is not understood"));
+        return new Seen.Unclear<>(AgentResult.failed("cannot parse the output of od(1)"));
       }
       all.put((byte) Integer.parseInt(word, 16));
     }

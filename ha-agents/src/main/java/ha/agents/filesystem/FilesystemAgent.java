@@ -77,7 +77,7 @@ public final class FilesystemAgent implements ResourceAgent {
     try {
       return body.run(Mounts.seenBy(proc.resolve("self")));
     } catch (IOException e) {
-      return new Unknown("it cannot be seen what is mounted: " + e.getMessage());
+      return new Unknown("cannot list the mounts: " + e.getMessage());
     }
   }
 
@@ -111,7 +111,7 @@ public final class FilesystemAgent implements ResourceAgent {
     return already.isEmpty() || p.shared()
         ? mountable(call, p, file.get().toString())
         : AgentResult.failed(
-            "the device is mounted already: " + already.getFirst() + "; unmount that first");
+            "the device is already mounted: " + already.getFirst() + "; unmount that first");
   }
 
   private static AgentResult noDevice(FilesystemParameters p) {
@@ -149,7 +149,7 @@ public final class FilesystemAgent implements ResourceAgent {
       try {
         Files.createDirectories(directory);
       } catch (IOException e) {
-        return AgentResult.failed("directory " + directory + " cannot be made: " + e);
+        return AgentResult.failed("directory " + directory + " cannot be created: " + e);
       }
     }
     List<String> words = new ArrayList<>(List.of("-t", p.type()));
@@ -169,7 +169,7 @@ public final class FilesystemAgent implements ResourceAgent {
     Optional<Mount> mounted = now.at(directory);
     return mounted.isPresent()
         ? judge(call, p, now, mounted.get())
-        : AgentResult.failed("mount(8) succeeded, and nothing is mounted on " + directory);
+        : AgentResult.failed("mount(8) succeeded, but nothing is mounted on " + directory);
   }
 
   @Override
@@ -246,7 +246,7 @@ public final class FilesystemAgent implements ResourceAgent {
     }
     if (mount.readOnly() && !p.wantsReadOnly()) {
       return AgentResult.failed(
-          mount + " can only be read; after errors the kernel makes it so, see dmesg");
+          mount + " is read-only, probably after I/O errors; see dmesg");
     }
     if (mount.isOf("gfs2") && Gfs2.hasWithdrawn(mount, system)) {
       return AgentResult.failed(
@@ -265,13 +265,13 @@ public final class FilesystemAgent implements ResourceAgent {
     if (!p.patience(mount).isZero() && isSomebodyMissing()) {
       // However long that takes: what is held back goes on once the missing one is known to be off.
       silentSince.remove(call.resource());
-      return new Ok(true, silent.reason() + "; it waits until a lost node is known to be off");
+      return new Ok(true, silent.reason() + "; the file system is waiting for a lost node to be fenced");
     }
     MonoTime earlier = silentSince.putIfAbsent(call.resource(), began);
     Duration lasted = call.clock().now().since(earlier == null ? began : earlier);
     // To restart it would not help: it waits until the cluster is sure of a lost node.
     return lasted.compareTo(p.patience(mount)) < 0
-        ? new Ok(true, silent.reason() + "; silent for " + Durations.rounded(lasted))
+        ? new Ok(true, silent.reason() + "; unresponsive for " + Durations.rounded(lasted))
         : AgentResult.failed(silent.reason());
   }
 
@@ -339,7 +339,7 @@ public final class FilesystemAgent implements ResourceAgent {
       probing.forget(call.resource());
       return result;
     } catch (IOException e) {
-      return new Unknown("it cannot be seen what is mounted: " + e.getMessage());
+      return new Unknown("cannot list the mounts: " + e.getMessage());
     }
   }
 

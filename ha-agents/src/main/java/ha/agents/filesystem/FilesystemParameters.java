@@ -59,12 +59,12 @@ record FilesystemParameters(
       throw new WrongParameter("parameter 'device': expected /dev/…, UUID=…, LABEL=… or HOST:PATH");
     }
     if (call.parameter(TYPE).isPresent() && call.parameter(FSTYPE).isPresent()) {
-      throw new WrongParameter("parameters 'type' and 'fstype' are the same: give one");
+      throw new WrongParameter("parameters 'type' and 'fstype' are synonyms; set only one");
     }
     String type = values.text(FSTYPE).orElseGet(() -> values.need(TYPE));
     if (!WORD.matcher(type).matches()) {
       throw new WrongParameter(
-          "parameter 'type': expected the name of a kind of file system, such as ext4");
+          "parameter 'type': expected a file system type, such as ext4");
     }
     return new FilesystemParameters(
         device,
@@ -84,7 +84,7 @@ record FilesystemParameters(
     }
     Path directory = Path.of(text).normalize();
     if (directory.getNameCount() == 0) {
-      throw new WrongParameter("parameter 'directory': not the root of everything");
+      throw new WrongParameter("parameter 'directory': must not be the root directory");
     }
     return directory;
   }

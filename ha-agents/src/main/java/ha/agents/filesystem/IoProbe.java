@@ -81,7 +81,7 @@ record IoProbe(AgentCall call, FilesystemParameters parameters, UnkillableProces
       // One more would wait beside them, and could not be ended either.
       return new Ok(
           true,
-          parameters.directory() + " still does not answer; waiting for it: " + waiting.get());
+          parameters.directory() + " is still not responding; blocked processes: " + waiting.get());
     }
     Duration own = parameters.probeTimeout();
     boolean shorter = own.compareTo(call.remaining()) < 0;
@@ -93,12 +93,12 @@ record IoProbe(AgentCall call, FilesystemParameters parameters, UnkillableProces
           exited.code() == 0
               ? AgentResult.OK
               : AgentResult.failed(
-                  parameters.directory() + " does not answer" + Tools.said(exited.output()));
+                  parameters.directory() + " is not responding" + Tools.said(exited.output()));
       case CommandOutcome.Expired expired when shorter ->
           new Ok(
               true,
               parameters.directory()
-                  + " did not answer within "
+                  + " did not respond within "
                   + Durations.rounded(own)
                   + "; "
                   + expired.sentence(own));

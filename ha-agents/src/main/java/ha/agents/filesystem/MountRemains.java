@@ -88,7 +88,7 @@ final class MountRemains {
       note();
     } catch (IOException e) {
       // A full disk must not keep us from a stop; this one knows of it all the same.
-      LOG.warn("The device of {} cannot be noted: {}", call.resource(), e.toString());
+      LOG.warn("Cannot record the device of {}: {}", call.resource(), e.toString());
     }
     if (mount.isOf("ocfs2")) {
       String source = mount.source();
@@ -140,7 +140,7 @@ final class MountRemains {
     notes.forget(call.resource());
     Optional<String> late = mounting.of(call.resource());
     return (late.isPresent() ? late : mountingNow())
-        .map(who -> "it may yet be mounted, by what could not be killed: " + who);
+        .map(who -> "a process that could not be killed may still mount it: " + who);
   }
 
   /** A mount(8) that waits in the kernel outlives the daemon that began it. */
@@ -167,8 +167,7 @@ final class MountRemains {
   private Optional<String> detached(String device) {
     return Nfs.isHeld(device, proc)
         ? Optional.of(
-            "it was detached by force, but the kernel still holds it and may write to the server"
-                + " when that comes back; only a restart of this node is certain")
+            "the file system was detached by force, but the kernel may still write to the server when it returns; reboot this node to be safe")
         : Optional.empty();
   }
 
@@ -181,14 +180,14 @@ final class MountRemains {
     if (!more.isEmpty()) {
       return FilesystemParameters.isShared(more.getFirst().type())
           ? Optional.empty()
-          : Optional.of("the same file system is still there: " + words(more));
+          : Optional.of("the same file system is still mounted: " + words(more));
     }
     List<Long> processes = Mounts.elsewhere(proc, tree);
     if (!processes.isEmpty()) {
       return Optional.of(
           "still mounted in the mount namespaces of processes "
               + words(processes)
-              + ", such as a container's; end these");
+              + " (for example a container); stop these processes");
     }
     String device = device(tree);
     boolean otherTree =
@@ -247,7 +246,7 @@ final class MountRemains {
       if (!regions.isEmpty() && mounts.ofDevice(device.getKey()).isEmpty()) {
         new ToolRun(call).change("ocfs2_hb_ctl", "-K", "-u", regions.getFirst());
         return Optional.of(
-            "this node's heartbeat of OCFS2 goes on, in region " + regions.getFirst());
+            "this node is still writing its OCFS2 heartbeat in region " + regions.getFirst());
       }
     }
     return Optional.empty();

@@ -73,10 +73,10 @@ record MountUsers(Path proc, Mounts mounts, long mount, Set<String> devices, boo
       return Optional.of("the init process");
     }
     if (process.pid() == ProcessHandle.current().pid()) {
-      return Optional.of("the cluster's own daemon");
+      return Optional.of("the cluster daemon");
     }
     if (isAncestor(process.pid())) {
-      return Optional.of("which has started the cluster's own daemon");
+      return Optional.of("a parent of the cluster daemon");
     }
     return owner(directory)
         .filter(owner -> !force && !owner.equals(resource.value()))

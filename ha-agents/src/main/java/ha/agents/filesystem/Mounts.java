@@ -21,10 +21,10 @@ record Mounts(List<Mount> all) {
   static Mounts seenBy(Path process) throws IOException {
     List<Mount> found = new ArrayList<>();
     for (String line : TextFile.readAny(process.resolve("mountinfo")).lines().toList()) {
-      found.add(Mount.parse(line).orElseThrow(() -> new IOException("not understood: " + line)));
+      found.add(Mount.parse(line).orElseThrow(() -> new IOException("cannot parse: " + line)));
     }
     if (found.isEmpty()) {
-      throw new IOException("no mounts at all");
+      throw new IOException("the mount table is empty");
     }
     return new Mounts(List.copyOf(found));
   }

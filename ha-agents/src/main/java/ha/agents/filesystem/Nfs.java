@@ -88,7 +88,7 @@ final class Nfs {
         return AgentResult.failed(
             "the NFS server "
                 + server.get().getHostString()
-                + " did not answer on port "
+                + " did not respond on port "
                 + server.get().getPort()
                 + " within "
                 + Durations.rounded(call.timeout())
@@ -116,7 +116,7 @@ final class Nfs {
                 said.set(
                     Optional.of(
                         address.isUnresolved()
-                            ? "its name has no address"
+                            ? "its name cannot be resolved"
                             : String.valueOf(e.getMessage())));
               }
             });

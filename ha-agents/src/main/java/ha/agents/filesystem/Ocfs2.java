@@ -92,7 +92,7 @@ final class Ocfs2 {
         return AgentResult.failed(missing.get());
       }
     } catch (IOException e) {
-      return new Unknown("the cluster stack of OCFS2 cannot be seen: " + e);
+      return new Unknown("cannot read the OCFS2 cluster stack: " + e);
     }
     return volume.stack().equals("o2cb")
         ? AgentResult.OK

@@ -68,7 +68,7 @@ record Unmounting(
           }
         }
       } catch (IOException e) {
-        return new Unknown("it cannot be seen what is mounted and by whom it is used: " + e);
+        return new Unknown("cannot list the mounts and the processes that use them: " + e);
       }
       pause.rest(call.remaining());
     }
@@ -168,8 +168,7 @@ record Unmounting(
       return "used by " + MountRemains.words(users);
     }
     return attempt.why().isEmpty()
-        ? "the kernel says that it is busy, and no process uses it: an NFS export, a loop device or"
-            + " a swap file may lie on it"
+        ? "the file system is busy although no process uses it; check for an NFS export, a loop device or a swap file on it"
         : attempt.why();
   }
 }

@@ -47,7 +47,7 @@ enum HealthColour {
       throw new WrongParameter(
           "parameter '"
               + parameter
-              + "': expected where yellow and where red begins, such as "
+              + "': expected the yellow and red thresholds, such as "
               + (rising ? "20/60" : "20%/5%")
               + ", got '"
               + text

@@ -45,7 +45,7 @@ public final class PingAgent implements ResourceAgent {
       String attribute = values.need("attribute");
       if (!attribute.matches("[A-Za-z_][A-Za-z0-9_.-]*")) {
         throw new WrongParameter(
-            "parameter 'attribute': '" + attribute + "' cannot name an attribute");
+            "parameter 'attribute': '" + attribute + "' is not a valid attribute name");
       }
       return new Wanted(hosts, attribute, values);
     }

@@ -91,7 +91,7 @@ public final class IpAgent implements ResourceAgent {
       return works;
     }
     if (p.duplicateCheck().compareTo(call.remaining()) > 0) {
-      return new TimedOut("no time left to ask whether somebody has the address");
+      return new TimedOut("timed out before the duplicate address check");
     }
     try {
       return probe
@@ -99,12 +99,12 @@ public final class IpAgent implements ResourceAgent {
           .<AgentResult>map(holder -> AgentResult.failed(heldElsewhere(p) + ": " + holder))
           .orElse(AgentResult.OK);
     } catch (IOException e) {
-      return AgentResult.failed("nobody can be asked for the address: " + e.getMessage());
+      return AgentResult.failed("the duplicate address check failed: " + e.getMessage());
     }
   }
 
   private static String heldElsewhere(IpParameters p) {
-    return "another machine has " + p.address().getHostAddress();
+    return "another host already uses " + p.address().getHostAddress();
   }
 
   private static AgentResult works(IpParameters p, IpLink link) {
@@ -130,7 +130,7 @@ public final class IpAgent implements ResourceAgent {
       }
     }
     return announce(call, p, ip, link.called())
-        .<AgentResult>map(problem -> AgentResult.failed("it cannot be announced: " + problem))
+        .<AgentResult>map(problem -> AgentResult.failed("the address cannot be announced: " + problem))
         .orElse(AgentResult.OK);
   }
 
@@ -149,13 +149,13 @@ public final class IpAgent implements ResourceAgent {
       }
       if (held.get().isDuplicate()) {
         ip.change(removal(p, holders.getFirst()));
-        return AgentResult.failed(heldElsewhere(p) + ", the kernel found");
+        return AgentResult.failed(heldElsewhere(p) + " (detected by the kernel)");
       }
       if (!held.get().isTentative()) {
         return AgentResult.OK;
       }
       if (!call.remaining().isPositive()) {
-        return new TimedOut("the kernel still looks for others that have the address");
+        return new TimedOut("the kernel's duplicate address detection is still running");
       }
       pause.rest(call.remaining());
     }
@@ -256,7 +256,7 @@ public final class IpAgent implements ResourceAgent {
           text + " is on interface " + link.called() + ", not on " + p.link().orElse(""));
     }
     if (link.first().filter(IpLink.Held::isDuplicate).isPresent()) {
-      return AgentResult.failed(heldElsewhere(p) + ", the kernel found");
+      return AgentResult.failed(heldElsewhere(p) + " (detected by the kernel)");
     }
     return works(p, link);
   }

@@ -94,7 +94,7 @@ record IpParameters(
 
   private static String link(String name) {
     if (!INTERFACE.matcher(name).matches()) {
-      throw new WrongParameter("parameter 'interface': no interface has such a name");
+      throw new WrongParameter("parameter 'interface': not a valid interface name");
     }
     return name;
   }

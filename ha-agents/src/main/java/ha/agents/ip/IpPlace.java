@@ -30,7 +30,7 @@ record IpPlace(IpLink link, int prefix) {
           AgentResult.invalid(
               "no interface of this node is in the network of "
                   + p.address().getHostAddress()
-                  + "; give the parameter 'interface'"));
+                  + "; set the parameter 'interface'"));
     }
     return on(ip, name.get(), p.prefix().or(() -> ofNetwork).orElse(whole));
   }

@@ -92,7 +92,7 @@ record IpTool(AgentCall call) {
     try {
       return new Seen.Known<>(Json.readList(json.getBytes(StandardCharsets.UTF_8), type));
     } catch (IllegalArgumentException e) {
-      return new Seen.Unclear<>(new Unknown("ip(8) wrote what is " + e.getMessage()));
+      return new Seen.Unclear<>(new Unknown("unexpected output of ip(8): " + e.getMessage()));
     }
   }
 

@@ -41,7 +41,7 @@ final class OcfAgent implements ResourceAgent {
   private final AtomicReference<Optional<Known>> known = new AtomicReference<>(Optional.empty());
   private final AtomicReference<CompletableFuture<AgentDescription>> asking =
       new AtomicReference<>(
-          CompletableFuture.completedFuture(new AgentDescription.Unavailable("not asked yet")));
+          CompletableFuture.completedFuture(new AgentDescription.Unavailable("not queried yet")));
 
   OcfAgent(AgentRef ref, AgentSettings settings, AttributeHelpers helpers) {
     this.ref = ref;
@@ -77,7 +77,7 @@ final class OcfAgent implements ResourceAgent {
       }
       return asking.get().get();
     } catch (ExecutionException | CancellationException e) {
-      return new AgentDescription.Unavailable("agent '" + ref + "' could not be asked: " + e);
+      return new AgentDescription.Unavailable("agent '" + ref + "' could not be queried: " + e);
     } catch (InterruptedException e) {
       return interrupted();
     } finally {
@@ -87,7 +87,7 @@ final class OcfAgent implements ResourceAgent {
 
   private AgentDescription interrupted() {
     Thread.currentThread().interrupt();
-    return new AgentDescription.Unavailable("interrupted while asking agent '" + ref + "'");
+    return new AgentDescription.Unavailable("interrupted while querying agent '" + ref + "'");
   }
 
   private AgentDescription describe(Path script) {
@@ -105,7 +105,7 @@ final class OcfAgent implements ResourceAgent {
       return metadata;
     } catch (IOException | XMLStreamException e) {
       return new AgentDescription.Unavailable(
-          "agent '" + ref + "' does not describe itself: " + e.getMessage());
+          "agent '" + ref + "' provides no valid metadata: " + e.getMessage());
     } catch (InterruptedException e) {
       return interrupted();
     }
@@ -124,7 +124,7 @@ final class OcfAgent implements ResourceAgent {
       case CommandOutcome.Exited exited when exited.code() == 0 -> exited.output();
       case CommandOutcome.Exited exited -> throw new IOException("exit code " + exited.code());
       case CommandOutcome.Signalled signalled ->
-          throw new IOException("ended by signal " + signalled.signal());
+          throw new IOException("killed by signal " + signalled.signal());
       case CommandOutcome.Expired expired ->
           throw new IOException(expired.sentence(DESCRIBE_TIMEOUT));
       case CommandOutcome.NotStarted failed -> throw new IOException(failed.reason());
@@ -160,7 +160,7 @@ final class OcfAgent implements ResourceAgent {
       return AgentResult.invalid(
           "parameter name '"
               + unusable.get()
-              + "' cannot be given to an OCF agent; allowed are letters, digits and _");
+              + "' cannot be passed to an OCF agent; use only letters, digits and _");
     }
     return scripts.find(ref).then(script -> run(call, script));
   }
@@ -170,7 +170,7 @@ final class OcfAgent implements ResourceAgent {
       Files.createDirectories(settings.ocfStateDirectory());
     } catch (IOException e) {
       return AgentResult.failed(
-          "directory " + settings.ocfStateDirectory() + " cannot be made: " + e.getMessage());
+          "directory " + settings.ocfStateDirectory() + " cannot be created: " + e.getMessage());
     }
     CommandOutcome outcome;
     try {
@@ -188,7 +188,7 @@ final class OcfAgent implements ResourceAgent {
         link.close();
       }
     } catch (IOException e) {
-      return new Unknown("the programs that scripts need cannot be written: " + e.getMessage());
+      return new Unknown("cannot write the helper programs for OCF agents: " + e.getMessage());
     }
     String reason = reason(SecretParameters.masked(outcome.output(), call.parameters()));
     return switch (outcome) {
@@ -196,7 +196,7 @@ final class OcfAgent implements ResourceAgent {
       case CommandOutcome.Expired expired ->
           new TimedOut((reason.isEmpty() ? "" : reason + "; ") + expired.sentence(call.timeout()));
       case CommandOutcome.Signalled signalled ->
-          new Unknown("the agent was ended by signal " + signalled.signal());
+          new Unknown("the agent was killed by signal " + signalled.signal());
       case CommandOutcome.NotStarted failed ->
           new Unknown("the agent could not be run: " + failed.reason());
     };

@@ -70,7 +70,7 @@ final class OcfMetadata {
       }
     }
     if (name.isEmpty()) {
-      throw new XMLStreamException("it has no element resource-agent with a name");
+      throw new XMLStreamException("the metadata has no resource-agent element with a name");
     }
     return new AgentMetadata(
         name,

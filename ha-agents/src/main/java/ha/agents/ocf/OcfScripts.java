@@ -28,7 +28,7 @@ record OcfScripts(Path root) {
   Seen<Path> find(AgentRef ref) {
     String provider = ref.provider().orElse("");
     if (!PART.matcher(provider).matches() || !PART.matcher(ref.type()).matches()) {
-      return refused("'" + ref + "' is no name of an OCF agent");
+      return refused("'" + ref + "' is not a valid OCF agent name");
     }
     Path directory = root.resolve("resource.d").resolve(provider);
     Path path = directory.resolve(ref.type());
@@ -37,7 +37,7 @@ record OcfScripts(Path root) {
         return new Seen.Unclear<>(
             new Failed(
                 Kind.NOT_INSTALLED,
-                "agent '" + ref + "' is not on this node: there is no " + path));
+                "agent '" + ref + "' is not installed on this node; missing file " + path));
       }
       Optional<String> wrong = wrong(directory).or(() -> wrongFile(path));
       return wrong.isPresent()

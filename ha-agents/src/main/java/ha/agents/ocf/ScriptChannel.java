@@ -56,7 +56,7 @@ final class ScriptChannel {
       // The script has ended.
       return;
     } catch (IOException e) {
-      LOG.error("{} cannot be attended: {}", call, e.toString());
+      LOG.error("Cannot answer the cluster queries of {}: {}", call, e.toString());
     }
   }
 
@@ -74,7 +74,7 @@ final class ScriptChannel {
         Files.deleteIfExists(beside(suffix));
       }
     } catch (IOException e) {
-      LOG.error("What {} said of attributes cannot be read: {}", call, e.toString());
+      LOG.error("Cannot read the attribute changes of {}: {}", call, e.toString());
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();
@@ -123,7 +123,7 @@ final class ScriptChannel {
     String[] words = line.split(" ", names + 1);
     boolean sets = words.length == names + 1 && words[1].equals("set");
     if (!sets && !(words.length == names && words[1].equals("delete"))) {
-      LOG.warn("{} noted what is not understood: {}", call, line);
+      LOG.warn("{} sent an attribute change that cannot be parsed: {}", call, line);
       return;
     }
     Optional<String> value = sets ? Optional.of(words[names]) : Optional.empty();
@@ -136,7 +136,7 @@ final class ScriptChannel {
         call.attributes().promotionScore(call.resource(), value.map(Score::parse));
       }
     } catch (IllegalArgumentException e) {
-      LOG.warn("{} noted what cannot be: {}", call, e.getMessage());
+      LOG.warn("{} sent an invalid attribute change: {}", call, e.getMessage());
     }
   }
 

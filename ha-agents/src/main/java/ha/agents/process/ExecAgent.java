@@ -115,7 +115,7 @@ public final class ExecAgent implements ResourceAgent {
             + command.getFirst()
             + "' or its working directory "
             + p.context().directory()
-            + " is not there, or it cannot be executed");
+            + " does not exist, or the program is not executable");
   }
 
   private static AgentResult run(

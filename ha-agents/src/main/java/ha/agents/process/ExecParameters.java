@@ -51,7 +51,7 @@ record ExecParameters(
   private static List<String> words(String parameter, String text) {
     List<String> words = ParameterValues.read(parameter, () -> Words.of(text));
     if (words.isEmpty() || words.getFirst().isEmpty() || words.getFirst().startsWith("-")) {
-      throw new WrongParameter("parameter '" + parameter + "': it names no program");
+      throw new WrongParameter("parameter '" + parameter + "': no program is given");
     }
     return words;
   }
@@ -61,7 +61,7 @@ record ExecParameters(
     for (String word : text.strip().split("[,\\s]+", -1)) {
       if (!word.matches("[0-9]{1,3}") || word.equals("0")) {
         throw new WrongParameter(
-            "parameter 'stopped-exit': '" + word + "' is no exit code from 1 to 255");
+            "parameter 'stopped-exit': '" + word + "' is not an exit code from 1 to 255");
       }
       exits.add(Integer.valueOf(word));
     }

@@ -82,7 +82,7 @@ public final class ProcessAgent implements ResourceAgent {
     if (program.isEmpty()) {
       return new Failed(
           Kind.NOT_INSTALLED,
-          "program '" + parameters.command().getFirst() + "' is not there or cannot be executed");
+          "program '" + parameters.command().getFirst() + "' does not exist or is not executable");
     }
     try {
       RunRecord intended =
@@ -96,7 +96,7 @@ public final class ProcessAgent implements ResourceAgent {
         programs.note(call.resource(), running);
         return awaitReady(call, parameters, running);
       }
-      return ended(call, "the program has ended");
+      return ended(call, "the program has exited");
     } catch (IOException e) {
       return AgentResult.failed("it could not be started: " + e.getMessage());
     }
@@ -176,7 +176,7 @@ public final class ProcessAgent implements ResourceAgent {
         Thread.sleep(FIRST_POLL);
         left = programs.signal(record, Signals.KILL);
       }
-      return left.isEmpty() ? "" : ", but still there: " + left;
+      return left.isEmpty() ? "" : ", but still running: " + left;
     } catch (IOException e) {
       return ", but " + e.getMessage();
     }
@@ -246,9 +246,9 @@ public final class ProcessAgent implements ResourceAgent {
       }
       return left.isEmpty()
           ? forget(call.resource())
-          : new TimedOut("killed, but still there: " + left);
+          : new TimedOut("killed, but still running: " + left);
     } catch (IOException e) {
-      return new Unknown("the processes of this machine cannot be seen: " + e.getMessage());
+      return new Unknown("cannot list the processes of this host: " + e.getMessage());
     }
   }
 
@@ -305,7 +305,7 @@ public final class ProcessAgent implements ResourceAgent {
         ? AgentResult.OK
         : new Failed(
             Kind.NOT_INSTALLED,
-            "program '" + parameters.command().getFirst() + "' is not there or not executable");
+            "program '" + parameters.command().getFirst() + "' does not exist or is not executable");
   }
 
   @Override

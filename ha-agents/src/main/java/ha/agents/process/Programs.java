@@ -29,9 +29,9 @@ record Programs(Path directory, ProcFs processes) {
     /** The program itself has ended, but not what it started. */
     record Remains(RunRecord record, List<ProcessView> left) implements State {
       String sentence() {
-        return "the program has ended, but "
+        return "the program has exited, but "
             + left.size()
-            + " of its processes still run: "
+            + " of its processes are still running: "
             + Phrases.list(left);
       }
     }
@@ -51,12 +51,12 @@ record Programs(Path directory, ProcFs processes) {
           file(resource)
               + " cannot be read: "
               + e.getMessage()
-              + "; make sure that the program does not run, then remove that file");
+              + "; make sure that the program is not running, then remove that file");
     }
     try {
       return look(resource, record);
     } catch (IOException e) {
-      return new State.Unclear("the processes of this machine cannot be seen: " + e);
+      return new State.Unclear("cannot list the processes of this host: " + e);
     }
   }
 
@@ -74,7 +74,7 @@ record Programs(Path directory, ProcFs processes) {
 
   private State look(ResourceId resource, RunRecord record) throws IOException {
     if (!processes.bootId().equals(record.bootId())) {
-      return new State.Stopped("the machine was booted since");
+      return new State.Stopped("the host has rebooted since the program was started");
     }
     if (record.pid() == 0) {
       return adopt(resource, record);
@@ -92,7 +92,7 @@ record Programs(Path directory, ProcFs processes) {
   private State ended(RunRecord record) throws IOException {
     List<ProcessView> left = members(record);
     return left.isEmpty()
-        ? new State.Stopped("the program has ended")
+        ? new State.Stopped("the program has exited")
         : new State.Remains(record, left);
   }
 

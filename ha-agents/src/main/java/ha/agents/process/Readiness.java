@@ -28,7 +28,7 @@ sealed interface Readiness {
     if (text.startsWith("http://") || text.startsWith("https://")) {
       URI uri = URI.create(text);
       if (uri.getHost() == null) {
-        throw new IllegalArgumentException("'" + text + "' names no host");
+        throw new IllegalArgumentException("'" + text + "' has no host name");
       }
       return new Http(uri);
     }
@@ -75,7 +75,7 @@ sealed interface Readiness {
           int status = connection.getResponseCode();
           return status >= 200 && status < 400
               ? Optional.empty()
-              : Optional.of("GET " + uri + " answers " + status);
+              : Optional.of("GET " + uri + " returned " + status);
         } finally {
           connection.disconnect();
         }

@@ -35,7 +35,7 @@ record RunRecord(String mark, String bootId, long pid, long startTicks, int stop
     Map<String, String> values = new java.util.TreeMap<>();
     text.lines().forEach(line -> take(line, values));
     if (!values.containsKey("end")) {
-      throw new IllegalArgumentException("it is cut off");
+      throw new IllegalArgumentException("the file is truncated");
     }
     return new RunRecord(
         values.getOrDefault("mark", ""),

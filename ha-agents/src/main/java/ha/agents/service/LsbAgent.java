@@ -69,7 +69,7 @@ record LsbAgent(AgentRef ref, Path script) implements ResourceAgent {
 
   private Optional<String> problem() {
     if (!Files.exists(script)) {
-      return Optional.of("agent '" + ref + "' is not on this node: there is no " + script);
+      return Optional.of("agent '" + ref + "' is not installed on this node; missing file " + script);
     }
     try {
       return TrustedFile.problem(script.toRealPath());
@@ -96,7 +96,7 @@ record LsbAgent(AgentRef ref, Path script) implements ResourceAgent {
     if (!(outcome instanceof CommandOutcome.Exited exited)) {
       return Tools.unfinished(call, command, outcome);
     }
-    String said = script + " " + word + " ended with " + exited.code();
+    String said = script + " " + word + " exited with code " + exited.code();
     String reason = said + Tools.said(exited.output());
     return switch (exited.code()) {
       case 0 -> AgentResult.OK;
@@ -119,11 +119,11 @@ record LsbAgent(AgentRef ref, Path script) implements ResourceAgent {
     String said = Tools.said(exited.output());
     return switch (exited.code()) {
       case 0 -> AgentResult.OK;
-      case 1 -> new NotRunning("dead, and its pid file is left" + said);
-      case 2 -> new NotRunning("dead, and its lock file is left" + said);
+      case 1 -> new NotRunning("not running, but its pid file exists" + said);
+      case 2 -> new NotRunning("not running, but its lock file exists" + said);
       case 3 -> new NotRunning("");
-      case 4 -> new Unknown("the script says that it cannot tell" + said);
-      default -> AgentResult.failed(script + " status ended with " + exited.code() + said);
+      case 4 -> new Unknown("the script reports an unknown status" + said);
+      default -> AgentResult.failed(script + " status exited with code " + exited.code() + said);
     };
   }
 
@@ -136,9 +136,9 @@ record LsbAgent(AgentRef ref, Path script) implements ResourceAgent {
   private AgentResult startedTwice() {
     return new Ok(
         true,
-        "each boot interrupts it, for the system starts "
+        "the resource is interrupted at every boot, because the system also starts "
             + script
-            + ", too; run systemctl disable "
+            + "; run systemctl disable "
             + Shell.word(ref.type()));
   }
 

@@ -59,8 +59,7 @@ final class SystemdAgent implements ResourceAgent {
         ref.type(),
         "",
         "unit " + unit + " of systemd",
-        "A unit of systemd; it takes no parameters. While the cluster runs it, systemd does not"
-            + " restart it by itself.",
+        "A systemd unit. It takes no parameters. While the cluster manages it, systemd does not restart it automatically.",
         List.of(),
         AgentTable.actions(
             "start 100s, stop 100s, monitor 100s every 60s, reload 60s, validate-all 10s"),
@@ -77,7 +76,7 @@ final class SystemdAgent implements ResourceAgent {
     return state.isPresent()
         ? new Seen.Known<>(state.get())
         : new Seen.Unclear<>(
-            new Unknown("systemctl show says nothing of " + name + Tools.said(output)));
+            new Unknown("systemctl show reports nothing for " + name + Tools.said(output)));
   }
 
   @Override
@@ -90,7 +89,7 @@ final class SystemdAgent implements ResourceAgent {
       }
       if (state.dying()) {
         return AgentResult.failed(
-            unit + " has ended by itself and is " + state.words() + lastWords(call, state));
+            unit + " stopped unexpectedly and is " + state.words() + lastWords(call, state));
       }
       if (!state.changing()) {
         return result(call, state);
@@ -171,7 +170,7 @@ final class SystemdAgent implements ResourceAgent {
     return switch (monitor(call)) {
       case NotRunning down when !down.reason().isEmpty() -> AgentResult.failed(down.reason());
       case NotRunning down when started instanceof Ok ->
-          AgentResult.failed(unit + " ended at once");
+          AgentResult.failed(unit + " exited immediately");
       case Failed dying -> dying;
       case AgentResult other -> started;
     };
@@ -235,9 +234,9 @@ final class SystemdAgent implements ResourceAgent {
         ? AgentResult.OK
         : new Ok(
             true,
-            "each boot interrupts it, for systemd starts "
+            "the resource is interrupted at every boot, because systemd also starts "
                 + unit
-                + ", too; run systemctl disable "
+                + "; run systemctl disable "
                 + by.stream().map(Shell::word).collect(Collectors.joining(" ")));
   }
 

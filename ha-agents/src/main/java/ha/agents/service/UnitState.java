@@ -106,7 +106,7 @@ public record UnitState(
   /** For people: {@code failed (exit-code)}. */
   String words() {
     String why = result.isEmpty() || result.equals("success") ? sub : result;
-    String status = statusText.isEmpty() ? "" : ", it says: " + statusText;
+    String status = statusText.isEmpty() ? "" : ", status: " + statusText;
     return active + (why.isEmpty() || why.equals(active) ? "" : " (" + why + ")") + status;
   }
 }

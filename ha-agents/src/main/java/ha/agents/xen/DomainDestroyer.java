@@ -48,9 +48,9 @@ record DomainDestroyer(
         continue;
       }
       if (!problem.isEmpty() && !call.pause(POLL)) {
-        return new TimedOut(left.getFirst().sentence() + " is still there: " + problem);
+        return new TimedOut(left.getFirst().sentence() + " still exists: " + problem);
       }
-      problem = "destroyed, but it does not end";
+      problem = "the domain was destroyed but has not disappeared";
       for (Domain domain : left) {
         if (domain.state() != State.DYING) {
           AgentResult said = xen.change("destroy", Integer.toString(domain.id()));

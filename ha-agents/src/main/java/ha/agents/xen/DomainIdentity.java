@@ -93,7 +93,7 @@ record DomainIdentity(String name, Optional<String> uuid, Set<String> met) {
         .map(d ->
             "name clash: "
                 + d.sentence()
-                + " is not ours, which has UUID "
+                + " is not the managed domain, which has UUID "
                 + uuid.orElse("?")
                 + "; rename or destroy it");
   }

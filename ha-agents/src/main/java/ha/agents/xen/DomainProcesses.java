@@ -62,8 +62,8 @@ final class DomainProcesses {
       for (Path process : all) {
         Optional<String> why =
             !taken && watches(process)
-                ? Optional.of("it reboots: xl is to create it anew, and has not done so yet")
-                : Optional.of("its device model has not ended, and may still write to its disks")
+                ? Optional.of("the domain is rebooting, and xl has not re-created it yet")
+                : Optional.of("its device model is still running and may still write to its disks")
                     .filter(w -> isDeviceModel(process, domains));
         if (why.isPresent()) {
           ProcessHandle.of(Long.parseLong(process.getFileName().toString()))

@@ -45,7 +45,7 @@ final class Migration {
             .problems(domain, identity, disks, XenParameters.checksMemory(call));
     if (!problems.isEmpty()) {
       return AgentResult.failed(
-          "not migrated, and the domain goes on here untouched: "
+          "the migration was not started, and the domain keeps running on this node: "
               + String.join("; ", problems)
               + " (it took: "
               + there.steps()
@@ -60,7 +60,7 @@ final class Migration {
   /** What became of it; {@code words} are those of a failed {@code xl}. */
   private AgentResult settle(String words) throws InterruptedException {
     if (!(here.look() instanceof Seen.Known(List<Domain> ours))) {
-      return new Unknown("the domains here cannot be seen after the migration; xl said: " + words);
+      return new Unknown("cannot list the local domains after the migration; xl reported: " + words);
     }
     Optional<Domain> stayed = identity.in(ours);
     List<Domain> sent = identity.halves(ours);
@@ -102,13 +102,13 @@ final class Migration {
   private AgentResult targetUnclear(Optional<Domain> stayed, String words, AgentResult why) {
     // The target lets its copy run only after the one here was suspended.
     return stayed.filter(Domain::mayRun).isPresent()
-        ? AgentResult.failed("migration failed, and the domain goes on here: " + words)
+        ? AgentResult.failed("migration failed, and the domain keeps running on this node: " + words)
         : new Unknown(
-            "nobody can tell whether the domain runs on "
+            "it is unknown whether the domain is running on "
                 + host
-                + ", so it is not resumed here: "
+                + ", so it is not resumed on this node: "
                 + why.reason()
-                + (words.isEmpty() ? "" : "; xl said: " + words));
+                + (words.isEmpty() ? "" : "; xl reported: " + words));
   }
 
   private AgentResult arrived(Domain arrived, Optional<Domain> stayed, List<Domain> sent)
@@ -116,17 +116,17 @@ final class Migration {
     if (stayed.filter(Domain::mayRun).isPresent() && arrived.mayRun()) {
       here.change("pause", Integer.toString(stayed.get().id()));
       return new Unknown(
-          "the domain ran here and on " + host + "; it was paused here: " + arrived.sentence());
+          "the domain was running on this node and on " + host + "; it was paused on this node: " + arrived.sentence());
     }
     if (!arrived.mayRun()) {
       return stayed.filter(Domain::mayRun).isPresent()
           ? AgentResult.failed(
-              "migration failed, and the domain goes on here; there is a copy on "
+              "migration failed, and the domain keeps running on this node; there is a copy on "
                   + host
                   + ": "
                   + arrived.sentence())
           : new Unknown(
-              "the copy on " + host + " does not run, and none here: " + arrived.sentence());
+              "the copy on " + host + " is not running, and there is none on this node: " + arrived.sentence());
     }
     for (Domain half : sent) {
       here.change("destroy", Integer.toString(half.id()));
@@ -142,7 +142,7 @@ final class Migration {
       throws InterruptedException {
     AgentResult left = new DomainDestroyer(call, there, identity, all -> List.of()).run();
     if (stayed.filter(Domain::mayRun).isPresent()) {
-      return AgentResult.failed("migration failed, and the domain goes on here: " + words);
+      return AgentResult.failed("migration failed, and the domain keeps running on this node: " + words);
     }
     if (!(left instanceof Ok)) {
       return targetUnclear(stayed, words, left);
@@ -150,11 +150,11 @@ final class Migration {
     Optional<Domain> kept = stayed.or(() -> sent.stream().findFirst());
     if (kept.isEmpty()) {
       return AgentResult.failed(
-          "the domain is neither here nor on " + host + " after the migration; xl said: " + words);
+          "the domain is neither on this node nor on " + host + " after the migration; xl reported: " + words);
     }
     if (kept.get().state() != State.PAUSED && !kept.get().resumable()) {
       return AgentResult.failed(
-          "migration failed, and what is left here cannot be resumed ("
+          "migration failed, and the domain on this node cannot be resumed ("
               + kept.get().sentence()
               + "): "
               + words);
@@ -173,7 +173,7 @@ final class Migration {
     while (said instanceof Ok) {
       if (here.look() instanceof Seen.Known(List<Domain> ours)
           && identity.in(ours).filter(Domain::mayRun).isPresent()) {
-        return AgentResult.failed("migration failed, and the domain was resumed here: " + words);
+        return AgentResult.failed("migration failed, and the domain was resumed on this node: " + words);
       }
       if (!call.pause(POLL)) {
         said = new TimedOut("it does not run");
@@ -182,7 +182,7 @@ final class Migration {
     return new TimedOut(
         "migration failed ("
             + words
-            + "), and resuming here, too, so it has to be started afresh: "
+            + "), and the domain could not be resumed on this node, so it must be restarted: "
             + said.reason());
   }
 }

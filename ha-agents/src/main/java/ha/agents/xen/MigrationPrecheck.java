@@ -17,7 +17,7 @@ record MigrationPrecheck(Hypervisor source, Hypervisor target, String host) {
       throws InterruptedException {
     Seen<List<Domain>> look = target.look();
     if (!(look instanceof Seen.Known(List<Domain> there))) {
-      return List.of(host + " cannot be asked: " + look.problem().reason());
+      return List.of(host + " cannot be queried: " + look.problem().reason());
     }
     List<String> problems = new ArrayList<>(clashes(domain, identity, there));
     Map<String, String> info = target.info();
@@ -62,7 +62,7 @@ record MigrationPrecheck(Hypervisor source, Hypervisor target, String host) {
     Optional<Long> here = version(ours);
     Optional<Long> there = version(theirs);
     return here.isPresent() && there.isPresent() && there.get() < here.get()
-        ? Optional.of("the hypervisor on " + host + " is older than the one here")
+        ? Optional.of("the hypervisor on " + host + " is older than the one on this node")
         : Optional.empty();
   }
 

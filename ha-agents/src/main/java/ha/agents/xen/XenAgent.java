@@ -73,7 +73,7 @@ public final class XenAgent implements ResourceAgent {
   @Override
   public AgentResult monitor(AgentCall call) throws InterruptedException {
     if (!isXen()) {
-      return new NotRunning("this machine does not run under Xen");
+      return new NotRunning("this host is not running the Xen hypervisor");
     }
     Optional<DomainIdentity> identity = identity(call);
     if (identity.isEmpty()) {
@@ -109,7 +109,7 @@ public final class XenAgent implements ResourceAgent {
         }
         case SHUT_DOWN, DYING -> {
           if (!call.clock().now().before(end) || !call.pause(POLL)) {
-            return AgentResult.failed(domain.get().sentence() + ", and it stays so");
+            return AgentResult.failed(domain.get().sentence() + ", and its state is not changing");
           }
         }
       }
@@ -158,7 +158,7 @@ public final class XenAgent implements ResourceAgent {
       }
     } catch (IOException e) {
       // A full disk must not keep us from a stop; this one knows of them all the same.
-      LOG.warn("The domains of {} cannot be noted: {}", call.resource(), e.toString());
+      LOG.warn("Cannot record the domains of {}: {}", call.resource(), e.toString());
     }
     return now;
   }
@@ -202,9 +202,9 @@ public final class XenAgent implements ResourceAgent {
         : AgentResult.invalid(
             "the configuration names the domain '"
                 + config.name().orElse("")
-                + "', and the cluster looks for '"
+                + "', but the cluster expects '"
                 + name
-                + "'; make them agree, or say so with the parameter 'name'");
+                + "'; use the same name, or set the parameter 'name'");
   }
 
   @Override
@@ -237,7 +237,7 @@ public final class XenAgent implements ResourceAgent {
     if (domain.filter(d -> d.state() == State.PAUSED).isPresent()) {
       return AgentResult.failed(
           domain.get().sentence()
-              + ": it is not known why, so it is not unpaused; xl unpause or xl destroy it");
+              + ": the reason is unknown, so the cluster does not unpause it; run xl unpause or xl destroy");
     }
     return AgentResult.inOrder(
         () -> clear(call, xen, meet(call, identity, domains)),
@@ -273,7 +273,7 @@ public final class XenAgent implements ResourceAgent {
       String now = domain.map(Domain::sentence).orElse("there is no such domain");
       boolean over = domain.filter(d -> d.state() == State.PAUSED).isEmpty();
       if (over || !call.pause(POLL)) {
-        return AgentResult.failed("created, but it does not run: " + now);
+        return AgentResult.failed("the domain was created but is not running: " + now);
       }
     }
   }
@@ -283,7 +283,7 @@ public final class XenAgent implements ResourceAgent {
       remembered.put(call.resource(), identity.line());
       return AgentResult.OK;
     } catch (IOException e) {
-      return AgentResult.failed("its name cannot be remembered: " + e.getMessage());
+      return AgentResult.failed("cannot record the name of the domain: " + e.getMessage());
     }
   }
 
@@ -350,7 +350,7 @@ public final class XenAgent implements ResourceAgent {
       Files.deleteIfExists(definitionFile(call));
       return AgentResult.OK;
     } catch (IOException e) {
-      return AgentResult.failed("stopped, but its note cannot be removed: " + e.getMessage());
+      return AgentResult.failed("stopped, but its record cannot be removed: " + e.getMessage());
     }
   }
 
@@ -362,7 +362,7 @@ public final class XenAgent implements ResourceAgent {
     Optional<NodeName> target = call.migrationTarget();
     Optional<String> host = target.flatMap(t -> XenParameters.host(call, t));
     if (identity.isEmpty() || host.isEmpty()) {
-      return AgentResult.invalid("no name of the domain, or no address of the target");
+      return AgentResult.invalid("the domain name or the target address is missing");
     }
     Hypervisor xen = Hypervisor.here(call);
     Seen<List<Domain>> look = look(call, xen, identity.get());
@@ -371,7 +371,7 @@ public final class XenAgent implements ResourceAgent {
     }
     Optional<Domain> domain = identity.get().in(domains);
     if (domain.isEmpty()) {
-      return new NotRunning("there is no such domain here to migrate");
+      return new NotRunning("the domain to migrate does not exist on this node");
     }
     if (!domain.get().mayRun()) {
       return AgentResult.failed("not migrated: " + domain.get().sentence());
@@ -407,7 +407,7 @@ public final class XenAgent implements ResourceAgent {
               || domain.filter(d -> d.state() == State.PAUSED).isPresent();
       if (!coming || !call.pause(POLL)) {
         return AgentResult.failed(
-            "it has not arrived: "
+            "the domain did not arrive on this node: "
                 + domain.map(Domain::sentence).orElse("there is no such domain here"));
       }
     }

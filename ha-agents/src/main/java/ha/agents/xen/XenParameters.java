@@ -51,11 +51,11 @@ final class XenParameters {
     boolean file = call.parameter(CONFIG).isPresent();
     boolean text = call.parameter(DEFINITION).isPresent();
     if (file == text) {
-      problems.add("give either 'config', a file, or 'definition', its text");
+      problems.add("set either 'config' (an xl configuration file) or 'definition' (its text)");
     }
     if (name(call).isEmpty()) {
       problems.add(
-          "parameter 'name': expected letters, digits and ._+:-, not '-' at the beginning");
+          "parameter 'name': expected letters, digits and ._+:-, not starting with '-'");
     }
     return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
   }

@@ -167,7 +167,7 @@ class DlmAgentTest extends AgentContract {
         .isInstanceOfSatisfying(
             TimedOut.class, t -> assertThat(t.reason()).contains("not quorate"));
     assertThat(perform(Operation.MONITOR))
-        .isEqualTo(new Ok(true, "dlm_controld runs, but Corosync is not quorate"));
+        .isEqualTo(new Ok(true, "dlm_controld is running, but Corosync is not quorate"));
   }
 
   @Test

@@ -224,7 +224,7 @@ class DrbdAgentTest extends AgentContract {
     assertThat(perform(Operation.PROMOTE))
         .isInstanceOfSatisfying(
             Failed.class,
-            f -> assertThat(f.reason()).contains("the replica on bob is stopped, and: no leader"));
+            f -> assertThat(f.reason()).contains("the replica on bob is stopped, and could not be marked as outdated: no leader"));
     assertThat(drbd.asked).doesNotContain("drbdadm primary r0");
     notes = true;
     assertThat(perform(Operation.PROMOTE)).isEqualTo(AgentResult.OK);
@@ -415,7 +415,7 @@ class DrbdAgentTest extends AgentContract {
     perform(Operation.PROMOTE);
     drbd.suspended = "fencing";
     assertThat(perform(Operation.MONITOR)).satisfies(r -> assertDegraded(r, true));
-    assertThat(perform(Operation.MONITOR).reason()).isEqualTo("writing is held back: fencing");
+    assertThat(perform(Operation.MONITOR).reason()).isEqualTo("I/O is suspended: fencing");
     assertThat(calls.attributes.get("drbd-disk")).contains("suspended=fencing");
   }
 

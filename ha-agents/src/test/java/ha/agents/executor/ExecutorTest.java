@@ -121,7 +121,7 @@ final class ExecutorTest extends ExecutorFixture {
     executor.termBegan(new Term(1));
     gate.countDown();
     await().until(() -> results.size() == 2);
-    assertThat(refusals()).containsExactly("term 1 ended, it is now 2");
+    assertThat(refusals()).containsExactly("term 1 has ended; the current term is 2");
     assertThat(agent.log).doesNotContain("stop a");
   }
 
@@ -139,7 +139,7 @@ final class ExecutorTest extends ExecutorFixture {
     lease.set(false);
     gate.countDown();
     await().until(() -> results.size() == 2);
-    assertThat(refusals()).containsExactly("this node may not act at the moment");
+    assertThat(refusals()).containsExactly("this node currently has no lease, so it cannot run operations");
     lease.set(true);
     executor.run(stop);
     await().until(() -> agent.log.contains("/stop a"));

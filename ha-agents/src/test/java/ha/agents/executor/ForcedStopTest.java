@@ -24,7 +24,7 @@ final class ForcedStopTest extends ExecutorFixture {
     await().until(() -> !finished().isEmpty());
     assertThat(finished().getFirst().result()).isEqualTo(AgentResult.OK);
     assertThat(finished().getFirst().remark())
-        .isEqualTo("stop failed with exit code 1 (it is in use); the stop by force succeeded");
+        .isEqualTo("stop failed with exit code 1 (it is in use); the forced stop succeeded");
     assertThat(results.getFirst())
         .as("said before it is done")
         .isInstanceOfSatisfying(
@@ -41,7 +41,7 @@ final class ForcedStopTest extends ExecutorFixture {
     executor(4).run(request("stop", "disk"));
     await().until(() -> !finished().isEmpty());
     assertThat(finished().getFirst().result().reason())
-        .isEqualTo("reason 2 (by force, after the stop failed with exit code 1 (reason 1))");
+        .isEqualTo("reason 2 (forced, after the stop failed with exit code 1 (reason 1))");
     assertThat(agent.count("monitor disk")).isZero();
   }
 

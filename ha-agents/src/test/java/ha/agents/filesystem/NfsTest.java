@@ -74,7 +74,7 @@ class NfsTest extends MountContract {
             Failed.class,
             f ->
                 assertThat(f.reason())
-                    .contains("server 127.77.8.1 did not answer on port " + port));
+                    .contains("server 127.77.8.1 did not respond on port " + port));
     assertThat(mountWasAsked()).isFalse();
     silent.close();
   }

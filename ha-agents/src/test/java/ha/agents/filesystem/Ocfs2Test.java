@@ -138,7 +138,7 @@ class Ocfs2Test extends MountContract {
     assertThat(perform(Operation.MONITOR).reason()).contains("did not answer");
     int asked = machine.asked.size();
     assertThat(perform(Operation.MONITOR).reason())
-        .contains("still does not answer", " stat (D)", "silent for");
+        .contains("still is not responding", " stat (D)", "silent for");
     assertThat(machine.asked).hasSize(asked);
     machine.goOn();
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);

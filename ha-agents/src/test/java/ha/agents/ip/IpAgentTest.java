@@ -227,7 +227,7 @@ class IpAgentTest extends AgentContract {
               Failed.class,
               f ->
                   assertThat(f.reason())
-                      .contains("another machine has " + ADDRESS)
+                      .contains("another host already uses " + ADDRESS)
                       .matches(".*[0-9a-f:]{17}"));
       assertThat(perform(Operation.MONITOR)).isInstanceOf(NotRunning.class);
     } finally {
@@ -258,7 +258,7 @@ class IpAgentTest extends AgentContract {
     there().ip("-6", "address", "add", ADDRESS6 + "/64", "dev", "far9", "nodad");
     try {
       given("address", ADDRESS6);
-      assertThat(perform(Operation.START).reason()).contains("another machine has fd99");
+      assertThat(perform(Operation.START).reason()).contains("another host already uses fd99");
       assertThat(perform(Operation.MONITOR)).isInstanceOf(NotRunning.class);
     } finally {
       there().ip("-6", "address", "del", ADDRESS6 + "/64", "dev", "far9");

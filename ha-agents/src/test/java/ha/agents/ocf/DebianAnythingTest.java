@@ -46,6 +46,6 @@ class DebianAnythingTest extends AgentContract {
   /** Its values are for a shell, and it hands all of them to one. */
   @Override
   protected Set<String> faultsOfOthers() {
-    return Set.of("hostile values are only data");
+    return Set.of("parameter values are never run by a shell");
   }
 }

@@ -1,4 +1,5 @@
 package ha.cli.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -31,10 +32,9 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "init",
     description = {
-      "Makes this server the first of a cluster, and lets the second in; on a node of a running"
-          + " cluster it lets one more in.",
-      "Asks what it cannot find out, and shows the line to type on the other server.",
-      "May be repeated after it was broken off: what is done stays."
+      "Create a cluster on this server and wait for the second server to join. On a node of a running cluster, add another server.",
+      "Asks for the settings that it cannot detect, and shows the command to run on the other server.",
+      "If it is interrupted, run it again. Completed steps are kept."
     })
 public final class InitCommand implements Callable<Integer> {
   private static final Duration OPEN = Duration.ofMinutes(15);
@@ -80,8 +80,8 @@ public final class InitCommand implements Callable<Integer> {
 
   private ClusterYaml clusterText(FutureNode machine, HostFacts here) throws SetupFailure {
     if (here.former().ledger()) {
-      throw new SetupFailure(
-          here.name() + " is a node already, and its had does not run", "systemctl start had");
+      throw new SetupFailure(SetupCode.ALREADY_A_NODE, 
+          here.name() + " is already a cluster node, but had is not running", "systemctl start had");
     }
     return new ClusterYaml() {
       @Override
@@ -119,12 +119,12 @@ public final class InitCommand implements Callable<Integer> {
         if (letIn(questions, machine, here, cluster, applicant.get())) {
           return Optional.of(applicant.get().facts().name());
         }
-        dialogue.say("The code is still good: type the same line again");
+        dialogue.say("The code is still valid: run the same command again");
         applicant = door.next();
       }
-      throw new SetupFailure(
-          door.guessed() ? "somebody tried wrong codes" : "nobody came in time",
-          "for another code: hactl init");
+      throw new SetupFailure(SetupCode.JOIN_TIMED_OUT, 
+          door.guessed() ? "too many wrong codes were tried" : "no server joined in time",
+          "to get a new code, run: hactl init");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.empty();
@@ -149,7 +149,7 @@ public final class InitCommand implements Callable<Integer> {
       admission.admit();
       return true;
     } catch (SetupFailure e) {
-      dialogue.concern(PreflightIssue.refuses(String.valueOf(e.getMessage()), e.remedy()));
+      dialogue.concern(e.issue());
       return false;
     }
   }
@@ -159,8 +159,8 @@ public final class InitCommand implements Callable<Integer> {
     Definitions definitions =
         YamlReader.definitionsIn("cluster.yaml", cluster.read())
             .orElseThrow(() ->
-                new SetupFailure(
-                    "the definitions hold errors", "hactl check /etc/had/cluster.yaml"));
+                new SetupFailure(SetupCode.SETUP_CONFIG_INVALID, 
+                    "the configuration has errors", "hactl check /etc/had/cluster.yaml"));
     var own = definitions.nodes().get(new NodeName(here.name()));
     List<InetAddress> addresses =
         own == null ? List.of() : own.links().stream().map(InetAddress::ofLiteral).toList();
@@ -169,9 +169,9 @@ public final class InitCommand implements Callable<Integer> {
     try {
       return JoinListener.open(addresses, port, OPEN);
     } catch (IOException e) {
-      throw new SetupFailure(
-          "no server can be let in at TCP port " + port + ": " + e.getMessage(),
-          "end what holds the port, or name another as join-port in a file of answers");
+      throw new SetupFailure(SetupCode.JOIN_PORT_IN_USE, 
+          "cannot listen on TCP port " + port + ": " + e.getMessage(),
+          "stop the program that uses the port, or set join-port in an answers file");
     }
   }
 }

@@ -1,4 +1,5 @@
 package ha.cli.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -17,8 +18,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "join",
     description = {
-      "Makes this server a node of a cluster, with the code that hactl init shows on another.",
-      "May be repeated after it was broken off."
+      "Add this server to a cluster, using the code that hactl init shows on another server.",
+      "If it is interrupted, run it again."
     })
 public final class JoinCommand implements Callable<Integer> {
   private static final String FROM_INPUT = "-";
@@ -47,17 +48,16 @@ public final class JoinCommand implements Callable<Integer> {
     boolean runs = RunningCluster.here(context).isPresent();
     HostFacts here = SetupOptions.look(machine, dialogue);
     if (runs || here.former().ledger()) {
-      throw new SetupFailure(
+      throw new SetupFailure(SetupCode.ALREADY_A_NODE, 
           here.name()
-              + " is a node already"
-              + here.former().cluster().map(cluster -> ", of the cluster " + cluster).orElse(""),
-          "type the line on the server that is to be added; to give this one to another cluster,"
-              + " first: apt purge ha");
+              + " is already a node"
+              + here.former().cluster().map(cluster -> " of the cluster " + cluster).orElse(""),
+          "run the command on the server that you want to add; to move this server to another cluster, first run: apt purge ha");
     }
     SetupQuestions questions = options.questions("hactl join", dialogue);
     new JoiningServer(questions, machine, here, context.surroundings().clock())
         .join(code(code, context.surroundings().inputIsTerminal(), context::ask));
-    dialogue.say("The rest is done there. Look at the cluster from here with: hactl status");
+    dialogue.say("Setup continues on the other server. To see the cluster, run: hactl status");
     return ExitCode.OK;
   }
 
@@ -75,7 +75,7 @@ public final class JoinCommand implements Callable<Integer> {
             .replaceFirst("^hactl join\\b", "")
             .strip();
     if (typed.isEmpty()) {
-      throw new SetupFailure(
+      throw new SetupFailure(SetupCode.JOIN_CODE_INVALID, 
           "no code was given", "run hactl init on the other server, and enter the code it prints");
     }
     return typed;

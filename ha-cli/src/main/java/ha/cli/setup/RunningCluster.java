@@ -1,4 +1,5 @@
 package ha.cli.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
@@ -43,9 +44,9 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
     if (session.attempt(Endpoints.CONFIG, new Queries.OfRevision(Optional.empty()))
             instanceof Reply.Failed<Revision>(ApiError error)
         && error.kind() == ApiError.Kind.NOT_FOUND) {
-      throw new SetupFailure(
-          "had runs here already, but waits for the other servers, so there is no cluster yet",
-          "systemctl stop had; then type the same command again");
+      throw new SetupFailure(SetupCode.CLUSTER_NOT_FORMED, 
+          "had is already running but is still waiting for the other servers, so there is no cluster yet",
+          "run systemctl stop had, then run this command again");
     }
     return Optional.of(new RunningCluster(context, session));
   }
@@ -55,17 +56,17 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
     if (away.isEmpty()) {
       return letsIn(nodes);
     }
-    return letsIn(nodes) + ", or one that takes the name and the place of " + Phrases.any(away);
+    return letsIn(nodes) + ", or a replacement for " + Phrases.any(away);
   }
 
   private static String letsIn(Collection<NodeName> nodes) {
     String names = Phrases.all(nodes);
     return switch (nodes.size()) {
-      case 1 -> names + " is a cluster already; this lets a second server in";
-      case 2 -> names + " are a cluster already; this lets a third server in";
+      case 1 -> names + " is already a cluster; this adds a second server";
+      case 2 -> names + " are already a cluster; this adds a third server";
       default ->
           names.replaceAll(" and (?=.* and )", ", ")
-              + " are a cluster already; this lets one more server in";
+              + " are already a cluster; this adds another server";
     };
   }
 
@@ -99,13 +100,13 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
         Files.writeString(file, text);
         int code = NestedCommand.run(context, List.of("apply", file.toString(), "--reason", why));
         if (code != ExitCode.OK) {
-          throw new SetupFailure("the definitions were not changed", "hactl status");
+          throw new SetupFailure(SetupCode.SETUP_CONFIG_INVALID, "the configuration was not changed", "hactl status");
         }
       } finally {
         Files.delete(file);
       }
     } catch (IOException e) {
-      throw new SetupFailure("no temporary file can be written: " + e.getMessage(), "");
+      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "cannot write a temporary file: " + e.getMessage(), "");
     }
   }
 
@@ -118,15 +119,14 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
             switch (known.standing()) {
               case MEMBER, JOINING, LEAVING ->
                   Stream.of(
-                      PreflightIssue.refuses(
-                          node + " is a member already",
-                          "type the line on the server that is to be added; if this is it, give it"
-                              + " a name of its own: hostnamectl set-hostname NAME"));
+                      PreflightIssue.refuses(SetupCode.ALREADY_A_NODE, 
+                          node + " is already a member",
+                          "run the command on the server that you want to add; if this is that server, give it a unique name: hostnamectl set-hostname NAME"));
               case LOST ->
                   Stream.of(
-                      PreflightIssue.refuses(
-                          "the former " + node + " is lost and not known to be off",
-                          "make sure that it is off; then: hactl fence confirm " + node));
+                      PreflightIssue.refuses(SetupCode.REPLACED_NODE_NOT_OFF, 
+                          "the former " + node + " is unreachable and not confirmed off",
+                          "make sure that it is powered off, then run: hactl fence confirm " + node));
               case LEFT, FENCED, UNSEEN -> Stream.<PreflightIssue>empty();
             })
         .toList();

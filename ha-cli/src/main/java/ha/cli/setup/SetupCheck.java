@@ -1,4 +1,5 @@
 package ha.cli.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
@@ -33,7 +34,7 @@ record SetupCheck(Context context, SetupQuestions questions) {
     boolean really =
         questions.yes(
             "fence-test",
-            "Switch " + joined + " off and on again now, to see that it can be done?",
+            "Switch " + joined + " off and on now to test fencing?",
             false);
     return really
         ? NestedCommand.run(context, List.of("fence", "test", joined, "--really", "--yes"))
@@ -46,10 +47,9 @@ record SetupCheck(Context context, SetupQuestions questions) {
       return List.of();
     }
     return List.of(
-        "If a server and its BMC lose power together, nothing is taken over until somebody"
-            + " confirms that it is off, as with: hactl fence confirm "
+        "If a server and its BMC lose power together, failover waits until you confirm that the server is off, for example: hactl fence confirm "
             + node,
-        "A switched outlet or a shared disk as a second level avoids that: docs/FENCING.md");
+        "To avoid this, add a switched PDU or a shared disk as a second fencing level. See docs/FENCING.md");
   }
 
   /** Gives the password of the new node's BMC to the nodes that were there before. */
@@ -66,11 +66,11 @@ record SetupCheck(Context context, SetupQuestions questions) {
               instanceof Reply.Done<ClusterStatus>(ClusterStatus status)
           && status.settled()
           && status.nodes().stream().allMatch(node -> node.standing() == Standing.MEMBER)) {
-        questions.dialogue().well("The cluster " + status.cluster() + " is whole");
+        questions.dialogue().well("The cluster " + status.cluster() + " is healthy");
         return;
       }
       LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
     }
-    throw new SetupFailure("the cluster is not whole after 2 minutes", "hactl status");
+    throw new SetupFailure(SetupCode.CLUSTER_NOT_FORMED, "the cluster is not healthy after 2 minutes", "hactl status");
   }
 }

@@ -1,4 +1,5 @@
 package ha.cli.setup;
+import ha.setup.preflight.SetupCode;
 
 import ha.model.system.TextFile;
 import ha.model.yaml.NodeConfig;
@@ -21,13 +22,13 @@ final class SetupOptions {
   @Option(
       names = "--answers",
       paramLabel = "FILE",
-      description = "Take the answers from this file (YAML) and ask nothing: for scripts.")
+      description = "Read the answers from this YAML file instead of asking. Use this in scripts.")
   private @Nullable Path answers;
 
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "The daemon's own file (default: " + NodeConfig.USUAL_FILE + ").")
+      description = "The daemon's configuration file (default: " + NodeConfig.USUAL_FILE + ").")
   private Path config = Path.of(NodeConfig.USUAL_FILE);
 
   FutureNode machine() throws SetupFailure {
@@ -44,7 +45,7 @@ final class SetupOptions {
     try {
       return SetupQuestions.answered(table, dialogue, answers.toString(), TextFile.read(answers));
     } catch (IOException e) {
-      throw new SetupFailure("cannot read " + answers + ": " + e.getMessage(), "name another file");
+      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "cannot read " + answers + ": " + e.getMessage(), "name another file");
     }
   }
 
@@ -54,7 +55,7 @@ final class SetupOptions {
     survey.concerns().forEach(dialogue::concern);
     Optional<PreflightIssue> refusal = PreflightIssue.refusal(survey.concerns());
     if (refusal.isPresent()) {
-      throw new SetupFailure(refusal.get().cause(), refusal.get().remedy());
+      throw new SetupFailure(refusal.get());
     }
     return survey.facts();
   }

@@ -16,15 +16,15 @@ class RunningClusterTest {
   void aNodeThatIsAwayMayBeReplaced() {
     NodeName bob = new NodeName("bob");
     assertThat(RunningCluster.letsIn(List.of(new NodeName("alice"), bob), List.of(bob)))
-        .endsWith("a third server in, or one that takes the name and the place of bob");
+        .endsWith("a third server in, or a replacement for bob");
   }
 
   @Test
   void itIsSaidWhomACodeIsFor() {
     assertThat(letsIn("alice", "bob"))
-        .isEqualTo("alice and bob are a cluster already; this lets a third server in");
+        .isEqualTo("alice and bob are already a cluster; this adds a third server");
     assertThat(letsIn("alice", "bob", "carol", "dave"))
         .isEqualTo(
-            "alice, bob, carol and dave are a cluster already; this lets one more server in");
+            "alice, bob, carol and dave are already a cluster; this adds another server");
   }
 }

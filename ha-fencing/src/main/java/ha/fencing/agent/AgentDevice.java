@@ -85,7 +85,7 @@ final class AgentDevice implements FenceDevice {
     try {
       if (!turn.tryAcquire(deadline.remainingNanos(), TimeUnit.NANOSECONDS)) {
         return FenceResult.failed(
-            Cause.BUSY, "another operation of this device did not end in time");
+            Cause.BUSY, "another operation on this device did not finish in time");
       }
       try {
         return operation.run();
@@ -112,7 +112,7 @@ final class AgentDevice implements FenceDevice {
       AgentRun run = run("off", target, deadline);
       return run.exited(0)
           ? new FenceResult(
-              Cause.OFF_CONFIRMED, PowerState.OFF, "by the agent's word; it has no status")
+              Cause.OFF_CONFIRMED, PowerState.OFF, "not verified, because the agent has no status action")
           : failed("off", run);
     }
     FenceResult before = read(target, deadline);
@@ -134,12 +134,12 @@ final class AgentDevice implements FenceDevice {
       case OFF ->
           before.power() == PowerState.OFF
               ? FenceResult.read(PowerState.OFF, "off before and after the power-off")
-              : new FenceResult(Cause.OFF_CONFIRMED, PowerState.OFF, "off read back")
+              : new FenceResult(Cause.OFF_CONFIRMED, PowerState.OFF, "power-off confirmed")
                   .timed(latency);
       case ON ->
           run.exited(0)
               ? new FenceResult(
-                  Cause.STILL_ON, PowerState.ON, "the agent said off, but its status says on")
+                  Cause.STILL_ON, PowerState.ON, "the agent reported a successful power-off, but its status is on")
               : new FenceResult(Cause.FAILED, PowerState.ON, failed("off", run).detail());
       case UNKNOWN -> run.exited(0) ? unknownAfter(read) : failed("off", run);
     };
@@ -152,13 +152,13 @@ final class AgentDevice implements FenceDevice {
   private static FenceResult unread(FenceResult before) {
     return before.cause().lasting()
         ? before
-        : FenceResult.failed(Cause.UNREACHABLE, "nothing was switched: " + before.detail());
+        : FenceResult.failed(Cause.UNREACHABLE, "no power command was sent: " + before.detail());
   }
 
   private static FenceResult unknownAfter(FenceResult read) {
     return FenceResult.failed(
         read.success() ? Cause.TIMEOUT : read.cause(),
-        "the agent said off, but its status could not be read: " + read.detail());
+        "the agent reported a successful power-off, but its status could not be read: " + read.detail());
   }
 
   private FenceResult switchOn(Target target, Deadline deadline)
@@ -168,18 +168,18 @@ final class AgentDevice implements FenceDevice {
     }
     if (!settings.switchesOn()) {
       return FenceResult.read(
-          PowerState.ON, "the agent cannot switch on; nodes come back by themselves");
+          PowerState.ON, "the agent cannot power on; nodes restart automatically");
     }
     AgentRun run = run("on", target, deadline);
     if (!settings.verifiable() || !run.exited(0)) {
       return run.exited(0)
-          ? FenceResult.read(PowerState.ON, "by the agent's word; it has no status")
+          ? FenceResult.read(PowerState.ON, "not verified, because the agent has no status action")
           : failed("on", run);
     }
     FenceResult read = awaitPower(PowerState.ON, target, deadline);
     return read.power() == PowerState.OFF
         ? new FenceResult(
-            Cause.STILL_OFF, PowerState.OFF, "the agent said on, but its status says off")
+            Cause.STILL_OFF, PowerState.OFF, "the agent reported a successful power-on, but its status is off")
         : read;
   }
 
@@ -205,17 +205,17 @@ final class AgentDevice implements FenceDevice {
     }
     AgentRun run = run("status", target, deadline);
     if (run.exited(ON)) {
-      return FenceResult.read(PowerState.ON, "read by the agent");
+      return FenceResult.read(PowerState.ON, "reported by the agent");
     }
     return run.exited(OFF)
-        ? FenceResult.read(PowerState.OFF, "read by the agent")
+        ? FenceResult.read(PowerState.OFF, "reported by the agent")
         : failed("status", run);
   }
 
   private FenceResult plainMonitor(Target target, Deadline deadline) throws SecretFile.Unusable {
     AgentRun run = run("monitor", target, deadline);
     return run.exited(0)
-        ? FenceResult.read(PowerState.UNKNOWN, "the agent's monitor is content")
+        ? FenceResult.read(PowerState.UNKNOWN, "the agent's monitor action succeeded")
         : failed("monitor", run);
   }
 
@@ -239,7 +239,7 @@ final class AgentDevice implements FenceDevice {
       }
       AgentRun run = AgentProcess.run(settings.program(), input, deadline);
       return new AgentRun(
-          run.exitCode(), run.output(), run.lastWords(secrets, settings.parameters()));
+          run.exitCode(), run.output(), run.lastWords(secrets, settings.parameters()), run.started());
     } finally {
       Arrays.fill(input, (byte) 0);
       secrets.forEach(Secret::close);
@@ -271,13 +271,13 @@ final class AgentDevice implements FenceDevice {
 
   private static FenceResult failed(String action, AgentRun run) {
     if (run.exitCode().isEmpty()) {
-      return run.errors().startsWith("cannot be started")
+      return !run.started()
           ? FenceResult.failed(Cause.BAD_CONFIGURATION, "the agent " + run.errors())
           : FenceResult.failed(
-              Cause.TIMEOUT, "the agent was killed at the deadline of " + action + said(run));
+              Cause.TIMEOUT, "the agent timed out and was killed during " + action + said(run));
     }
     return FenceResult.failed(
-        Cause.FAILED, action + " ended with code " + run.exitCode().getAsInt() + said(run));
+        Cause.FAILED, action + " exited with code " + run.exitCode().getAsInt() + said(run));
   }
 
   private static String said(AgentRun run) {

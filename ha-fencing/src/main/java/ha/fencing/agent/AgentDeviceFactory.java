@@ -82,10 +82,10 @@ public final class AgentDeviceFactory implements DeviceFactory {
       in.takeRest();
       in.problem(
           program.isEmpty()
-              ? "no trustworthy program "
+              ? "no root-owned program "
                   + definition.agent()
                   + " in /usr/sbin or /usr/bin; install package fence-agents"
-              : definition.agent() + " does not answer to action=metadata");
+              : definition.agent() + " does not respond to action=metadata");
       return new DeviceBuild.Rejected(in.problems());
     }
     return build(definition, in, program.get(), metadata.get());
@@ -113,7 +113,7 @@ public final class AgentDeviceFactory implements DeviceFactory {
       in.problem(
           "'host-map' is missing: "
               + definition.agent()
-              + " takes what it does not know for off; expected NODE:PLUG;NODE:PLUG");
+              + " reports unknown plugs as off; expected NODE:PLUG;NODE:PLUG");
     }
     if (!in.problems().isEmpty()) {
       return new DeviceBuild.Rejected(in.problems());
@@ -142,21 +142,19 @@ public final class AgentDeviceFactory implements DeviceFactory {
       boolean believed,
       boolean unfences) {
     if (!metadata.actions().contains("off")) {
-      in.problem(agent + " cannot switch off; take an agent that can");
+      in.problem(agent + " cannot power off; use an agent that can");
     }
     if (!believed) {
       in.problem(
           agent
-              + " cannot read the power state, so off cannot be verified; set 'trust-agent: yes'"
-              + " if its word is to be enough");
+              + " cannot read the power state, so a power-off cannot be verified; set 'trust-agent: yes' to accept the agent's result without verification");
     }
     boolean cutsOff = metadata.onAtJoin() || agent.equals(SECURITY_GROUPS);
     if (cutsOff && !unfences) {
       // A node that was never let in would be read as off, and one that was fenced be let in again.
       in.problem(
           agent
-              + " cuts a node off instead of switching it off, and has to let it in when it"
-              + " joins; set 'unfence: true'");
+              + " isolates a node instead of powering it off, so it must restore access when the node joins; set 'unfence: true'");
     }
   }
 
@@ -170,14 +168,14 @@ public final class AgentDeviceFactory implements DeviceFactory {
     String name = key.replace('-', '_');
     String stem = name.endsWith("_file") ? name.substring(0, name.length() - 5) : name;
     if (OURS.contains(name)) {
-      in.problem("'" + key + "' is set by the cluster itself; leave it out");
+      in.problem("'" + key + "' is set by the cluster; remove it");
     } else if (value.indexOf('\n') >= 0 || value.indexOf('\r') >= 0 || value.indexOf('\0') >= 0) {
-      in.problem("'" + key + "' holds a line break, which no agent can be given");
+      in.problem("'" + key + "' contains a line break, which cannot be passed to an agent");
     } else if (SECRETS.contains(name)) {
       in.problem(
           "'"
               + key
-              + "' must not be written here; put it into a file and name it by '"
+              + "' must not be in the configuration; put it in a file and set '"
               + key
               + "-file'");
     } else if (metadata.parameters().contains(name)) {
@@ -197,7 +195,7 @@ public final class AgentDeviceFactory implements DeviceFactory {
     Map<String, String> plugs = new LinkedHashMap<>();
     Optional<String> written = in.text("host-map");
     if (written.isPresent() && plugParameter.isEmpty()) {
-      in.problem("'host-map' is of no use: the agent has no plugs");
+      in.problem("'host-map' has no effect, because the agent has no plug parameter");
     }
     for (String entry : written.orElse("").split("[; ]+")) {
       if (entry.isBlank()) {
@@ -205,7 +203,7 @@ public final class AgentDeviceFactory implements DeviceFactory {
       }
       int colon = entry.indexOf(':');
       if (colon <= 0 || colon == entry.length() - 1) {
-        in.problem("'host-map' holds '" + entry + "'; expected NODE:PLUG;NODE:PLUG");
+        in.problem("'host-map' contains '" + entry + "'; expected NODE:PLUG;NODE:PLUG");
       } else {
         plugs.put(entry.substring(0, colon).strip(), entry.substring(colon + 1).strip());
       }
@@ -217,13 +215,13 @@ public final class AgentDeviceFactory implements DeviceFactory {
       NavigableMap<String, String> plain, NavigableMap<String, Path> secrets, boolean verifiable) {
     List<String> warnings = new ArrayList<>();
     if ("cycle".equals(plain.get("method"))) {
-      warnings.add("method=cycle proves nothing and is not used: nodes are switched off, then on");
+      warnings.add("method=cycle is ignored, because it cannot be verified; nodes are powered off and then on");
     }
     if (plain.containsKey(MISSING_AS_OFF)) {
-      warnings.add("missing-as-off is not used: a node that a device does not know is not off");
+      warnings.add("missing-as-off is ignored, because a node that the device does not know may still be running");
     }
     if (!verifiable) {
-      warnings.add("off cannot be verified; the agent's word is believed");
+      warnings.add("a power-off cannot be verified; the agent's result is trusted");
     }
     for (Path file : secrets.values()) {
       try {

@@ -43,7 +43,7 @@ final class AgentProcess {
     try {
       process = Spawn.start(builder);
     } catch (IOException e) {
-      return new AgentRun(OptionalInt.empty(), "", "cannot be started: " + e.getMessage());
+      return new AgentRun(OptionalInt.empty(), "", "cannot be started: " + e.getMessage(), false);
     }
     Drain output = new Drain(process.getInputStream());
     Drain errors = new Drain(process.getErrorStream());

@@ -11,12 +11,17 @@ import java.util.OptionalInt;
 /**
  * How a run of an agent ended.
  *
- * @param exitCode empty if it was killed at the deadline or could not be started
+ * @param exitCode empty if it was killed at the timeout or could not be started
+ * @param started false if the program could not be started
  * @param output standard output, cut off at a limit
  * @param errors standard error, cut off at a limit; or why it could not be started
  */
-record AgentRun(OptionalInt exitCode, String output, String errors) {
+record AgentRun(OptionalInt exitCode, String output, String errors, boolean started) {
   private static final int LONGEST = 300;
+
+  AgentRun(OptionalInt exitCode, String output, String errors) {
+    this(exitCode, output, errors, true);
+  }
 
   boolean exited(int code) {
     return exitCode.isPresent() && exitCode.getAsInt() == code;

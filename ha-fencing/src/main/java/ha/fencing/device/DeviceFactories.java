@@ -32,7 +32,7 @@ public final class DeviceFactories {
           return factory.build(definition, directory);
         } catch (RuntimeException | ServiceConfigurationError e) {
           return new DeviceBuild.Rejected(
-              List.of(where(definition) + "agent '" + definition.agent() + "' broke: " + e));
+              List.of(where(definition) + "agent '" + definition.agent() + "' failed with an internal error: " + e));
         }
       }
     }
@@ -42,7 +42,7 @@ public final class DeviceFactories {
             where(definition)
                 + "no agent '"
                 + definition.agent()
-                + "'; known are "
+                + "'; available agents: "
                 + String.join(", ", known)));
   }
 

@@ -1,4 +1,5 @@
 package ha.fencing.device;
+import ha.model.definition.DefinitionKeys;
 
 import ha.model.Durations;
 import ha.model.definition.FenceDeviceDefinition;
@@ -22,7 +23,7 @@ import java.util.TreeMap;
  * that is wrong, so that a person sees all problems at once. A reader is used by one thread.
  */
 public final class DeviceParameters {
-  private static final Map<String, Keys> TABLES = Keys.read(DeviceParameters.class, "devices.keys");
+  private static final Map<String, Keys> TABLES = Keys.read(DefinitionKeys.class, "devices.keys");
 
   /** Of the programs, which have parameters of their own besides. */
   private static final String PROGRAMS = "fence_…";
@@ -55,7 +56,7 @@ public final class DeviceParameters {
     Key key = keys.get(name);
     Optional<String> written = Optional.ofNullable(left.remove(name)).map(String::strip);
     if (key.required() && written.orElse("").isEmpty()) {
-      problem("'" + name + "' is missing; expected " + key.meaning());
+      problem("'" + name + "' is missing: " + key.meaning());
       return Optional.empty();
     }
     Optional<String> read = written.flatMap(key.kind()::readKindly);
@@ -143,6 +144,6 @@ public final class DeviceParameters {
         + "'; "
         + Spelling.nearest(name, known)
             .map(nearest -> "did you mean '" + nearest + "'?")
-            .orElse("known are " + String.join(", ", known));
+            .orElse("valid parameters: " + String.join(", ", known));
   }
 }

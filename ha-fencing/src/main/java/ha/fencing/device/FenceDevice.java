@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * Something that can switch nodes off.
+ * Something that can power off nodes.
  *
  * <p>Every operation returns by its deadline, tells its outcome as a value and throws nothing. An
  * operation is blocking and belongs on a virtual thread of its own; devices may be used by several

@@ -31,7 +31,7 @@ public record FenceResult(
 
   /** Nobody wanted it any more when it was about to be done. */
   public static FenceResult unwanted() {
-    return failed(Cause.CANCELLED, "withdrawn before anything was switched");
+    return failed(Cause.CANCELLED, "canceled before any power command was sent");
   }
 
   /** The result of reading the power state without switching anything. */

@@ -47,7 +47,7 @@ final class DiskBlocks implements AutoCloseable {
       Class<?> options = Class.forName("com.sun.nio.file.ExtendedOpenOption");
       return (OpenOption) options.getField("DIRECT").get(null);
     } catch (ReflectiveOperationException e) {
-      throw new IOException("this Java cannot read and write past caches", e);
+      throw new IOException("this Java runtime does not support direct I/O", e);
     }
   }
 
@@ -82,7 +82,7 @@ final class DiskBlocks implements AutoCloseable {
   void write(int index, Object value) throws IOException {
     byte[] json = Json.bytes(value);
     if (json.length > BYTES - BODY) {
-      throw new DiskUnusable("what is to be written is longer than a block: " + json.length);
+      throw new DiskUnusable("the data is longer than a block: " + json.length);
     }
     block.clear().limit(BYTES);
     block.put(MAGIC).putInt(0).putInt(json.length).put(json);

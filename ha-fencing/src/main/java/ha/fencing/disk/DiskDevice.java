@@ -118,28 +118,28 @@ final class DiskDevice implements FenceDevice {
     Thread.sleep(Duration.ofNanos(nanos));
     if (!over.passed()) {
       return FenceResult.failed(
-          Cause.TIMEOUT, "the message is written; " + seconds(over.remaining()) + " s to go");
+          Cause.TIMEOUT, "the fence message is written; " + seconds(over.remaining()) + " s remaining");
     }
     DiskMessage present = onDisk(Deadline.after(IO), disk -> disk.message(target.node()));
     return present.equals(sent.message())
         ? new FenceResult(
             Cause.OFF_CONFIRMED,
             PowerState.UNKNOWN,
-            "its watchdog must have reset it: the message stands in its slot for "
+            "reset by its watchdog: the fence message has been in its slot for "
                 + seconds(sent.obeyedWithin().plus(margin))
                 + " s")
-        : FenceResult.failed(Cause.FAILED, "somebody wrote over the message");
+        : FenceResult.failed(Cause.FAILED, "the fence message was overwritten");
   }
 
   private Sent send(FenceDisk disk, Target target, BooleanSupplier wanted, AtomicBoolean written)
       throws IOException {
     if (target.incarnation().equals(Incarnation.UNKNOWN)) {
       throw new Refused(
-          Cause.BAD_CONFIGURATION, "no life of " + target.node() + " is known that could obey");
+          Cause.BAD_CONFIGURATION, "no incarnation of " + target.node() + " is known that would read the fence message");
     }
     DiskPresence presence = promised(disk, target);
     if (disk.header().nodes().contains(self) && disk.message(self).isFor(first)) {
-      throw new Refused(Cause.CANCELLED, "this node itself is being fenced by way of this disk");
+      throw new Refused(Cause.CANCELLED, "this node itself is being fenced through this disk");
     }
     Duration within = presence.watchdog().plus(disk.header().lossTimeout());
     DiskMessage before = disk.message(target.node());
@@ -150,7 +150,7 @@ final class DiskDevice implements FenceDevice {
       return new Sent(before, within);
     }
     if (!wanted.getAsBoolean()) {
-      throw new Refused(Cause.CANCELLED, "withdrawn before the message was written");
+      throw new Refused(Cause.CANCELLED, "canceled before the fence message was written");
     }
     written.set(true);
     DiskMessage message =
@@ -170,15 +170,15 @@ final class DiskDevice implements FenceDevice {
       throw new Refused(
           Cause.BAD_CONFIGURATION,
           target.node()
-              + " does not watch this disk; it needs 'watchdog' in its had.yaml, and the disk");
+              + " does not monitor this disk; it needs 'watchdog' in its had.yaml and access to the disk");
     }
     boolean any = target.incarnation().equals(Incarnation.UNKNOWN);
     if (!any && !presence.get().covers(target.incarnation())) {
       throw new Refused(
           Cause.BAD_CONFIGURATION,
-          "not this life of "
+          "a different incarnation of "
               + target.node()
-              + " watches this disk, but "
+              + " monitors this disk: "
               + presence.get().first()
               + " to "
               + presence.get().life());
@@ -189,7 +189,7 @@ final class DiskDevice implements FenceDevice {
   @Override
   public FenceResult on(Target target, Deadline deadline) {
     return new FenceResult(
-        Cause.ON_CONFIRMED, PowerState.UNKNOWN, "it comes back by itself after a reset");
+        Cause.ON_CONFIRMED, PowerState.UNKNOWN, "the node restarts automatically after a reset");
   }
 
   @Override
@@ -201,8 +201,8 @@ final class DiskDevice implements FenceDevice {
                     && e.getKey().incarnation().equals(target.incarnation())
                     && e.getValue().passed());
     return over
-        ? FenceResult.read(PowerState.OFF, "its watchdog must have reset it")
-        : FenceResult.read(PowerState.UNKNOWN, "nothing is read, only waited for");
+        ? FenceResult.read(PowerState.OFF, "reset by its watchdog")
+        : FenceResult.read(PowerState.UNKNOWN, "this device cannot read the power state");
   }
 
   @Override
@@ -216,11 +216,11 @@ final class DiskDevice implements FenceDevice {
     return FenceResult.read(
         PowerState.UNKNOWN,
         target.node()
-            + " watches its slot, watchdog "
+            + " monitors its slot with a watchdog timeout of "
             + seconds(presence.watchdog())
-            + " s; off "
+            + " s; it counts as fenced "
             + seconds(presence.watchdog().plus(disk.header().lossTimeout()).plus(margin))
-            + " s after the message");
+            + " s after the fence message");
   }
 
   /** What is done with the open disk. */
@@ -246,12 +246,12 @@ final class DiskDevice implements FenceDevice {
     try {
       return done.get(deadline.atMost(IO).remainingNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      throw new IOException(path + " did not answer in time", e);
+      throw new IOException(path + " did not respond in time", e);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof IOException io) {
         throw io;
       }
-      throw new IOException("bug in the disk's code: " + e.getCause(), e);
+      throw new IOException("internal error in the fence disk driver: " + e.getCause(), e);
     }
   }
 

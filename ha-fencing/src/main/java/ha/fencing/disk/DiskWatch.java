@@ -58,7 +58,7 @@ public final class DiskWatch implements AutoCloseable {
 
   /** The order to be reset; once there, it stays. */
   public Optional<String> order() {
-    return order.map(o -> o.from() + " wrote so to " + path + ": " + o.reason());
+    return order.map(o -> o.from() + " wrote a fence message to " + path + ": " + o.reason());
   }
 
   /**

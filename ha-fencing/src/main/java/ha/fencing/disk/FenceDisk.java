@@ -46,7 +46,7 @@ public final class FenceDisk implements AutoCloseable {
       Optional<DiskHeader> header = blocks.read(0, DiskHeader.class);
       if (header.isEmpty() || header.get().version() != DiskHeader.VERSION) {
         throw new DiskUnusable(
-            path + " was not prepared for fencing; hactl fence disk create " + Shell.word(path));
+            path + " is not initialized for fencing; run hactl fence disk create " + Shell.word(path));
       }
       return new FenceDisk(path, blocks, header.get());
     } catch (IOException | RuntimeException e) {
@@ -132,7 +132,7 @@ public final class FenceDisk implements AutoCloseable {
                         + node
                         + " on "
                         + path
-                        + " is damaged; hactl fence disk clear "
+                        + " is damaged; run hactl fence disk clear "
                         + path
                         + " "
                         + node));
@@ -164,7 +164,7 @@ public final class FenceDisk implements AutoCloseable {
         new DiskMessage(before + 1, to, kind, incarnation, from, at, shortened(reason));
     blocks.write(block, message);
     if (!message(to).equals(message)) {
-      throw new DiskUnusable(path + " does not hold what was written there");
+      throw new DiskUnusable(path + " did not return the data that was just written");
     }
     return message;
   }

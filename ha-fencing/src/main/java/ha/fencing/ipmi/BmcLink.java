@@ -71,7 +71,7 @@ final class BmcLink implements AutoCloseable {
       socket.connect(bmc);
     } catch (IOException e) {
       socket.close();
-      throw IpmiFailure.ended(Cause.UNREACHABLE, "no way to " + bmc + ": " + e.getMessage());
+      throw IpmiFailure.ended(Cause.UNREACHABLE, "cannot reach " + bmc + ": " + e.getMessage());
     }
   }
 
@@ -177,7 +177,7 @@ final class BmcLink implements AutoCloseable {
       throw IpmiFailure.ended(Cause.UNREACHABLE, noAnswer());
     }
     if (end.passed() || pings.silence(first).compareTo(longestSilence) >= 0) {
-      throw IpmiFailure.silence(heard ? "the BMC fell silent" : noAnswer());
+      throw IpmiFailure.silence(heard ? "the BMC stopped responding" : noAnswer());
     }
   }
 
@@ -267,11 +267,11 @@ final class BmcLink implements AutoCloseable {
         + socket.getPort()
         + " after "
         + sent
-        + " datagrams"
+        + " packets"
         + (refused ? "; the port is closed or there is no route" : "")
         + (pings.works()
-            ? "; it answers pings: check that IPMI over LAN is enabled"
-            : "; check address, cable and that IPMI over LAN is enabled");
+            ? "; it responds to pings, so check that IPMI over LAN is enabled"
+            : "; check the address, the cable, and that IPMI over LAN is enabled");
   }
 
   private static void throwIfInterrupted() throws IpmiFailure {

@@ -25,7 +25,7 @@ public final class IpmiDevice implements FenceDevice {
   private static final int LONGEST_SECRET = 20;
   private static final Duration TAKING = Duration.ofSeconds(2);
   private static final String TOO_LONG =
-      "password and Kg of IPMI 2.0 have at most " + LONGEST_SECRET + " bytes";
+      "an IPMI 2.0 password or Kg key has at most " + LONGEST_SECRET + " bytes";
 
   private final DeviceId id;
   private final IpmiSettings settings;
@@ -75,7 +75,7 @@ public final class IpmiDevice implements FenceDevice {
   public FenceResult monitor(Target target, Deadline deadline) {
     if (settings.privilege() == Privilege.USER) {
       return FenceResult.failed(
-          Cause.PRIVILEGE, "privilege user can read but not switch; set 'privilege: operator'");
+          Cause.PRIVILEGE, "the privilege level 'user' cannot control the power; set 'privilege: operator'");
     }
     return run(settings, deadline, operation -> operation.check(settings.privilege()));
   }
@@ -123,11 +123,11 @@ public final class IpmiDevice implements FenceDevice {
 
   /** Some BMCs take 20 bytes, keep 16, and say nothing. */
   private static FenceResult undone(FenceResult back) {
-    String what = "the BMC did not keep this password as it is (try 16 bytes or fewer)";
+    String what = "the BMC did not store this password unchanged (try 16 bytes or fewer)";
     return back.success()
-        ? FenceResult.failed(Cause.BAD_PASSWORD, what + "; it has the former one again")
+        ? FenceResult.failed(Cause.BAD_PASSWORD, what + "; the previous password was restored")
         : FenceResult.failed(
-            Cause.FAILED, what + ", nor could it be given the former one: " + back.detail());
+            Cause.FAILED, what + ", and the previous password could not be restored: " + back.detail());
   }
 
   /**
@@ -142,7 +142,7 @@ public final class IpmiDevice implements FenceDevice {
             deadline,
             operation -> {
               told.set(operation.systemGuid());
-              return FenceResult.read(PowerState.UNKNOWN, "asked for its machine's number");
+              return FenceResult.read(PowerState.UNKNOWN, "system GUID read");
             });
     return asked.success() ? told.get() : Optional.empty();
   }
@@ -156,7 +156,7 @@ public final class IpmiDevice implements FenceDevice {
       IpmiSettings as, Deadline deadline, Function<IpmiOperation, FenceResult> operation) {
     try {
       if (!bmc.enter(deadline)) {
-        return FenceResult.failed(Cause.BUSY, "another operation on this BMC did not end in time");
+        return FenceResult.failed(Cause.BUSY, "another operation on this BMC did not finish in time");
       }
       try {
         return entered(as, deadline, operation);

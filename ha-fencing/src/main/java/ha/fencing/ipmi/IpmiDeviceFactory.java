@@ -56,7 +56,7 @@ public final class IpmiDeviceFactory implements DeviceFactory {
       warnings.add(String.valueOf(e.getMessage()));
     }
     if (settings.privilege() == Privilege.USER) {
-      warnings.add("privilege user can read but not switch power");
+      warnings.add("the privilege level 'user' cannot control the power");
     }
     return warnings;
   }

@@ -67,12 +67,12 @@ final class IpmiOperation implements AutoCloseable {
       int id = inSession(session -> BmcAccounts.find(session, user));
       // Not in another session: if the answer is lost, the former password may not open one.
       BmcAccounts.setPassword(current(), id, fresh);
-      return FenceResult.read(PowerState.UNKNOWN, "the BMC has taken the password");
+      return FenceResult.read(PowerState.UNKNOWN, "the BMC accepted the new password");
     } catch (IpmiFailure e) {
       FenceResult failed = result(e);
       return failed.cause() == Cause.PRIVILEGE
           ? FenceResult.failed(
-              Cause.PRIVILEGE, "only an administrator of the BMC may change a password there")
+              Cause.PRIVILEGE, "changing a password requires a BMC account with administrator privilege")
           : failed;
     }
   }
@@ -125,7 +125,7 @@ final class IpmiOperation implements AutoCloseable {
     } catch (IpmiFailure e) {
       // Anything that was tried would count as a power command that may have been carried out.
       return e.why().mayHaveActed() && !downSent
-          ? FenceResult.failed(Cause.UNREACHABLE, "nothing was switched: " + e.detail())
+          ? FenceResult.failed(Cause.UNREACHABLE, "no power command was sent: " + e.detail())
           : result(e);
     }
   }
@@ -143,7 +143,7 @@ final class IpmiOperation implements AutoCloseable {
         PowerState seen = look();
         if (seen == PowerState.ON) {
           return FenceResult.read(
-              PowerState.ON, commands == 0 ? "on before anything was sent" : "on read back");
+              PowerState.ON, commands == 0 ? "already on" : "power-on confirmed");
         }
         if (seen == PowerState.OFF && next.passed()) {
           commands++;
@@ -163,7 +163,7 @@ final class IpmiOperation implements AutoCloseable {
 
   private static FenceResult stillOff(int commands) {
     return new FenceResult(
-        Cause.STILL_OFF, PowerState.OFF, "power is still read as off; power-ups sent: " + commands);
+        Cause.STILL_OFF, PowerState.OFF, "the power is still off; power-on commands sent: " + commands);
   }
 
   private FenceResult unreadable() {
@@ -239,7 +239,7 @@ final class IpmiOperation implements AutoCloseable {
         new FenceResult(
             Cause.OFF_CONFIRMED,
             PowerState.OFF,
-            "off read back with " + suite() + (commands > 1 ? ", sent twice" : "")));
+            "power-off confirmed with " + suite() + (commands > 1 ? ", sent twice" : "")));
   }
 
   private FenceResult unconfirmed(PowerState seen, int commands) {
@@ -249,18 +249,18 @@ final class IpmiOperation implements AutoCloseable {
     if (commands == 0) {
       String power = seen.name().toLowerCase(Locale.ROOT);
       return new FenceResult(
-          Cause.BUSY, seen, "the BMC was busy until the deadline; power is " + power);
+          Cause.BUSY, seen, "the BMC stayed busy until the timeout; power is " + power);
     }
     return seen == PowerState.ON
         ? stillOn()
-        : FenceResult.failed(Cause.TIMEOUT, "power is read as off, but that was not confirmed");
+        : FenceResult.failed(Cause.TIMEOUT, "the power is reported as off, but this could not be confirmed");
   }
 
   private static FenceResult stillOn() {
     return new FenceResult(
         Cause.STILL_ON,
         PowerState.ON,
-        "power-down was accepted, but power is still read as on; is this BMC the node's?");
+        "the power-off was accepted, but the power is still on; check that this BMC belongs to the node");
   }
 
   private static Duration slower(Duration poll) {
@@ -323,7 +323,7 @@ final class IpmiOperation implements AutoCloseable {
     if (cause == Cause.TIMEOUT && !link.heard()) {
       cause = Cause.UNREACHABLE;
     }
-    String after = downSent ? "; power-down was sent, its effect is unknown" : "";
+    String after = downSent ? "; the power-off was sent, but its result is unknown" : "";
     return FenceResult.failed(cause, failure.detail() + after);
   }
 

@@ -75,7 +75,7 @@ final class IpmiSession {
   }
 
   private static IpmiFailure busyToTheEnd() {
-    return IpmiFailure.ended(Cause.BUSY, "the BMC was busy until the deadline");
+    return IpmiFailure.ended(Cause.BUSY, "the BMC stayed busy until the timeout");
   }
 
   private Message ask(int networkFunction, int command, int... data) throws IpmiFailure {
@@ -202,13 +202,13 @@ final class IpmiSession {
   }
 
   private static IpmiFailure refused(int command, int code) {
-    String text = "command 0x%02x ended with completion code 0x%02x".formatted(command, code);
+    String text = "command 0x%02x failed with completion code 0x%02x".formatted(command, code);
     boolean denied =
         command == Codes.SET_SESSION_PRIVILEGE
             && (code == Codes.PRIVILEGE_NOT_AVAILABLE || code == Codes.PRIVILEGE_EXCEEDS_LIMIT);
     return denied || code == Codes.INSUFFICIENT_PRIVILEGE
         ? IpmiFailure.ended(
-            Cause.PRIVILEGE, text + ": the account needs privilege operator to switch power")
+            Cause.PRIVILEGE, text + ": the account needs operator privilege to control the power")
         : IpmiFailure.ended(Cause.FAILED, text);
   }
 }

@@ -120,7 +120,7 @@ final class Login {
       throw IpmiFailure.restart("open session response is too short");
     }
     if (!Handshake.settled(opened).equals(Optional.of(suite))) {
-      throw IpmiFailure.ended(Cause.CIPHER, "the BMC settled on another suite than " + suite);
+      throw IpmiFailure.ended(Cause.CIPHER, "the BMC chose a different cipher suite than " + suite);
     }
     int bmcSession = Bytes.int32(opened, 8);
     byte[] random = new byte[Handshake.NONCE];
@@ -146,7 +146,7 @@ final class Login {
             user);
     byte[] code2 = Arrays.copyOfRange(message2, 40, 40 + suite.macLength());
     if (!MessageDigest.isEqual(rakp.code2(password.bytes()), code2)) {
-      throw IpmiFailure.ended(Cause.BAD_PASSWORD, "the BMC has another password for this user");
+      throw IpmiFailure.ended(Cause.BAD_PASSWORD, "wrong password for this BMC user");
     }
     return finish(suite, rakp, consoleSession, bmcSession);
   }
@@ -162,7 +162,7 @@ final class Login {
               consoleSession);
     } catch (IpmiFailure e) {
       // Message 2 proved the password already: the BMC drew a new number for a repeated message 1.
-      throw e.why() == Cause.BAD_PASSWORD ? IpmiFailure.restart("RAKP out of step") : e;
+      throw e.why() == Cause.BAD_PASSWORD ? IpmiFailure.restart("unexpected RAKP message") : e;
     }
     byte[] sessionKey = rakp.sessionKey(kg.length() > 0 ? kg.bytes() : password.bytes());
     try {
@@ -170,7 +170,7 @@ final class Login {
       if (message4.length < end
           || !MessageDigest.isEqual(rakp.code4(sessionKey), Arrays.copyOfRange(message4, 8, end))) {
         throw IpmiFailure.ended(
-            Cause.BAD_PASSWORD, "the password is right but the BMC's key is not: check kg-file");
+            Cause.BAD_PASSWORD, "the password is correct, but the BMC key (Kg) is wrong; check kg-file");
       }
       SessionCipher cipher = new SessionCipher(suite, sessionKey);
       return new IpmiSession(link, suite, cipher, consoleSession, bmcSession);
@@ -215,7 +215,7 @@ final class Login {
       case Codes.NO_RESOURCES, Codes.NO_RESOURCES_FOR_ROLE ->
           IpmiFailure.full("the BMC has no free session");
       case Codes.INVALID_SESSION, Codes.INACTIVE_SESSION ->
-          IpmiFailure.restart("the BMC forgot the session: " + text);
+          IpmiFailure.restart("the BMC dropped the session: " + text);
       case Codes.INVALID_AUTHENTICATION,
           Codes.INVALID_INTEGRITY,
           Codes.INVALID_CONFIDENTIALITY,
@@ -223,11 +223,11 @@ final class Login {
           IpmiFailure.ended(Cause.CIPHER, "the BMC refuses the cipher suite: " + text);
       case Codes.INVALID_ROLE, Codes.UNAUTHORIZED_ROLE ->
           IpmiFailure.ended(
-              Cause.PRIVILEGE, "the account has not the privilege that 'privilege' asks: " + text);
+              Cause.PRIVILEGE, "the account does not have the level set in 'privilege': " + text);
       case Codes.INVALID_NAME_LENGTH, Codes.UNAUTHORIZED_NAME ->
           IpmiFailure.ended(Cause.BAD_USER, "the BMC does not know the user: " + text);
       case Codes.INVALID_CHECK_VALUE ->
-          IpmiFailure.ended(Cause.BAD_PASSWORD, "the BMC has another password: " + text);
+          IpmiFailure.ended(Cause.BAD_PASSWORD, "wrong BMC password: " + text);
       default -> IpmiFailure.ended(Cause.FAILED, text);
     };
   }

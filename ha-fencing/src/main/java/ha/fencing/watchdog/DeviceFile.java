@@ -103,12 +103,12 @@ final class DeviceFile implements WatchdogFile {
     private static String meaning(int number) {
       return switch (number) {
         case 1, 13 -> "not permitted; it needs root";
-        case 6 -> "nobody reads the pipe";
-        case 16 -> "in use; systemd has it if RuntimeWatchdogSec is set, sbd if that runs";
+        case 6 -> "the pipe has no reader";
+        case 16 -> "in use, for example by systemd (RuntimeWatchdogSec) or sbd";
         case 19 -> "there is no such device; is its driver loaded?";
-        case 22 -> "the device does not take that value";
-        case 25 -> "it is no watchdog";
-        case 32 -> "its reader has gone";
+        case 22 -> "the device does not accept that value";
+        case 25 -> "not a watchdog device";
+        case 32 -> "the reader has closed the pipe";
         default -> "error " + number;
       };
     }

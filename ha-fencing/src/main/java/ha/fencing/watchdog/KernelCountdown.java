@@ -60,13 +60,12 @@ final class KernelCountdown implements Countdown {
       int options = options(file);
       if ((options & ALARM_ONLY) != 0) {
         throw new IOException(
-            path + ": it raises an alarm and resets nothing; take another watchdog, or softdog");
+            path + ": this watchdog only raises an alarm and cannot reset the server; use another watchdog or softdog");
       }
       if ((options & MAGIC_CLOSE) == 0 && !keptAlive) {
         throw new IOException(
             path
-                + ": its countdown would end with a daemon that is killed, and the node live on;"
-                + " load its driver with nowayout=1, or take another watchdog, or softdog");
+                + ": this watchdog stops when the daemon is killed, so the node would not be reset; load its driver with nowayout=1, or use another watchdog or softdog");
       }
       if ((options & PRETIMEOUT) != 0) {
         // Else the kernel panics before the time is over: hpwdt 9 s before, when we fed it last.
@@ -115,15 +114,15 @@ final class KernelCountdown implements Countdown {
     } catch (DeviceFile.CallFailed e) {
       throw new IOException(
           path
-              + ": its time cannot be set to "
+              + ": the timeout cannot be set to "
               + wanted
-              + " s, and the others could not count on it: "
+              + " s, so the other nodes cannot rely on it: "
               + e.getMessage(),
           e);
     }
     if (got != wanted) {
       throw new IOException(
-          path + ": it takes " + got + " s for " + wanted + " s; write that time down instead");
+          path + ": the device uses " + got + " s for " + wanted + " s; configure the timeout that the device uses");
     }
   }
 

@@ -76,19 +76,19 @@ final class WatchdogDevice implements FenceDevice {
         ? new FenceResult(
             Cause.OFF_CONFIRMED,
             PowerState.UNKNOWN,
-            "its watchdog must have reset it: "
+            "reset by its watchdog: "
                 + words(reset.get())
                 + " and "
                 + words(margin)
                 + " have passed")
         : FenceResult.failed(
-            Cause.BUSY, "its watchdog has another " + words(over.remaining()) + " to go");
+            Cause.BUSY, "waiting for its watchdog: " + words(over.remaining()) + " remaining");
   }
 
   private static FenceResult notKnown(Target target) {
     return FenceResult.failed(
         Cause.BAD_CONFIGURATION,
-        "it is not on record that " + target + " has a watchdog; set 'watchdog' in its had.yaml");
+        "the cluster has no record that " + target + " has a watchdog; set 'watchdog' in its had.yaml");
   }
 
   private static String words(Duration duration) {
@@ -100,15 +100,15 @@ final class WatchdogDevice implements FenceDevice {
   @Override
   public FenceResult on(Target target, Deadline deadline) {
     return new FenceResult(
-        Cause.ON_CONFIRMED, PowerState.UNKNOWN, "it comes back by itself after a reset");
+        Cause.ON_CONFIRMED, PowerState.UNKNOWN, "the node restarts automatically after a reset");
   }
 
   @Override
   public FenceResult status(Target target, Deadline deadline) {
     Deadline over = waits.get(target);
     return over != null && over.passed()
-        ? FenceResult.read(PowerState.OFF, "its watchdog must have reset it")
-        : FenceResult.read(PowerState.UNKNOWN, "nothing is read, only waited for");
+        ? FenceResult.read(PowerState.OFF, "reset by its watchdog")
+        : FenceResult.read(PowerState.UNKNOWN, "this device cannot read the power state");
   }
 
   @Override

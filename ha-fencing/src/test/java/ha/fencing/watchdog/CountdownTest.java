@@ -56,7 +56,7 @@ final class CountdownTest {
     Path pipe = pipe();
     assertThatThrownBy(() -> Countdown.begin(pipe, TIMEOUT))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("nobody reads the pipe");
+        .hasMessageContaining("the pipe has no reader");
   }
 
   @Test
@@ -64,6 +64,6 @@ final class CountdownTest {
     assertThatThrownBy(() -> Countdown.begin(directory.resolve("watchdog"), TIMEOUT))
         .hasMessageContaining("does not exist; load the driver");
     assertThatThrownBy(() -> Countdown.begin(Path.of("/dev/null"), TIMEOUT))
-        .hasMessageContaining("it is no watchdog");
+        .hasMessageContaining("not a watchdog device");
   }
 }

@@ -49,7 +49,7 @@ final class CibDuplicates {
           (after ? element : other).position()
               + ": "
               + name
-              + " is there twice, first on line "
+              + " appears twice, first on line "
               + (after ? other : element).position().line()
               + "; remove one, or give it another name");
     }

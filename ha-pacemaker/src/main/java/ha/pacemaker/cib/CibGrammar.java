@@ -230,7 +230,7 @@ final class CibGrammar {
     return others.stream()
         .filter(other -> has(e, other))
         .findFirst()
-        .map(other -> "it has no effect beside " + other.substring(1))
+        .map(other -> "it has no effect together with " + other.substring(1))
         .or(() -> Optional.of("it has no effect here").filter(_ -> lacksCounterpart(e, part)));
   }
 

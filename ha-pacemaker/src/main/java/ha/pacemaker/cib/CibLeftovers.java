@@ -46,13 +46,13 @@ final class CibLeftovers {
   /** Why Pacemaker passes over a constraint, or reads no further in a list of resources. */
   private Optional<String> passedOver(XmlElement e) {
     boolean list = e.name().equals("resource_set") || e.name().equals("tag");
-    String over = " is part of a clone; Pacemaker passes over it" + (list ? " and the rest" : "");
+    String over = " is part of a clone; Pacemaker ignores it" + (list ? " and the rest" : "");
     return parts
         .unheededIn(e)
         .map(part -> part + over)
         .or(() ->
             parts.withItself(e)
-                ? Optional.of("both its resources are one, or parts of one clone")
+                ? Optional.of("its two resources are the same, or belong to the same clone")
                 : Optional.empty());
   }
 
@@ -102,7 +102,7 @@ final class CibLeftovers {
       return missing.or(() -> template).map(id -> "it refers to " + id + ", which does not exist");
     }
     if (isResource(e) && !resources.contains(CibIds.resource(e.id()))) {
-      return Optional.of("nothing in it that can be run");
+      return Optional.of("it contains no resource that can run");
     }
     String why =
         switch (e.name()) {

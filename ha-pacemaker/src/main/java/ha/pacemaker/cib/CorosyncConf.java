@@ -77,7 +77,7 @@ public record CorosyncConf(
         sections.add(line.substring(0, line.length() - 1).strip());
       } else if (line.equals("}")) {
         if (sections.isEmpty()) {
-          throw new IllegalArgumentException(position + ": '}' closes nothing");
+          throw new IllegalArgumentException(position + ": '}' has no matching '{'");
         }
         close();
       } else if (colon > 0) {

@@ -109,9 +109,9 @@ final class CrmSets {
       return date(words, at);
     }
     XmlElement e = new XmlElement("expression", at);
-    String first = words.take("an attribute of nodes");
+    String first = words.take("a node attribute");
     if (first.equals("defined") || first.equals("not_defined")) {
-      return e.set("operation", first).set("attribute", words.take("an attribute of nodes"));
+      return e.set("operation", first).set("attribute", words.take("a node attribute"));
     }
     e.set("attribute", first);
     Matcher comparison =

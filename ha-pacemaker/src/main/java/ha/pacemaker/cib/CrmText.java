@@ -100,7 +100,7 @@ final class CrmText {
               at
                   + ": '"
                   + command
-                  + "' is no word of crm configure that can be read; take cibadmin --query");
+                  + "' is not a supported crm configure command; import the output of cibadmin --query instead");
     }
     if (!words.isEmpty()) {
       throw words.wrong("the end of " + command);

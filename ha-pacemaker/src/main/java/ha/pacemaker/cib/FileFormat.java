@@ -9,49 +9,49 @@ import java.util.regex.Pattern;
 /** What people have in hand when they move a cluster, recognized by what stands in it. */
 public enum FileFormat {
   DEFINITIONS(
-      "a file of definitions already",
+      "already a cluster configuration file",
       "hactl check FILE",
       "(cluster|nodes|resources|fence-devices):(\\s|$)"),
-  CIB("a configuration of Pacemaker", "hactl import pacemaker FILE", root("cib")),
+  CIB("a Pacemaker configuration", "hactl import pacemaker FILE", root("cib")),
   NODE_CONFIG(
       "the had.yaml of one node",
       "hactl check FILE",
       "(node|watchdog|key-file|cluster-file|state-directory|run-directory):(\\s|$)"),
   SITUATION(
-      "a situation that hactl simulate saved",
+      "a snapshot saved by hactl simulate",
       "hactl simulate --snapshot FILE",
       "\\h*+\"(definitions|snapshot)\"\\s*:"),
   ARCHIVE(
-      "an archive, such as crm_report and pcs config backup make",
-      "tar -xf FILE; hactl import pacemaker cib.xml, which is in it",
+      "an archive, for example from crm_report or pcs config backup",
+      "extract cib.xml with tar -xf FILE, then run: hactl import pacemaker cib.xml",
       "\\A[\\s\\S]{200,257}ustar"),
   PART_OF_CIB(
-      "not the whole configuration of a cluster",
+      "not a complete cluster configuration",
       "cibadmin --query > cib.xml; hactl import pacemaker cib.xml",
       root("configuration|resources|constraints|crm_mon|pacemaker-result")
           + "|Cluster Summary:|\\h*+(\\* )?Current DC:"),
   PCS(
-      "what pcs prints of Pacemaker's configuration, which is not all of it",
+      "the output of pcs, which does not contain the complete configuration",
       "pcs cluster cib cib.xml; hactl import pacemaker cib.xml",
       "Cluster Name:|Corosync Nodes:|Cluster Properties:|(?:\\w++ )++Constraints:"
           + "|\\h*+(Resource|Clone|Group): \\S+( \\(class=.*)?$"
           + "|pcs (?:-\\S++ )*+(cluster|resource|property|constraint) "
           + "|\\{\\s*\"(primitives|location|nvsets|instance_attributes)\":"),
   COROSYNC(
-      "corosync.conf, which knows the nodes but no resources",
+      "corosync.conf, which lists the nodes but no resources",
       "hactl import pacemaker cib.xml --corosync FILE",
       "\\h*+(totem|quorum|nodelist)\\s*\\{"),
   KEEPALIVED(
-      "a configuration of keepalived",
+      "a keepalived configuration",
       "hactl import keepalived FILE",
       "\\h*+((@\\S++|~\\w++\\([^)\\n]*+\\)|\\$\\w++=)\\h*+)?"
           + "(global_defs\\s*\\{|(vrrp_instance|vrrp_sync_group|vrrp_script|virtual_server)\\s+\\S)"),
   HA_CF(
-      "Heartbeat's ha.cf, which knows the nodes but no resources",
+      "Heartbeat's ha.cf, which lists the nodes but no resources",
       "hactl import heartbeat haresources --ha-cf FILE",
       "(keepalive|deadtime|warntime|initdead|udpport|[bum]cast|auto_failback)\\s+\\S"),
   CRM_SHELL(
-      "a configuration of Pacemaker as crm configure show prints it",
+      "the output of crm configure show",
       "hactl import pacemaker FILE",
       "\\h*+((primitive|property|rsc_defaults|op_defaults|rsc_template)\\s+\\S|xml\\h+<)"),
   DRBD(

@@ -76,7 +76,7 @@ final class XmlElement {
   static XmlElement parse(String file, byte[] xml, int largest) {
     if (xml.length > largest) {
       throw new IllegalArgumentException(
-          file + ": larger than " + largest + " bytes, which no CIB is");
+          file + ": larger than " + largest + " bytes, the maximum for a CIB");
     }
     return FileFormat.of(xml).equals(Optional.of(FileFormat.CRM_SHELL))
         ? CrmText.read(file, TextFile.readAny(xml))

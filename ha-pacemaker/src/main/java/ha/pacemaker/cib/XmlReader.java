@@ -96,10 +96,10 @@ final class XmlReader {
       }
     }
     if (depth > 0) {
-      throw wrong("it ends within <" + open[depth - 1].name() + ">");
+      throw wrong("the file ends inside <" + open[depth - 1].name() + ">");
     }
     if (root == null) {
-      throw new IllegalArgumentException(file + ": no element in it");
+      throw new IllegalArgumentException(file + ": the file contains no XML element");
     }
     return root;
   }
@@ -114,7 +114,7 @@ final class XmlReader {
         } else if (startsWith("<![CDATA[") && depth > 0) {
           pass("<![CDATA[", "]]>");
         } else {
-          throw wrong("a document type is refused");
+          throw wrong("a DOCTYPE declaration is not allowed");
         }
       }
       default -> start();
@@ -145,7 +145,7 @@ final class XmlReader {
   private void between() {
     while (at < text.length && text[at] != '<') {
       if (depth == 0 && !isSpace(text[at])) {
-        throw wrong("text outside of the document's element");
+        throw wrong("text outside the root element");
       }
       if (text[at] == '&') {
         reference();
@@ -174,7 +174,7 @@ final class XmlReader {
 
   private byte present() {
     if (at >= text.length) {
-      throw wrong("it ends too early");
+      throw wrong("unexpected end of file");
     }
     return text[at];
   }
@@ -220,11 +220,11 @@ final class XmlReader {
     } else if (root == null) {
       root = element;
     } else {
-      throw wrong("a second element beside the document's");
+      throw wrong("a second root element");
     }
     if (text[at] == '>') {
       if (depth == DEEPEST) {
-        throw wrong("elements are more than " + DEEPEST + " deep in each other");
+        throw wrong("elements are more than " + DEEPEST + " levels deep");
       }
       openNames[depth] = name;
       open[depth++] = element;
@@ -237,7 +237,7 @@ final class XmlReader {
   private void end() {
     at += 2;
     if (depth == 0) {
-      throw wrong("the end of what was not begun");
+      throw wrong("an end tag without a start tag");
     }
     if (name() != openNames[--depth]) {
       throw wrong("expected the end of <" + open[depth].name() + ">");
@@ -254,7 +254,7 @@ final class XmlReader {
       throw wrong("expected a name");
     }
     if (name < 0) {
-      throw wrong("more different names than any CIB has");
+      throw wrong("too many different names");
     }
     for (int i = from; i < at && names.isForeign(name); i++) {
       lineStart += (text[i] & 0xC0) == 0x80 ? 1 : (text[i] & 0xF0) == 0xF0 ? -1 : 0;
@@ -359,7 +359,7 @@ final class XmlReader {
             ? Character.isDefined(character) || character > 0xFFFF
             : character == '\n' || character == '\t' || character == '\r';
     if (!legal || (character >= 0xD800 && character < 0xE000) || semicolon == text.length) {
-      throw wrong("not a reference to a character: &" + name + ";");
+      throw wrong("invalid character reference: &" + name + ";");
     }
     at = semicolon + 1;
     return character;

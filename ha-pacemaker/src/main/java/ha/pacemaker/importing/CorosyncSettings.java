@@ -14,19 +14,19 @@ final class CorosyncSettings {
   private static final String TOKEN = "totem.token";
   private static final String DEVICE = "quorum.device.";
   private static final String ADDRESS = DEVICE + "net.host";
-  private static final String SEALED = "every datagram is encrypted, and goes over all links";
+  private static final String SEALED = "ha encrypts every packet and sends it over all links";
   private static final String SURVIVOR =
-      "of two nodes that lose each other one goes on, which is last-man";
+      "two-node clusters are handled automatically (last-man-standing)";
 
   /** Why settings have no meaning here. */
   private static final Map<String, String> REASONS =
       Map.of(
-          "totem.version", "there is one version",
+          "totem.version", "ha has only one protocol version",
           "totem.transport", SEALED,
           "totem.crypto_cipher", SEALED,
           "totem.crypto_hash", SEALED,
           "totem.secauth", SEALED,
-          "quorum.provider", "the nodes' votes are always counted",
+          "quorum.provider", "ha always uses votes for quorum",
           "quorum.two_node", SURVIVOR,
           "quorum.wait_for_all", SURVIVOR,
           "quorum.last_man_standing", SURVIVOR);
@@ -78,9 +78,8 @@ final class CorosyncSettings {
     String at = first(ADDRESS).map(setting -> " at " + setting.value()).orElse("");
     notes.toDo(
         device.position(),
-        "the vote of the quorum device" + at + " is lost; here a witness has it, a third machine",
-        "install had there and write it under nodes, with an address on each of their networks:"
-            + " NAME: {links: ["
+        "the vote of the quorum device" + at + " is not imported; ha uses a witness, a third server, for this",
+        "install had on that server and add it under nodes, with an address on each cluster network: NAME: {links: ["
             + String.join(", ", Collections.nCopies(links, "ADDRESS"))
             + "], kind: witness}; see docs/FENCING.md");
   }

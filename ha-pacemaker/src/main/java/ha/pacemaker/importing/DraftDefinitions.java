@@ -165,9 +165,9 @@ final class DraftDefinitions {
       cluster.put("fencing", false);
       notes.toDo(
           start,
-          "nothing says what switches a lost node off, so that what ran there stays down: "
+          "these nodes have no fence device, so their resources cannot fail over: "
               + String.join(", ", without),
-          "write a fence device for each node, and remove fencing: false");
+          "add a fence device for each node, and remove fencing: false");
     }
   }
 

@@ -78,7 +78,7 @@ final class FenceParameters {
         secret(name, here);
       } else if (!here.matches("[A-Za-z_][A-Za-z0-9_.-]*")) {
         notes.leftOut(
-            positions.apply(name), "'" + name + "' of fence device " + device + " is no name");
+            positions.apply(name), "'" + name + "' of fence device " + device + " is not a valid name");
       } else if (taken.containsKey(here)) {
         leftOut(name, value, "another parameter already sets " + here, "");
       } else {
@@ -115,27 +115,27 @@ final class FenceParameters {
                   + value
                   + " of fence device "
                   + device
-                  + ": of two nodes that lose each other, one always fences first here",
-              "preference at the nodes says which, where what runs there is of equal priority");
+                  + ": ha always gives one of two nodes a head start in a split",
+              "set preference on the nodes to choose the winner if their resources have equal priority");
       case "pcmk_delay_max" ->
-          leftOut(name, value, "two nodes that lose each other never fence at once here", "");
+          leftOut(name, value, "ha never lets two nodes fence each other at the same time", "");
       case "pcmk_off_timeout", "pcmk_reboot_timeout" -> timeout(name, value);
       case "pcmk_reboot_action" -> {
         if (value.equals("off")) {
           notes.toDo(
               positions.apply(name),
               "nodes stay off after fence device " + device + " fenced them (" + name + "=off)",
-              "write fence-action: off under cluster, if that is to be so for all devices");
+              "set fence-action: off under cluster if this should apply to all devices");
         } else {
-          leftOut(name, value, "nodes are switched off, and on again", "");
+          leftOut(name, value, "ha powers nodes off and then on", "");
         }
       }
       default ->
           leftOut(
               name,
               value,
-              "it tells Pacemaker how to fence",
-              "timeout of the device and fence-delay under cluster are what there is here");
+              "it is specific to Pacemaker",
+              "use the device's timeout and the cluster's fence-delay instead");
     }
   }
 
@@ -143,7 +143,7 @@ final class FenceParameters {
   private void timeout(String name, String value) {
     Optional<String> time = Durations.readAny(value).flatMap(ImportedValues::duration);
     if (time.isEmpty() || taken.containsKey(TIMEOUT) || WAITING.contains(agent)) {
-      leftOut(name, value, "nodes are switched off, and on again, each with timeout", "");
+      leftOut(name, value, "ha powers nodes off and then on, and timeout applies to each step", "");
     } else {
       taken.put(TIMEOUT, time.get());
     }
@@ -155,8 +155,8 @@ final class FenceParameters {
     taken.put(SecretNames.fileOf(here), file);
     notes.toDo(
         positions.apply(name),
-        "the secret " + name + " of fence device " + device + " is not taken over",
-        "write it into the file " + file + " (mode 0600) beside the definitions");
+        "the secret " + name + " of fence device " + device + " is not imported",
+        "put it in the file " + file + " (mode 0600) next to the configuration file");
   }
 
   /** One device is for one disk; Pacemaker's may be for several, or for that of sbd itself. */
@@ -166,15 +166,15 @@ final class FenceParameters {
       notes.toDo(
           positions.apply(""),
           "the disk of fence device " + device + " is not in the CIB",
-          "write device: what SBD_DEVICE names in /etc/sysconfig/sbd or /etc/default/sbd");
+          "set device to the value of SBD_DEVICE in /etc/sysconfig/sbd or /etc/default/sbd");
       return;
     }
     taken.put("device", disks.getFirst());
     if (disks.size() > 1) {
       notes.toDo(
           positions.apply(""),
-          "fence device " + device + " had several disks; " + disks.getFirst() + " is taken over",
-          "write a device for each of the others, at a further level of the nodes: "
+          "fence device " + device + " had several disks; " + disks.getFirst() + " is imported",
+          "add a device for each of the other disks, as additional fencing levels: "
               + String.join(", ", disks.subList(1, disks.size())));
     }
   }
@@ -188,8 +188,8 @@ final class FenceParameters {
       if (plug.matches(".*[;\\s].*")) {
         notes.toDo(
             positions.apply(""),
-            "fence device " + device + " calls node " + node + " '" + plug + "', with a blank",
-            "write a device for this node alone, with plug: \"" + plug + "\"");
+            "fence device " + device + " calls node " + node + " '" + plug + "', which contains a space",
+            "add a separate device for this node, with plug: \"" + plug + "\"");
       }
     });
     taken.put(

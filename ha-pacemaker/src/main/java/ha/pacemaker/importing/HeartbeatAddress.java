@@ -22,7 +22,7 @@ final class HeartbeatAddress {
       notes.toDo(
           statement.at(),
           "'" + text + "' is not an IP address, so it is not imported",
-          "write the address in numbers, and import again");
+          "write a numeric address, and import again");
       return Optional.empty();
     }
     Map<String, String> parameters = new LinkedHashMap<>(Map.of("address", written));

@@ -96,25 +96,25 @@ final class HeartbeatCluster {
       case "auto_failback", "deadtime", "node" ->
           "it has no valid value, or a later line overrides it";
       case "bcast", "mcast", "mcast6", "ucast" ->
-          "write the nodes' addresses on that network under links";
-      case "keepalive" -> "heartbeat under cluster is the same";
-      case "initdead" -> "startup-wait under cluster is the same";
-      case "udpport" -> "port under cluster is the same";
-      case "watchdog" -> "write it as watchdog into the had.yaml of each node";
+          "add the nodes' addresses on that network under links";
+      case "keepalive" -> "heartbeat under cluster is the equivalent";
+      case "initdead" -> "startup-wait under cluster is the equivalent";
+      case "udpport" -> "port under cluster is the equivalent";
+      case "watchdog" -> "set watchdog in the had.yaml of each node";
       case "ping", "ping_group", "hbaping" ->
-          "take the agent ping, and a location with a rule on its attribute";
+          "use the ping agent and a location rule on its attribute";
       case "stonith" -> deviceOf(statement.value());
       case "respawn" -> "make it a resource of agent process, with clone: true";
       case "crm", "pacemaker" ->
-          "if it was on, haresources did not count: hactl import pacemaker cib.xml";
-      default -> "there is nothing like it here, or no need for it";
+          "if it was enabled, haresources was not used; run: hactl import pacemaker cib.xml";
+      default -> "ha has no equivalent or does not need it";
     };
   }
 
   private static String deviceOf(String plugin) {
     return FenceSuccessor.of(plugin)
-        .map(successor -> "write a fence device with agent: " + successor.agent())
-        .orElse("take a fence device: hactl agents list");
+        .map(successor -> "add a fence device with agent: " + successor.agent())
+        .orElse("choose a fence agent: hactl agents list");
   }
 
   /**
@@ -158,13 +158,13 @@ final class HeartbeatCluster {
         draft.notes.leftOut(
             at,
             name + "=" + arguments.get(i) + " of fence device " + device,
-            "agent ipmi speaks IPMI 2.0, which is lanplus");
+            "the ipmi agent always uses IPMI 2.0 (lanplus)");
       } else if (name.equals("passwd")) {
         parameters.put(SecretNames.fileOf(here), "secrets/" + device);
         draft.notes.toDo(
             at,
-            "the password of fence device " + device + " is not taken over",
-            "write it into the file secrets/" + device + " (mode 0600) beside the definitions");
+            "the password of fence device " + device + " is not imported",
+            "put it in the file secrets/" + device + " (mode 0600) next to the configuration file");
       } else {
         parameters.put(here, arguments.get(i));
       }

@@ -40,14 +40,14 @@ public final class HeartbeatImport {
     SourcePosition start = new SourcePosition(file, 1, 1);
     heartbeat.draft.notes.toDo(
         start,
-        "the addresses of the nodes are not known; their names are written as these",
-        "write the address on each network under links"
+        "the addresses of the nodes are unknown, so the node names are used as addresses",
+        "set the address on each network under links"
             + (cluster.addresses().isEmpty()
                 ? ""
                 : "; ucast in ha.cf names " + String.join(", ", cluster.addresses())));
     if (heartbeat.draft.nodes().size() < 2) {
       heartbeat.draft.notes.toDo(
-          start, "the other node is not known", "import with --ha-cf, or write it under nodes");
+          start, "the other node is not known", "import with --ha-cf, or add it under nodes");
     }
     return heartbeat.draft.done(start, HeartbeatCluster::advice);
   }
@@ -102,7 +102,7 @@ public final class HeartbeatImport {
       draft.notes.toDo(
           line.at(),
           "the preferred node " + line.keyword() + " is not in ha.cf, so no node is preferred",
-          "write prefers: {NODE: 100} at the group");
+          "set prefers: {NODE: 100} on the group");
     }
     if (members.isEmpty()) {
       draft.notes.toDo(
@@ -231,7 +231,7 @@ public final class HeartbeatImport {
       draft.notes.changed(
           at,
           "the script " + script + " is " + unit + " now",
-          "name the unit that has the processes; for a script of your own take the agent exec");
+          "check the unit name; for a custom script, use the exec agent");
     } else {
       draft.notes.toDo(
           at,
@@ -241,7 +241,7 @@ public final class HeartbeatImport {
               + unit
               + " does not take: "
               + String.join(" ", arguments),
-          "take the agent exec, with them in its commands, or another one: hactl agents list");
+          "use the exec agent with these arguments in its commands, or choose another agent: hactl agents list");
     }
   }
 }

@@ -41,7 +41,7 @@ record ImportedAlerts(Notes notes) {
         notes.leftOut(
             alert.position(),
             "alert " + alert.id() + ": its path does not begin with /",
-            "write it under alerts with the whole path");
+            "add it under alerts with an absolute path");
       } else {
         String name = alert.id().replaceAll("[^A-Za-z0-9._-]", "-");
         while (taken.containsKey(name)) {
@@ -53,9 +53,9 @@ record ImportedAlerts(Notes notes) {
     if (!taken.isEmpty()) {
       notes.toDo(
           alerts.getFirst().position(),
-          "alert agents go on running as "
+          "alert agents still run as "
               + USER
-              + "; news of nodes and fencing come from one node, not from each",
+              + "; node and fencing events are sent by one node instead of by every node",
           "keep that user and the agents when Pacemaker is removed; try them with hactl alerts"
               + " test");
     }
@@ -115,13 +115,13 @@ record ImportedAlerts(Notes notes) {
         .forEach((key, value) -> {
           if (!AlertDefinition.ByAgent.isVariable(key)) {
             notes.leftOut(
-                alert.position(), "'" + key + "' of alert " + name + " is no name of a variable");
+                alert.position(), "'" + key + "' of alert " + name + " is not a valid variable name");
           } else if (SecretNames.isSecret(key) && !value.isEmpty()) {
             String file = "secrets/" + name + "-" + key;
             taken.put(SecretNames.fileOf(key), file);
             notes.toDo(
                 alert.position(),
-                "the secret " + key + " of alert " + name + " is not taken over",
+                "the secret " + key + " of alert " + name + " is not imported",
                 "write it into /etc/had/" + file + " on each node, with mode 0600");
           } else {
             taken.put(key, value);

@@ -68,7 +68,7 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
     leftOut(
         constraint,
         known.devices().contains(resource)
-            ? "fence devices run nowhere, and wait for nothing"
+            ? "fence devices are not resources in ha, so constraints do not apply to them"
             : "there is no resource " + resource);
     return false;
   }
@@ -102,7 +102,7 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
         }
         List<ResourceId> suited = here.stream().filter(id -> suits(id, l.role())).toList();
         if (suited.size() < here.size()) {
-          leftOut(l, "it is for a role that its resource never has");
+          leftOut(l, "it applies to a role that its resource never has");
         }
         yield suited.isEmpty() ? Optional.empty() : Optional.of(new Selector.Ids(suited));
       }
@@ -112,7 +112,7 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
           yield Optional.of(pattern);
         } catch (PatternSyntaxException e) {
           yield leftOut(
-              l, "'" + pattern.expression() + "' is no regular expression: " + e.getDescription());
+              l, "'" + pattern.expression() + "' is not a valid regular expression: " + e.getDescription());
         }
       }
     };
@@ -139,8 +139,8 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
                 l.position(),
                 "constraint "
                     + l.id()
-                    + ": it is for a role for which Pacemaker gives it no effect",
-                "if it is to count, write it without the role, and import again");
+                    + ": Pacemaker ignores it for this role",
+                "to make it effective, remove the role and import again");
             if (l.discovery() != Constraint.Discovery.EXCLUSIVE) {
               continue;
             }
@@ -151,7 +151,7 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
                   rules.clean(rule.rule(), id, l.position()), rule.score(), rule.scoreAttribute()));
         }
         if (by.rules().isEmpty()) {
-          leftOut(l, "it says nothing of nodes");
+          leftOut(l, "it has no node and no rule");
         }
         yield scored.isEmpty() ? Optional.empty() : Optional.of(new Preference.ByRule(scored));
       }
@@ -165,20 +165,20 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
       return Optional.empty();
     }
     if (c.dependent().resource().equals(c.with().resource())) {
-      return leftOut(c, c.with().resource() + " stands there against itself");
+      return leftOut(c, c.with().resource() + " is on both sides of the constraint");
     }
     if (!suits(c.with().resource(), c.with().role())
         || !suits(c.dependent().resource(), c.dependent().role())) {
       return leftOut(
           c,
-          "it is for a role that a resource of it never has"
+          "it applies to a role that one of its resources never has"
               + (c.score().isInfinite()
-                  ? ", so that " + c.dependent().resource() + " never ran with Pacemaker"
+                  ? ", so " + c.dependent().resource() + " never ran with Pacemaker"
                   : ""));
     }
     if (c.score().value() == 0) {
       return leftOut(
-          c, "Pacemaker gives it no effect: its score is 0, or it is between tags or templates");
+          c, "it has no effect in Pacemaker: its score is 0, or it is between tags or templates");
     }
     return Optional.of(
         new Colocation(
@@ -210,11 +210,11 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
       return Optional.empty();
     }
     if (o.first().equals(o.then())) {
-      return leftOut(o, o.then().resource() + " stands there against itself");
+      return leftOut(o, o.then().resource() + " is on both sides of the constraint");
     }
     for (ActionReference end : List.of(o.first(), o.then())) {
       if (!Constraint.ACTIONS.contains(end.action())) {
-        return leftOut(o, "'" + end.action() + "' is nothing that can be ordered");
+        return leftOut(o, "'" + end.action() + "' is not an action that can be ordered");
       }
       if (!suits(end.resource(), end.action())) {
         return leftOut(
@@ -241,7 +241,7 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
       if (suits(member, set.role()) && set.action().map(a -> suits(member, a)).orElse(true)) {
         suited.add(member);
       } else {
-        leftOut(constraint, member + " is left out of a set for what can be promoted");
+        leftOut(constraint, member + " is not promotable, so it is removed from the set");
       }
     }
     return suited;

@@ -28,7 +28,7 @@ final class ImportedDetection {
             notes.changed(
                 at,
                 said + " is detection: " + text + " now",
-                "every takeover begins so much later; " + usual + " is usual here"),
+                "every failover waits this long; " + usual + " is the default in ha"),
         () -> notes.leftOut(at, said + ": detection is " + usual));
     return longer;
   }

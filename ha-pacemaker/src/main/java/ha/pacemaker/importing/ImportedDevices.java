@@ -96,22 +96,22 @@ final class ImportedDevices {
     SourcePosition position = resource.position();
     String named = "fence device " + resource.id();
     if ("stopped".equalsIgnoreCase(options.get(OptionNames.Resource.TARGET_ROLE))) {
-      notes.leftOut(position, named + ": it was switched off (target-role=Stopped)");
+      notes.leftOut(position, named + ": it was disabled (target-role=Stopped)");
       return;
     }
     SortedMap<String, String> given = Cib.values(resource.parameters());
     DeviceId id = new DeviceId(resource.id().value());
     notes.changed(
         position,
-        named + " was a resource; it is one of fence-devices now",
+        named + " was a resource and is now under fence-devices",
         resource.operations().isEmpty()
             ? ""
-            : "devices are looked after by themselves, so its operations are gone");
+            : "ha checks fence devices automatically, so its operations are dropped");
     if (options.containsKey("provides")) {
       notes.toDo(
           position,
-          named + " is for unfencing, by which nodes are let at a disk",
-          "write unfence: true at the device");
+          named + " provides unfencing, which restores a node's access to a disk",
+          "set unfence: true on the device");
     }
     Map<String, String> served = served(given, named, position);
     for (String node : served.keySet()) {
@@ -189,7 +189,7 @@ final class ImportedDevices {
     }
     notes.toDo(
         position,
-        "nodes are taken for off once their watchdogs have run out; that is fence device "
+        "nodes count as fenced after their watchdog timeout; this is the fence device "
             + WATCHDOG
             + " now",
         FenceSuccessor.of("fence_watchdog").orElseThrow().advice());
@@ -214,8 +214,8 @@ final class ImportedDevices {
     if (served.isEmpty()) {
       notes.changed(
           position,
-          named + " does not say which nodes it can fence; it is used for all of them",
-          "remove it from nodes that are not behind it");
+          named + " does not list the nodes that it can fence; it is used for all of them",
+          "remove it from the nodes that it does not control");
     }
     return served;
   }
@@ -255,13 +255,13 @@ final class ImportedDevices {
     } else if (unreliable.isPresent()) {
       notes.toDo(
           position,
-          "fence device " + id + " is of '" + type + "', which " + unreliable.get().why(),
+          "fence device " + id + " has the type '" + type + "', which " + unreliable.get().why(),
           unreliable.get().instead());
     } else if (!type.startsWith("fence_")) {
       notes.toDo(
           position,
-          "fence device " + id + " is of '" + type + "', which cannot be used here",
-          "take the built-in agent ipmi, or a fence agent (fence_…)");
+          "fence device " + id + " has the type '" + type + "', which ha does not support",
+          "use the built-in ipmi agent or a fence agent (fence_…)");
     }
     FenceParameters parameters =
         new FenceParameters(notes, id, name -> position(resource, name), agent, successor);

@@ -16,7 +16,7 @@ import java.util.SortedMap;
 
 /** Takes over options. */
 record ImportedOptions(Notes notes, CibPositions positions) {
-  private static final String OWN = "Pacemaker writes it for itself";
+  private static final String OWN = "it is internal to Pacemaker";
 
   /** Why options of Pacemaker's cluster have no meaning here. */
   private static final Map<String, String> REASONS =
@@ -24,25 +24,25 @@ record ImportedOptions(Notes notes, CibPositions positions) {
           Map.entry("cluster-infrastructure", OWN),
           Map.entry("dc-version", OWN),
           Map.entry("last-lrm-refresh", OWN),
-          Map.entry("cluster-recheck-interval", "time rules are followed when they change"),
+          Map.entry("cluster-recheck-interval", "ha evaluates time-based rules exactly when they change"),
           Map.entry("have-watchdog", OWN),
           Map.entry(
               "fencing-watchdog-timeout",
-              "watchdog-timeout in the nodes' had.yaml, and margin of the fence device, say it"),
+              "use watchdog-timeout in each node's had.yaml and the fence device's margin instead"),
           Map.entry("fencing-max-attempts", "a node is fenced at most ten times an hour"),
           Map.entry(
               OptionNames.Cluster.PRIORITY_FENCING_DELAY,
-              "the side where what runs is of greater priority has a head start of fence-delay"),
-          Map.entry("enable-acl", "who may do what follows from the socket's owner and group"),
-          Map.entry("dc-deadtime", "startup-wait and detection under cluster: say it"),
-          Map.entry("election-timeout", "startup-wait and detection under cluster: say it"),
-          Map.entry("cluster-delay", "clocks of the nodes need not agree"),
-          Map.entry("remove-after-stop", "what is deleted is forgotten once it has stopped"));
+              "the node whose resources have the higher priority gets a head start of fence-delay"),
+          Map.entry("enable-acl", "ha uses the roles in the access section instead"),
+          Map.entry("dc-deadtime", "use startup-wait and detection under cluster instead"),
+          Map.entry("election-timeout", "use startup-wait and detection under cluster instead"),
+          Map.entry("cluster-delay", "ha does not need synchronized clocks"),
+          Map.entry("remove-after-stop", "ha always forgets a removed resource after it has stopped"));
 
   /** What groups of ours are anyway. */
   private static final Set<String> OF_GROUPS = Set.of("ordered", "collocated");
 
-  private static final String OTHERWISE = "nothing here corresponds to it";
+  private static final String OTHERWISE = "ha has no equivalent";
 
   /** Takes an option of the cluster; its name is none of them. */
   void ofCluster(Pair pair, SortedMap<String, String> into) {
@@ -74,7 +74,7 @@ record ImportedOptions(Notes notes, CibPositions positions) {
       } else if (OF_GROUPS.contains(name) && group) {
         ofGroup(pair, owner);
       } else if (ofClone.isPresent()) {
-        notes.leftOut(pair.position(), name + " of " + owner + ": it is no clone");
+        notes.leftOut(pair.position(), name + " of " + owner + ": the resource is not a clone");
       } else {
         own(pair, into, owner);
       }
@@ -91,21 +91,21 @@ record ImportedOptions(Notes notes, CibPositions positions) {
       } else {
         notes.leftOut(
             pair.position(),
-            pair.of(owner) + ": an operation has no parameters here",
-            "if the agent needs it, write it under with, for all operations");
+            pair.of(owner) + ": operations have no parameters in ha",
+            "if the agent needs it, set it under with, where it applies to all operations");
       }
     };
   }
 
   private void ofGroup(Pair pair, String owner) {
     if (OptionValues.flag(pair.value(), true)) {
-      notes.leftOut(pair.position(), pair.name() + " of " + owner + ": every group is that");
+      notes.leftOut(pair.position(), pair.name() + " of " + owner + ": groups always behave this way");
     } else {
       String how = pair.name().equals("ordered") ? "started in order" : "on one node";
       notes.toDo(
           pair.position(),
           pair.of(owner) + ": members of a group are always " + how,
-          "make them single resources with the constraints that you want");
+          "use separate resources with constraints instead");
     }
   }
 
@@ -127,8 +127,8 @@ record ImportedOptions(Notes notes, CibPositions positions) {
     String here = Keys.OWN_PREFIX + name;
     notes.changed(
         pair.position(),
-        pair.of(owner) + " is no option that the cluster knows",
-        "kept as " + here + " for the agent; remove it if it was a slip");
+        pair.of(owner) + " is not a known option",
+        "kept as " + here + " for the agent; remove it if it was a mistake");
     into.put(here, pair.value());
   }
 
@@ -138,8 +138,8 @@ record ImportedOptions(Notes notes, CibPositions positions) {
       String said = option.name() + "='" + pair.value() + "' of " + owner;
       notes.leftOut(
           pair.position(),
-          said + " says nothing that can be understood",
-          "it is now as if it were not there: " + option.standard());
+          said + " is not a valid value",
+          "the default applies: " + option.standard());
     }
     return text;
   }

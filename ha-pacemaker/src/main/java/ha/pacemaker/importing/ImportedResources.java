@@ -66,8 +66,8 @@ final class ImportedResources {
     templates.forEach((template, position) ->
         notes.changed(
             position,
-            "template " + template + " is written out in each resource that used it",
-            "make it a template again under templates: if you like"));
+            "template " + template + " is expanded in each resource that used it",
+            "you can define it again under templates"));
   }
 
   Map<ResourceId, ResourceDefinition> taken() {
@@ -160,10 +160,10 @@ final class ImportedResources {
     if (ImportedSecrets.isOne(name)) {
       notes.toDo(
           position,
-          "the secret " + name + " of resource " + id + " is not taken over",
-          "use the agent's parameter that names a file, if it has one");
+          "the secret " + name + " of resource " + id + " is not imported",
+          "use a parameter that takes a file name, if the agent has one");
     } else if (!good.matches("[A-Za-z_].*")) {
-      notes.leftOut(position, "'" + name + "' of resource " + id + " is no name");
+      notes.leftOut(position, "'" + name + "' of resource " + id + " is not a valid name");
     } else {
       if (!good.equals(name)) {
         notes.changed(position, "parameter '" + name + "' is " + good + " now", "");
@@ -183,7 +183,7 @@ final class ImportedResources {
           if (text.matches("\\d{1,18}")) {
             into.put(pair.name(), Long.toString(Long.parseLong(text)));
           } else {
-            notes.leftOut(pair.position(), "utilization " + pair.of(id) + " is no whole number");
+            notes.leftOut(pair.position(), "utilization " + pair.of(id) + " is not an integer");
           }
         });
   }
@@ -203,8 +203,8 @@ final class ImportedResources {
     if (!here.equals(agent)) {
       notes.toDo(
           p.position(),
-          "resource " + p.id() + " is of " + agent + ", which there is not; written as " + here,
-          "name the agent that is meant");
+          "resource " + p.id() + " uses the agent " + agent + ", which does not exist; imported as " + here,
+          "set the correct agent");
     }
     return here;
   }
@@ -219,10 +219,10 @@ final class ImportedResources {
       } else if (same.size() > 1 && !op.interval().isZero()) {
         notes.toDo(
             op.position(),
-            named + " has an interval twice, so that Pacemaker runs neither",
-            "write each with an interval of its own");
+            named + " is defined twice with the same interval, so Pacemaker runs neither",
+            "give each a different interval");
       } else if (!same.getFirst().equals(op)) {
-        notes.leftOut(op.position(), named + " is there twice; the first counts");
+        notes.leftOut(op.position(), named + " is defined twice; the first is used");
       } else {
         taken.add(operation(p, op, named));
       }
@@ -256,7 +256,7 @@ final class ImportedResources {
     List<Primitive> members =
         g.members().stream().flatMap(member -> primitive(member, cloned).stream()).toList();
     if (members.isEmpty()) {
-      String why = g.members().isEmpty() ? " is empty" : " holds only fence devices";
+      String why = g.members().isEmpty() ? " is empty" : " contains only fence devices";
       notes.leftOut(g.position(), "group " + id + why);
       return Optional.empty();
     }
@@ -273,7 +273,7 @@ final class ImportedResources {
     String id = c.id().value();
     Optional<? extends ResourceDefinition> child = resource(c.child(), true);
     if (child.isEmpty()) {
-      notes.leftOut(c.position(), "clone " + id + " holds nothing that is a resource here");
+      notes.leftOut(c.position(), "clone " + id + " contains no resource that can be imported");
       return Optional.empty();
     }
     Clone here =

@@ -66,8 +66,8 @@ record ImportedRules(Notes notes, Map<String, String> nodeIds) {
     if (a.attribute().equals("#is_dc")) {
       notes.leftOut(
           place,
-          "a rule asks which node is the DC (#is_dc); no node is that here",
-          "say what the rule is after in another way");
+          "a rule uses #is_dc, which is false on every node in ha",
+          "rewrite the rule without #is_dc");
     }
     return switch (a.comparison()) {
       case DEFINED, NOT_DEFINED -> valueless(a, a.comparison());
@@ -77,7 +77,7 @@ record ImportedRules(Notes notes, Map<String, String> nodeIds) {
         if (a.value().isPresent()) {
           yield renamed(a, place);
         }
-        notes.changed(place, "a rule compares '" + a.attribute() + "' with nothing", "");
+        notes.changed(place, "a rule compares '" + a.attribute() + "' without a value", "");
         yield new Expression.Nested(
             new Rule(nestedId, Combine.AND, List.of(Rule.NEVER), Optional.empty()));
       }
@@ -104,14 +104,14 @@ record ImportedRules(Notes notes, Map<String, String> nodeIds) {
     }
     String id = a.value().orElse("");
     String name = nodeIds.getOrDefault(id, id);
-    notes.changed(place, "a rule asks for the node with id " + id + "; here by name: " + name, "");
+    notes.changed(place, "a rule refers to the node with id " + id + "; it now uses the name " + name, "");
     return new Expression.Attribute(
         "#uname", a.comparison(), Optional.of(name), a.type(), a.valueSource());
   }
 
   private Expression range(Expression.DateRange range, SourcePosition place) {
     if (range.start().isEmpty() && range.end().isEmpty()) {
-      notes.changed(place, "a rule has a date without bounds, which holds always", "");
+      notes.changed(place, "a rule has a date range without start or end, so it always matches", "");
       return TRUE;
     }
     boolean never =
@@ -119,7 +119,7 @@ record ImportedRules(Notes notes, Map<String, String> nodeIds) {
             && range.end().isPresent()
             && !range.start().get().isBefore(range.end().get());
     if (never) {
-      notes.changed(place, "a rule has a date that ends before it begins: it never holds", "");
+      notes.changed(place, "a rule has a date range that ends before it starts, so it never matches", "");
       return Rule.NEVER;
     }
     if (!range.equals(Rule.NEVER)) {
@@ -132,10 +132,10 @@ record ImportedRules(Notes notes, Map<String, String> nodeIds) {
     SortedMap<String, Long> known = new TreeMap<>(span.duration());
     known.keySet().retainAll(SPANS.names());
     if (known.size() < span.duration().size()) {
-      notes.leftOut(place, "a rule's duration has parts that are none: " + span.duration());
+      notes.leftOut(place, "a rule's duration has invalid parts: " + span.duration());
     }
     if (known.values().stream().anyMatch(amount -> amount < 0)) {
-      notes.changed(place, "a rule has a duration below zero: it never holds", "");
+      notes.changed(place, "a rule has a negative duration, so it never matches", "");
       return Rule.NEVER;
     }
     datesAreLocal(place);
@@ -163,7 +163,7 @@ record ImportedRules(Notes notes, Map<String, String> nodeIds) {
   private void datesAreLocal(SourcePosition place) {
     notes.changed(
         place,
-        "dates and hours of a rule that name no time zone are taken for those of this machine's",
-        "if Pacemaker's nodes are in another: TZ=Europe/Berlin hactl import …");
+        "dates and hours in rules without a time zone are read in this host's time zone",
+        "if the Pacemaker nodes use a different zone, run: TZ=Europe/Berlin hactl import …");
   }
 }

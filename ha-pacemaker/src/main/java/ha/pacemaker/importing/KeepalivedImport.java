@@ -123,11 +123,11 @@ public final class KeepalivedImport {
       case "notify", "notify_master", "notify_backup", "notify_fault", "notify_stop" ->
           "add the service that it controls to the group of the address, as a resource";
       case "track_interface" -> "each address monitors its own interface";
-      case "virtual_routes" -> "write them as routes of an address";
+      case "virtual_routes" -> "add them to the routes parameter of an address";
       case "virtual_server", "virtual_server_group" -> "load balancing is not imported";
       case "notification_email", "smtp_alert" -> "configure a mail recipient under alerts";
       case "vrrp_instance" -> "it has no address that can be imported";
-      case "priority", "state" -> "only prefers at the group selects a node; check it, or add it";
+      case "priority", "state" -> "the group's prefers setting selects the node; check it or add it";
       case "virtual_router_id", "advert_int", "authentication" -> "the cluster does not use VRRP";
       default -> "";
     };

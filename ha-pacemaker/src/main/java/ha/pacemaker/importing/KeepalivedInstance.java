@@ -172,7 +172,7 @@ final class KeepalivedInstance {
       draft.notes.leftOut(
           entry.at(),
           "'" + String.join(" ", others) + "' of address " + entry.keyword(),
-          "the agent ip has no such option");
+          "the ip agent has no such option");
     }
     return parameters;
   }
@@ -195,7 +195,7 @@ final class KeepalivedInstance {
     statements.toDo(
         header,
         "the preferred node is not in this node's file",
-        "write prefers: {NODE: 100} at the group if it has a preferred node");
+        "set prefers: {NODE: 100} on the group if it has a preferred node");
     return Map.of();
   }
 

@@ -112,7 +112,7 @@ final class KeepalivedParser {
   private void closeBlock(SourcePosition at) {
     endStatement(at);
     if (open.size() == 1) {
-      throw new IllegalArgumentException(at + ": '}' closes nothing");
+      throw new IllegalArgumentException(at + ": '}' has no matching '{'");
     }
     open.removeLast();
   }

@@ -31,14 +31,14 @@ final class ManualMoves {
       Optional<Instant> end = end(move);
       String text = "constraint " + move.id() + " was left by a manual move or ban";
       if (end.filter(e -> !e.isAfter(now)).isPresent()) {
-        notes.leftOut(move.position(), text + ", and ended at " + end.get());
+        notes.leftOut(move.position(), text + " and expired at " + end.get());
         continue;
       }
       kept.add(move);
       notes.toDo(
           move.position(),
-          text + ", and holds " + end.map(e -> "until " + e).orElse("for good"),
-          "take it out unless it is still meant; hactl migrate leaves none behind");
+          text + " and applies " + end.map(e -> "until " + e).orElse("permanently"),
+          "remove it unless you still need it; hactl migrate does not leave constraints behind");
     }
     return kept;
   }

@@ -175,8 +175,8 @@ public final class PacemakerImport {
             written.clusterOptions(), "cluster-options", Score.ZERO, start, options::ofCluster);
     notes.changed(
         start,
-        "where Pacemaker's defaults are others than ours, they are written under cluster",
-        "remove them if you like ours");
+        "Pacemaker's defaults that differ from those of ha are set explicitly under cluster",
+        "remove them to use the defaults of ha");
     return all;
   }
 
@@ -248,7 +248,7 @@ public final class PacemakerImport {
       conf.links().keySet().stream()
           .filter(name -> !known.contains(name))
           .forEach(name ->
-              notes.toDo(start, "corosync.conf has a node " + name + " that the CIB lacks", ""));
+              notes.toDo(start, "corosync.conf has a node " + name + " that is not in the CIB", ""));
     });
     return nodes;
   }
@@ -265,8 +265,8 @@ public final class PacemakerImport {
     if (found.isEmpty()) {
       notes.toDo(
           node.position(),
-          "the addresses of node " + node.name() + " are not known; its name is written as one",
-          "write its address on each network under links, or import with --corosync");
+          "the addresses of node " + node.name() + " are unknown, so its name is used as the address",
+          "set its address on each network under links, or import with --corosync");
     }
     return found.orElseGet(() -> List.of(node.name().value()));
   }
@@ -301,7 +301,7 @@ public final class PacemakerImport {
             if (resources.names().contains(member)) {
               here.add(member);
             } else if (!template) {
-              notes.leftOut(position, member + " in tag " + tag + ": it is no resource here");
+              notes.leftOut(position, member + " in tag " + tag + ": no such resource was imported");
             }
           }
           String name = CibIds.resource(tag).value();
@@ -313,7 +313,7 @@ public final class PacemakerImport {
             if (template) {
               notes.changed(
                   position,
-                  "constraints speak of template " + tag + "; a tag of that name is there now",
+                  "constraints refer to the template " + tag + "; a tag with that name replaces it",
                   "");
             }
           }

@@ -19,13 +19,12 @@ final class PacemakerLeftovers {
       Map.of(
           "ocf:linbit:drbd",
           new String[] {
-            "DRBD's fence-peer handler must ask this cluster, not Pacemaker, when a connection is"
-                + " lost",
+            "DRBD's fence-peer handler must call ha instead of Pacemaker",
             "in drbd.conf: fence-peer \"/usr/share/ha/drbd/had-fence-peer\"; see docs/STORAGE.md"
           },
           "ocf:pacemaker:controld",
           new String[] {
-            "the lock manager asks Pacemaker which node is off",
+            "the lock manager relies on Pacemaker for fencing",
             "use the agent dlm, with Corosync before it and had-fence-node in dlm.conf; see"
                 + " docs/STORAGE.md"
           });
@@ -43,8 +42,8 @@ final class PacemakerLeftovers {
       if (constraint instanceof Constraint.Location l && l.id().startsWith(BY_HANDLER)) {
         notes.toDo(
             l.position(),
-            "Pacemaker's DRBD handler has left " + l.id() + ", which bars promotions for good",
-            "take it out once the replicas are in sync");
+            "Pacemaker's DRBD handler has left " + l.id() + ", which blocks promotion permanently",
+            "remove it once the replicas are in sync");
       }
     }
     written.nodes().values().forEach(node -> held(node, notes));
@@ -60,8 +59,8 @@ final class PacemakerLeftovers {
       if (said) {
         notes.toDo(
             node.position(),
-            node.name() + " is in " + held.getKey() + " by its definition, so no command ends that",
-            "take the attribute out, and use hactl " + held.getKey());
+            node.name() + " is in " + held.getKey() + " through a node attribute in the configuration, which no command can override",
+            "remove the attribute and use hactl " + held.getKey());
       }
     }
   }

@@ -34,7 +34,7 @@ class CibReaderTest {
         """;
 
     assertThatThrownBy(() -> CibReader.read("f", cib.getBytes(UTF_8)))
-        .hasMessageStartingWith("f:3:19: web is there twice, first on line 2; ");
+        .hasMessageStartingWith("f:3:19: web appears twice, first on line 2; ");
   }
 
   @Test

@@ -216,9 +216,9 @@ class CrmTextTest {
   @ParameterizedTest
   @CsvSource({
     "primitive a Dummy params x='1, f:2:26: the quote is not closed in this line",
-    "'primitive web Dummy\nclone web other', 'f:3:1: web is there twice, first on line 2; remove'",
-    "'node bob\nnode 2: bob', 'f:3:1: bob is there twice, first on line 2'",
-    "'tag l a\nlocation l a 1: b', 'f:3:1: l is there twice, first on line 2'",
+    "'primitive web Dummy\nclone web other', 'f:3:1: web appears twice, first on line 2; remove'",
+    "'node bob\nnode 2: bob', 'f:3:1: bob appears twice, first on line 2'",
+    "'tag l a\nlocation l a 1: b', 'f:3:1: l appears twice, first on line 2'",
     "primitive a Dummy op start timeout=1 timeout=2, f:2:38: 'timeout' is set twice",
     "group g nobody, f:2:9: there is no resource 'nobody'",
     "location l a 100:, 'f:2:14: the command ends here, where a node is expected'",

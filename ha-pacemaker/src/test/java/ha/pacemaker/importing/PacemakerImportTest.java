@@ -150,13 +150,13 @@ class PacemakerImportTest {
 
     assertThat(notes)
         .anyMatch(n -> n.contains("cib.xml:6:5: cluster option dc-version=2.1.5"))
-        .anyMatch(n -> n.contains("the secret passwd of fence device pdu is not taken over"))
+        .anyMatch(n -> n.contains("the secret passwd of fence device pdu is not imported"))
         .anyMatch(n -> n.contains("resource-stickines=5"))
         .anyMatch(n -> n.contains("constraint lost: there is no resource nothing"))
         .anyMatch(n -> n.contains("constraint dev: fence devices run nowhere"))
-        .anyMatch(n -> n.contains("device gone in a fencing level: there is none"))
+        .anyMatch(n -> n.contains("device gone in a fencing level: the device does not exist"))
         .anyMatch(n -> n.contains("dates and hours of a rule that name no time zone"))
-        .anyMatch(n -> n.contains("alert agents go on running as hacluster"))
+        .anyMatch(n -> n.contains("alert agents still run as hacluster"))
         .anyMatch(n -> n.contains("corosync.conf:5:3: totem.token: 3000"))
         .noneMatch(n -> n.contains("hunter2") || n.contains("10.0.0.2"));
   }
@@ -264,8 +264,8 @@ class PacemakerImportTest {
 
     assertThat(imported.notes().stream().map(ImportNote::text))
         .contains(
-            "constraint c: fs is left out of a set for what can be promoted",
-            "rsc_order o: both its resources are one, or parts of one clone",
-            "tag t: disk is part of a clone; Pacemaker passes over it and the rest");
+            "constraint c: fs is not promotable, so it is removed from the set",
+            "rsc_order o: its two resources are the same, or belong to the same clone",
+            "tag t: disk is part of a clone; Pacemaker ignores it and the rest");
   }
 }

@@ -57,15 +57,15 @@ final class AutostartedVms {
         .map(guest -> guest.group(1) + ":" + guest.group(2))
         .forEach(guest ->
             found.add(
-                PreflightIssue.warns(
-                    "Proxmox HA keeps " + guest + " running, here or elsewhere",
-                    "ha-manager remove " + guest + ", if the cluster is to manage it")));
+                PreflightIssue.warns(SetupCode.OTHER_MANAGER_ACTIVE, 
+                    "Proxmox HA keeps " + guest + " running on one of its nodes",
+                    "ha-manager remove " + guest + " (if this cluster should manage it)")));
     return found;
   }
 
   private static PreflightIssue twice(String who, String name, String remedy) {
     String cause = who + " starts the virtual machine " + name + " at boot";
-    return PreflightIssue.refuses(cause + ", and so would the cluster, perhaps elsewhere", remedy);
+    return PreflightIssue.refuses(SetupCode.STARTED_AT_BOOT, cause + "; the cluster would start it too, possibly on another node", remedy);
   }
 
   private static String last(Path path) {

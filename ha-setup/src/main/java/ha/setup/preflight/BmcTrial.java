@@ -41,7 +41,7 @@ public final class BmcTrial {
     // Known of a BMC whose password is not, too: that may be another one's for this very reason.
     String guid = device.systemGuid(deadline).map(HexFormat.of()::formatHex).orElse("");
     Optional<PreflightIssue> whose = whose(bmc, guid, owner, others);
-    if (whose.filter(c -> c.gravity() == PreflightIssue.Gravity.REFUSES).isPresent()) {
+    if (whose.filter(c -> c.gravity() == PreflightIssue.Severity.REFUSES).isPresent()) {
       return List.of(whose.get());
     }
     if (!checked.success()) {
@@ -49,24 +49,24 @@ public final class BmcTrial {
     }
     return checked.power() == PowerState.OFF
         ? List.of(
-            PreflightIssue.refuses(
-                bmc + " says that its machine is off, but " + owner.name() + " is on",
-                "it is another machine's: look up the address in the firmware of " + owner.name()))
+            PreflightIssue.refuses(SetupCode.BMC_OF_ANOTHER_SERVER, 
+                bmc + " reports that its server is off, but " + owner.name() + " is on",
+                "this BMC belongs to another server; look up the address in the firmware of " + owner.name()))
         : whose.stream().toList();
   }
 
   private static PreflightIssue refusal(String bmc, IpmiSettings settings, FenceResult result) {
     String cause = bmc + " cannot be used: " + result.detail();
-    return PreflightIssue.refuses(
+    return PreflightIssue.refuses(SetupCode.BMC_UNUSABLE, 
         cause,
         switch (result.cause()) {
-          case BAD_USER -> "make the account " + settings.user() + " there, or give another one";
-          case BAD_PASSWORD -> "give the password that " + settings.user() + " has there";
-          case PRIVILEGE -> "give " + settings.user() + " the privilege operator there";
-          case CIPHER -> "allow cipher suite 17 or 3 there";
+          case BAD_USER -> "create the account " + settings.user() + " on the BMC, or enter another account";
+          case BAD_PASSWORD -> "enter the password that " + settings.user() + " has on the BMC";
+          case PRIVILEGE -> "give " + settings.user() + " operator privilege on the BMC";
+          case CIPHER -> "allow cipher suite 17 or 3 on the BMC";
           case UNREACHABLE, TIMEOUT ->
-              "check address and cable, and that IPMI over LAN is enabled there";
-          default -> "try again; hactl fence test shows more once the cluster runs";
+              "check the address, the cable, and that IPMI over LAN is enabled on the BMC";
+          default -> "try again; hactl fence test shows details once the cluster is running";
         });
   }
 
@@ -77,9 +77,9 @@ public final class BmcTrial {
         others.stream()
             .filter(other -> !other.name().equals(owner.name()) && is(told, other))
             .findFirst();
-    String test = "hactl fence test " + owner.name() + " --really";
+    String test = "hactl fence test " + owner.name() + " --power-cycle";
     PreflightIssue unproven =
-        PreflightIssue.warns(
+        PreflightIssue.warns(SetupCode.BMC_IDENTITY_UNKNOWN, 
             "cannot tell whether %s belongs to %s: no system GUID proves it"
                 .formatted(bmc, owner.name()),
             "compare the address with the server's firmware, then prove it: " + test);
@@ -89,8 +89,8 @@ public final class BmcTrial {
     if (real.isPresent()) {
       String other = real.get().name();
       return Optional.of(
-          PreflightIssue.refuses(
-              bmc + " is that of " + other + ": whoever fences " + owner.name() + " kills " + other,
+          PreflightIssue.refuses(SetupCode.BMC_OF_ANOTHER_SERVER, 
+              bmc + " belongs to " + other + ": fencing " + owner.name() + " would power off " + other,
               "swap the addresses of the two BMCs"));
     }
     return owner
@@ -99,9 +99,9 @@ public final class BmcTrial {
         .flatMap(MachineUuid::of)
         .filter(own -> MachineUuid.of(told).isPresent())
         .map(own ->
-            PreflightIssue.warns(
-                bmc + " has another number than the one that " + owner.name() + " finds in itself",
-                "make sure that it is the right one: " + test))
+            PreflightIssue.warns(SetupCode.BMC_IDENTITY_UNKNOWN, 
+                bmc + " has a different system GUID than " + owner.name() + " reports locally",
+                "verify that it is the right BMC: " + test))
         .or(() -> Optional.of(unproven));
   }
 

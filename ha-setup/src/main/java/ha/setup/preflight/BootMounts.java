@@ -41,12 +41,12 @@ final class BootMounts {
   }
 
   private static PreflightIssue mounted(MountedFileSystem managed, int line) {
-    return PreflightIssue.refuses(
+    return PreflightIssue.refuses(SetupCode.STARTED_AT_BOOT, 
         "line "
             + line
             + " of /etc/fstab mounts "
             + managed.directory()
-            + " at boot, which is for the cluster to do as "
+            + " at boot, but the cluster manages it as "
             + managed.resource().id(),
         "sed -i '" + line + "s/^/#/' /etc/fstab && systemctl daemon-reload");
   }

@@ -39,25 +39,24 @@ final class DrbdPromotion {
       dump = source.output("drbdadm", "dump", volume, "--verbose");
     } catch (FactSource.ToolFailure e) {
       return Optional.of(
-          PreflightIssue.unseen(
+          PreflightIssue.unseen(SetupCode.CHECK_SKIPPED, 
               "the DRBD configuration of " + volume + " cannot be read: " + e.getMessage(),
               e.remedy()));
     }
     if (AT_BOOT.matcher(dump).find()) {
       return Optional.of(
-          PreflightIssue.refuses(
-              "DRBD promotes " + volume + " at boot, which is for the cluster to do",
-              "take become-primary-on out of its configuration in /etc/drbd.d"));
+          PreflightIssue.refuses(SetupCode.STARTED_AT_BOOT, 
+              "DRBD promotes " + volume + " at boot, but only the cluster may do that",
+              "remove become-primary-on from its configuration in /etc/drbd.d"));
     }
     // The resource is printed after "common" and overrides it, so the last setting counts.
     String autoPromote =
         AUTO_PROMOTE.matcher(dump).results().map(m -> m.group(1)).reduce("yes", (_, last) -> last);
     return nine && !autoPromote.matches("no|false|off")
         ? Optional.of(
-            PreflightIssue.warns(
-                "DRBD promotes " + volume + " for whoever opens it, not for the cluster alone",
-                "write options { auto-promote no; } into its resource in /etc/drbd.d, then"
-                    + " drbdadm adjust "
+            PreflightIssue.warns(SetupCode.STARTED_AT_BOOT, 
+                "DRBD promotes " + volume + " automatically when any program opens it, bypassing the cluster",
+                "add options { auto-promote no; } to its resource in /etc/drbd.d, then run drbdadm adjust "
                     + volume))
         : Optional.empty();
   }

@@ -33,7 +33,7 @@ final class Firewall {
                 + " udp dport "
                 + port
                 + " accept # and the same in /etc/nftables.conf")
-        .orElse("let UDP port " + port + " through, whatever filters it there");
+        .orElse("let UDP port " + port + " through the firewall");
   }
 
   /** The first chain that all packets to this machine go through. */

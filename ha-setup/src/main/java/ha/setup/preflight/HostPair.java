@@ -75,27 +75,27 @@ public final class HostPair {
     List<PreflightIssue> concerns = new ArrayList<>();
     if (here.name().equalsIgnoreCase(there.name())) {
       return List.of(
-          PreflightIssue.refuses(
-              "both machines are called " + here.name(), "hostnamectl set-hostname NAME on one"));
+          PreflightIssue.refuses(SetupCode.HOST_NAME_NOT_UNIQUE, 
+              "both servers have the host name " + here.name(), "on one of them, run: hostnamectl set-hostname NAME"));
     }
     versions(here, there).ifPresent(concerns::add);
     if (strangers(here, there) && strangers(there, here)) {
       concerns.add(
-          PreflightIssue.refuses(
-              here.name() + " and " + there.name() + " have a cluster of their own each",
-              "on the one that is to join the other: systemctl stop had && rm -r /var/lib/had"));
+          PreflightIssue.refuses(SetupCode.ALREADY_A_NODE, 
+              here.name() + " and " + there.name() + " each already belong to a cluster",
+              "on the server that should join the other: systemctl stop had && rm -r /var/lib/had"));
     }
     List<Pair> pairs = pairs(here, there);
     if (pairs.isEmpty()) {
       concerns.add(
-          PreflightIssue.refuses(
+          PreflightIssue.refuses(SetupCode.NO_COMMON_NETWORK, 
               here.name() + " and " + there.name() + " have no network in common",
-              "give both an address of one network, or name their addresses yourself"));
+              "give both servers an address in the same network, or enter the link addresses manually"));
     } else if (pairs.size() == 1 && fit(here) > 1 && fit(there) > 1) {
       concerns.add(
-          PreflightIssue.warns(
-              "the machines have one network in common, so a broken cable or switch parts them",
-              "connect them by a second cable, with addresses of its own"));
+          PreflightIssue.warns(SetupCode.SINGLE_NETWORK, 
+              "the servers share only one network, so one failed cable or switch disconnects them",
+              "connect them with a second cable and give that link its own addresses"));
     }
     pairs.stream()
         .filter(pair -> pair.here.mtu() != pair.there.mtu())
@@ -124,8 +124,8 @@ public final class HostPair {
         here.needsFormat() > there.knowsFormat() || there.needsFormat() > here.knowsFormat();
     return Optional.of(
         apart
-            ? PreflightIssue.refuses(cause + ", which do not understand each other", "install the newer")
-            : PreflightIssue.warns(cause, "install the newer on both"));
+            ? PreflightIssue.refuses(SetupCode.SETUP_VERSION_MISMATCH, cause + "; these versions are incompatible", "install the newer version")
+            : PreflightIssue.warns(SetupCode.SETUP_VERSION_MISMATCH, cause, "install the newer version on both servers"));
   }
 
   /** Whoever sends the longer ones, such as DRBD, hangs. */
@@ -133,7 +133,7 @@ public final class HostPair {
     int common = Math.min(pair.here.mtu(), pair.there.mtu());
     boolean first = pair.here.mtu() > common;
     OwnAddress longer = first ? pair.here : pair.there;
-    return PreflightIssue.warns(
+    return PreflightIssue.warns(SetupCode.MTU_MISMATCH, 
         "packets between "
             + pair.here.address()
             + " and "
@@ -146,14 +146,14 @@ public final class HostPair {
             + pair.there.mtu()
             + " on "
             + there
-            + ", so long ones vanish",
+            + ", so large packets are lost",
         "ip link set "
             + longer.port()
             + " mtu "
             + common
             + " on "
             + (first ? here : there)
-            + ", and in its network settings");
+            + ", and make that permanent in its network settings");
   }
 
   /**
@@ -170,14 +170,14 @@ public final class HostPair {
     return ahead.abs().minus(doubt).compareTo(NEAR) <= 0
         ? List.of()
         : List.of(
-            PreflightIssue.warns(
+            PreflightIssue.warns(SetupCode.CLOCKS_DIFFER, 
                 "the clock of "
                     + there
                     + " is "
                     + ahead.abs().toSeconds()
                     + " s "
                     + (ahead.isNegative() ? "behind" : "ahead")
-                    + ", so nobody can tell from its history what came first",
-                "timedatectl set-ntp true on both"));
+                    + ", so the times in the history will be misleading",
+                "on both servers, run: timedatectl set-ntp true"));
   }
 }

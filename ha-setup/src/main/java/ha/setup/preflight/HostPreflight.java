@@ -53,7 +53,7 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
       concerns.addAll(networks(source, addresses));
     } catch (FactSource.ToolFailure e) {
       concerns.add(
-          PreflightIssue.refuses(
+          PreflightIssue.refuses(SetupCode.NO_USABLE_ADDRESS, 
               "the addresses of this server cannot be read: " + e.getMessage(), e.remedy()));
     }
     List<WatchdogFound> watchdogs = Watchdogs.of(source);
@@ -95,8 +95,8 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
   private static Optional<PreflightIssue> name(String name) {
     if (name.isEmpty() || name.startsWith("localhost") || !isName(name)) {
       return Optional.of(
-          PreflightIssue.refuses(
-              "this machine is called '" + name + "', which tells it from no other",
+          PreflightIssue.refuses(SetupCode.HOST_NAME_NOT_UNIQUE, 
+              "this server's host name is '" + name + "', which is not unique",
               "hostnamectl set-hostname NAME"));
     }
     return Optional.empty();
@@ -115,34 +115,33 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
     List<PreflightIssue> concerns = new ArrayList<>();
     if (links.isEmpty()) {
       concerns.add(
-          PreflightIssue.refuses(
-              "no address of this machine can be a link to another node",
-              "give an interface a fixed address"));
+          PreflightIssue.refuses(SetupCode.NO_USABLE_ADDRESS, 
+              "this server has no address that can be used as a cluster link",
+              "give an interface a static address"));
     } else if (links.size() == 1) {
       concerns.add(
-          PreflightIssue.warns(
-              "there is one network only, so a broken cable or switch parts the nodes",
-              "connect the machines by a second cable, with addresses of its own"));
+          PreflightIssue.warns(SetupCode.SINGLE_NETWORK, 
+              "there is only one network, so one failed cable or switch disconnects the nodes",
+              "connect the servers with a second cable and give that link its own addresses"));
     }
     Set<String> cables = new TreeSet<>();
     links.forEach(link -> cables.addAll(OwnNetworks.cables(source, link.port())));
     if (links.size() > 1 && cables.size() == 1) {
       concerns.add(
-          PreflightIssue.warns(
-              "all networks of this machine go through the one port " + cables.iterator().next(),
-              "connect the machines by a second cable, with addresses of its own"));
+          PreflightIssue.warns(SetupCode.SINGLE_NETWORK, 
+              "all networks of this server use the same physical port, " + cables.iterator().next(),
+              "connect the servers with a second cable and give that link its own addresses"));
     }
     links.stream()
         .filter(OwnAddress::lent)
         .forEach(link ->
             concerns.add(
-                PreflightIssue.warns(
+                PreflightIssue.warns(SetupCode.DYNAMIC_ADDRESS, 
                     link.address()
                         + " on "
                         + link.port()
-                        + " is lent by DHCP; if it changes, the"
-                        + " link is dead",
-                    "give " + link.port() + " a fixed address")));
+                        + " is assigned by DHCP; the link fails if it changes",
+                    "give " + link.port() + " a static address")));
     return concerns;
   }
 
@@ -159,9 +158,9 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
   private static List<PreflightIssue> withoutDriver(FactSource source) {
     return Files.exists(source.at("/sys/firmware/dmi/entries/38-0"))
         ? List.of(
-            PreflightIssue.unseen(
-                "this machine has a BMC, but the kernel's driver for it cannot be asked",
-                "modprobe -a ipmi_si ipmi_devintf, as root"))
+            PreflightIssue.unseen(SetupCode.CHECK_SKIPPED, 
+                "this server has a BMC, but the kernel's IPMI driver is not available",
+                "as root, run: modprobe -a ipmi_si ipmi_devintf"))
         : List.of();
   }
 
@@ -179,9 +178,9 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
 
   private static Optional<PreflightIssue> room(Path directory, long free) {
     String cause = "there are only " + (free >> 20) + " MiB free for " + directory;
-    String remedy = "make room, or put state-directory elsewhere in had.yaml";
+    String remedy = "free some space, or change state-directory in had.yaml";
     return free < TOO_LITTLE
-        ? Optional.of(PreflightIssue.refuses(cause, remedy))
-        : free < LITTLE ? Optional.of(PreflightIssue.warns(cause, remedy)) : Optional.empty();
+        ? Optional.of(PreflightIssue.refuses(SetupCode.LOW_DISK_SPACE, cause, remedy))
+        : free < LITTLE ? Optional.of(PreflightIssue.warns(SetupCode.LOW_DISK_SPACE, cause, remedy)) : Optional.empty();
   }
 }

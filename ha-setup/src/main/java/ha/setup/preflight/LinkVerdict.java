@@ -21,9 +21,9 @@ public final class LinkVerdict {
       OverLink back = there.links().get(i);
       if (apart(to, back)) {
         concerns.add(
-            PreflightIssue.refuses(
-                "link " + i + ": " + to.own() + " and " + back.own() + " do not see each other",
-                "check cable, switch and VLAN, and that both addresses are of one network"));
+            PreflightIssue.refuses(SetupCode.LINK_TEST_FAILED, 
+                "link " + i + ": " + to.own() + " and " + back.own() + " cannot reach each other",
+                "check the cable, switch and VLAN, and that both addresses are in the same network"));
       } else {
         direction(i, there.node(), here, to).ifPresent(concerns::add);
         direction(i, here.node(), there, back).ifPresent(concerns::add);
@@ -44,7 +44,7 @@ public final class LinkVerdict {
     return silent.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            PreflightIssue.refuses(
+            PreflightIssue.refuses(SetupCode.LINK_TEST_FAILED, 
                 "from "
                     + from.node()
                     + " to "
@@ -53,7 +53,7 @@ public final class LinkVerdict {
                     + silent.stream().map(OverLink::own).collect(Collectors.joining(", "))
                     + ") nothing arrives on UDP port "
                     + at.port()
-                    + ", though the machines see each other: a firewall drops it",
+                    + ", although the servers can reach each other, so a firewall is dropping the packets",
                 "on " + at.node() + ": " + at.openPort()));
   }
 
@@ -71,30 +71,30 @@ public final class LinkVerdict {
     String way = "link " + i + ": from " + sender + " (" + link.peer() + ") to " + at.node();
     if (link.trouble().equals(LinkTrialSocket.PORT_TAKEN)) {
       return Optional.of(
-          PreflightIssue.unseen(
-              way + " could not be tried, for the daemon or another program has the port there",
+          PreflightIssue.unseen(SetupCode.CHECK_SKIPPED, 
+              way + " could not be tested, because the daemon or another program is using the port",
               "hactl status shows all links once both are members"));
     }
     if (!link.trouble().isEmpty()) {
       return Optional.of(
-          PreflightIssue.refuses(
-              way + " nothing can come: " + link.own() + ": " + link.trouble(),
+          PreflightIssue.refuses(SetupCode.LINK_TEST_FAILED, 
+              way + " no packets can be received: " + link.own() + ": " + link.trouble(),
               "check that " + at.node() + " has this address: ip address"));
     }
     return link.longest() > 0 && link.longest() < link.wanted()
         ? Optional.of(
-            PreflightIssue.warns(
+            PreflightIssue.warns(SetupCode.MTU_MISMATCH, 
                 way
-                    + " short packets arrive, and none of "
+                    + " small packets arrive, but not those of "
                     + link.wanted()
-                    + " bytes: something between them carries less (MTU)",
+                    + " bytes: the MTU of the path is smaller",
                 "ping -M do -s "
                     + (link.wanted() - (link.own().contains(":") ? 48 : 28))
                     + " "
                     + link.own()
                     + " on "
                     + sender
-                    + " fails until it is mended; the cluster works, but DRBD may hang"))
+                    + " fails until this is fixed; the cluster works, but DRBD may hang"))
         : Optional.empty();
   }
 }

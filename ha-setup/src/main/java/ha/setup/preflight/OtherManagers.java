@@ -46,31 +46,30 @@ public final class OtherManagers {
               true,
               true,
               ANY,
-              "manages resources; hactl import takes them over",
-              "systemctl disable --now pacemaker; it stops what it runs, unless it is in"
-                  + " maintenance mode"),
+              "manages resources; hactl import converts its configuration",
+              "systemctl disable --now pacemaker (this stops its resources, unless it is in maintenance mode)"),
           new Manager(
               "heartbeat",
               true,
               true,
               ANY,
-              "manages resources; hactl import takes them over",
-              "systemctl disable --now heartbeat, which stops what it runs"),
+              "manages resources; hactl import converts its configuration",
+              "systemctl disable --now heartbeat (this stops its resources)"),
           new Manager(
               "keepalived",
               false,
               true,
               ANY,
-              "moves addresses; hactl import takes them over",
-              "systemctl disable --now keepalived, which takes its addresses away"),
+              "manages virtual IPs; hactl import converts its configuration",
+              "systemctl disable --now keepalived (this removes its addresses)"),
           Manager.atBoot("patroni", ".*(pgsql|postgres|patroni).*", "manages PostgreSQL"),
-          Manager.atBoot("drbd-reactor", DRBD, "promotes volumes of DRBD"),
-          Manager.atBoot("drbd", DRBD, "brings volumes of DRBD up"),
-          Manager.atBoot("sbd", ANY, "resets this machine on the word of another cluster"),
+          Manager.atBoot("drbd-reactor", DRBD, "promotes DRBD volumes"),
+          Manager.atBoot("drbd", DRBD, "brings up DRBD volumes"),
+          Manager.atBoot("sbd", ANY, "resets this server on behalf of another cluster"),
           Manager.atBoot("xendomains", XEN, "starts, saves and restores virtual machines"),
-          Manager.atBoot("libvirt-guests", XEN, "stops virtual machines when this one halts"),
-          Manager.atBoot("ocfs2", MOUNTS, "mounts file systems of OCFS2"),
-          Manager.atBoot("o2cb", "o2cb|ocf:ocfs2:o2cb", "sets up the cluster of OCFS2"));
+          Manager.atBoot("libvirt-guests", XEN, "stops virtual machines when this server shuts down"),
+          Manager.atBoot("ocfs2", MOUNTS, "mounts OCFS2 file systems"),
+          Manager.atBoot("o2cb", "o2cb|ocf:ocfs2:o2cb", "sets up the OCFS2 cluster"));
 
   /** Units that do the work of OCF agents: a name for each distribution. */
   private static final Map<String, List<String>> UNITS_OF_AGENTS =
@@ -119,18 +118,18 @@ public final class OtherManagers {
             .toList();
     List<String> words = new ArrayList<>(List.of("show", PROPERTIES, "--"));
     words.addAll(names);
-    String unknown = "systemd does not say what it starts here";
-    String remedy = "systemctl list-unit-files, as root";
+    String unknown = "cannot list the units that systemd starts";
+    String remedy = "as root, run: systemctl list-unit-files";
     String shown;
     try {
       shown = source.output("systemctl", words.toArray(String[]::new));
     } catch (FactSource.ToolFailure e) {
-      return List.of(PreflightIssue.unseen(unknown + ": " + e.getMessage(), remedy));
+      return List.of(PreflightIssue.unseen(SetupCode.CHECK_SKIPPED, unknown + ": " + e.getMessage(), remedy));
     }
     List<Optional<UnitState>> states =
         Stream.of(shown.strip().split("\n\\s*\n")).map(UnitState::parse).toList();
     if (states.size() != names.size()) {
-      return List.of(PreflightIssue.unseen(unknown, remedy));
+      return List.of(PreflightIssue.unseen(SetupCode.CHECK_SKIPPED, unknown, remedy));
     }
     List<PreflightIssue> found = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
@@ -159,7 +158,7 @@ public final class OtherManagers {
     return resources.stream()
         .filter(r -> r.agent().standard().equals("systemd") && units(r).anyMatch(unit::equals))
         .map(r ->
-            PreflightIssue.warns(
+            PreflightIssue.warns(SetupCode.UNIT_MISSING, 
                 "'" + r.id() + "' cannot run on " + host + ": there is no unit " + unit,
                 "install the unit on " + host + " if the resource should be able to run there"))
         .toList();
@@ -183,18 +182,18 @@ public final class OtherManagers {
 
   private static PreflightIssue manager(Manager manager, boolean runs) {
     String cause =
-        manager.unit + (runs ? " runs here: it " : " starts at boot: it ") + manager.does;
+        manager.unit + (runs ? " is running on this server: it " : " starts at boot: it ") + manager.does;
     return manager.rules
-        ? PreflightIssue.refuses(cause, manager.remedy)
-        : PreflightIssue.warns(cause, manager.remedy);
+        ? PreflightIssue.refuses(SetupCode.OTHER_MANAGER_ACTIVE, cause, manager.remedy)
+        : PreflightIssue.warns(SetupCode.OTHER_MANAGER_ACTIVE, cause, manager.remedy);
   }
 
   private static PreflightIssue startedTwice(String unit, List<String> resources, UnitState state) {
     List<String> by = state.startedBy().isEmpty() ? List.of(unit) : state.startedBy();
-    return PreflightIssue.warns(
+    return PreflightIssue.warns(SetupCode.STARTED_AT_BOOT, 
         "systemd starts "
             + unit
-            + " at boot, which is for the cluster to do as "
+            + " at boot, but the cluster manages it as "
             + String.join(", ", resources),
         "systemctl disable " + String.join(" ", by));
   }

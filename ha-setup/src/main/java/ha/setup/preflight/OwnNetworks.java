@@ -103,16 +103,16 @@ final class OwnNetworks {
   private Optional<String> unfit(
       IpInterface port, String name, Address held, String address, int prefix) {
     if ("link".equals(held.scope())) {
-      return Optional.of("is known on " + name + " alone");
+      return Optional.of("is valid only on " + name);
     }
     if (moved.contains(address)) {
-      return Optional.of("is one that the cluster moves");
+      return Optional.of("is a virtual IP of the cluster");
     }
     if (held.passing()) {
-      return Optional.of("changes by itself");
+      return Optional.of("is a temporary address");
     }
     if (prefix == (address.contains(":") ? 128 : 32)) {
-      return Optional.of("is in no network with others");
+      return Optional.of("is a single-host address");
     }
     if (forGuests(name)) {
       return Optional.of("belongs to the virtual machines or containers on " + name);

@@ -1,39 +1,45 @@
 package ha.setup.preflight;
 
+import ha.model.message.Code;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * What stands between a machine and a cluster, or will once it is a node.
+ * A problem that a preflight check found on a server.
  *
- * @param cause one sentence without its full stop
- * @param remedy what to do, with the command where there is one; empty where nothing helps
+ * @param code absent if an older version sent it
+ * @param cause one sentence without a period
+ * @param remedy what to do, with the shell command if there is one; empty if nothing helps
  */
-public record PreflightIssue(Gravity gravity, String cause, String remedy) {
-  /** What it means for the set-up. */
-  public enum Gravity {
-    /** It must not go on before this is mended. */
+public record PreflightIssue(Optional<Code> code, Severity gravity, String cause, String remedy) {
+  /** The effect on the setup. */
+  public enum Severity {
+    /** The setup must not continue until this is fixed. */
     REFUSES,
-    /** It may go on, and somebody will be sorry for it. */
+    /** The setup may continue. */
     WARNS,
-    /** Nobody could look, so it may be anything. */
+    /** The check could not be run. */
     UNSEEN
   }
 
-  /** The first of them that keeps the set-up from going on. */
-  public static Optional<PreflightIssue> refusal(List<PreflightIssue> concerns) {
-    return concerns.stream().filter(concern -> concern.gravity() == Gravity.REFUSES).findFirst();
+  /** The first issue that stops the setup. */
+  public static Optional<PreflightIssue> refusal(List<PreflightIssue> issues) {
+    return issues.stream().filter(issue -> issue.gravity() == Severity.REFUSES).findFirst();
   }
 
-  public static PreflightIssue refuses(String cause, String remedy) {
-    return new PreflightIssue(Gravity.REFUSES, cause, remedy);
+  public static PreflightIssue refuses(SetupCode code, String cause, String remedy) {
+    return new PreflightIssue(Optional.of(code.code()), Severity.REFUSES, cause, remedy);
   }
 
-  public static PreflightIssue warns(String cause, String remedy) {
-    return new PreflightIssue(Gravity.WARNS, cause, remedy);
+  public static PreflightIssue warns(SetupCode code, String cause, String remedy) {
+    return new PreflightIssue(Optional.of(code.code()), Severity.WARNS, cause, remedy);
   }
 
-  public static PreflightIssue unseen(String cause, String remedy) {
-    return new PreflightIssue(Gravity.UNSEEN, cause, remedy);
+  public static PreflightIssue unseen(SetupCode code, String cause, String remedy) {
+    return new PreflightIssue(Optional.of(code.code()), Severity.UNSEEN, cause, remedy);
+  }
+
+  public PreflightIssue withRemedy(String other) {
+    return new PreflightIssue(code, gravity, cause, other);
   }
 }

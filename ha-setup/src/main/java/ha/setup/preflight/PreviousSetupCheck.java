@@ -61,9 +61,9 @@ record PreviousSetupCheck(
       return Optional.of(NodeConfigReader.read(real, _ -> {}));
     } catch (InvalidNodeConfig e) {
       concerns.add(
-          PreflightIssue.refuses(
+          PreflightIssue.refuses(SetupCode.PREVIOUS_SETUP_FOUND, 
               "the daemon could not start with " + file + ": " + e.getMessage(),
-              "mend it, or move it away"));
+              "fix the file, or move it away"));
       return Optional.empty();
     }
   }
@@ -74,9 +74,9 @@ record PreviousSetupCheck(
       return Optional.of(LedgerStore.look(state).definitions().orElse(NONE));
     } catch (IOException | IllegalArgumentException e) {
       concerns.add(
-          PreflightIssue.unseen(
-              "the ledger in " + state + " cannot be read: " + e.getMessage(),
-              "look as root; if it is damaged, see MAINTENANCE.md, \"Another server\""));
+          PreflightIssue.unseen(SetupCode.PREVIOUS_SETUP_FOUND, 
+              "the cluster state in " + state + " cannot be read: " + e.getMessage(),
+              "run the command as root; if the state is damaged, see \"Replace a node\" in docs/NODES.md"));
       return Optional.empty();
     }
   }
@@ -87,21 +87,21 @@ record PreviousSetupCheck(
     if (other.isPresent()) {
       return Optional.of(
           setup.ledger()
-              ? PreflightIssue.refuses(
-                  file + " and the ledger are those of " + other.get() + ", but this is " + machine,
-                  "if the machine was renamed, hostnamectl set-hostname "
+              ? PreflightIssue.refuses(SetupCode.PREVIOUS_SETUP_FOUND, 
+                  file + " and the cluster state belong to " + other.get() + ", but this is " + machine,
+                  "if the server was renamed, run hostnamectl set-hostname "
                       + other.get()
-                      + "; if its disk was copied, rm -r /var/lib/had "
+                      + "; if its disk was cloned, run rm -r /var/lib/had "
                       + file)
-              : PreflightIssue.refuses(
+              : PreflightIssue.refuses(SetupCode.PREVIOUS_SETUP_FOUND, 
                   file + " was copied from " + other.get() + ", but this is " + machine,
                   "rm " + file));
     }
     return setup.key() && setup.node().isEmpty() && !setup.ledger()
         ? Optional.of(
-            PreflightIssue.warns(
-                "there is a cluster's key and nothing else, so it was copied here or left behind",
-                "rm " + KEY + ", unless you have put it there for this set-up"))
+            PreflightIssue.warns(SetupCode.PREVIOUS_SETUP_FOUND, 
+                "a cluster key exists without a configuration, so it was copied to this server or left behind",
+                "rm " + KEY + " (unless you put it there for this setup)"))
         : Optional.empty();
   }
 }

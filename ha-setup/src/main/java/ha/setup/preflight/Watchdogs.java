@@ -65,16 +65,15 @@ final class Watchdogs {
   static List<PreflightIssue> concerns(FactSource source, List<WatchdogFound> watchdogs) {
     if (watchdogs.isEmpty()) {
       return List.of(
-          PreflightIssue.warns(
-              "there is no watchdog, so nothing resets this machine when its daemon hangs;"
-                  + " one is recommended, but you can go on without",
+          PreflightIssue.warns(SetupCode.WATCHDOG_UNAVAILABLE, 
+              "there is no watchdog to reset this server if its daemon hangs; a watchdog is recommended but optional",
               "modprobe softdog && " + atEachBoot(source)));
     }
     WatchdogFound best = watchdogs.getFirst();
     return best.user().filter(user -> !OURS.contains(user)).stream()
         .map(user ->
-            PreflightIssue.warns(
-                best.device() + " is in use by " + user + ", so the cluster cannot have it",
+            PreflightIssue.warns(SetupCode.WATCHDOG_UNAVAILABLE, 
+                best.device() + " is in use by " + user + ", so the cluster cannot use it",
                 release(user)))
         .toList();
   }
@@ -101,7 +100,7 @@ final class Watchdogs {
       case "watchdog", "wd_keepalive" -> "systemctl disable --now watchdog wd_keepalive";
       case "watchdog-mux" -> "leave it to Proxmox, or systemctl disable --now watchdog-mux";
       case "sbd" -> "systemctl disable --now sbd";
-      default -> "find it with fuser -v /dev/watchdog*, or do without a watchdog";
+      default -> "find it with fuser -v /dev/watchdog*, or continue without a watchdog";
     };
   }
 }

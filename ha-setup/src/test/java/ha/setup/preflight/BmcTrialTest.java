@@ -7,7 +7,7 @@ import ha.fencing.ipmi.sim.BmcUser;
 import ha.fencing.ipmi.sim.MemoryPower;
 import ha.fencing.ipmi.sim.SimulatedBmc;
 import ha.fencing.ipmi.wire.Privilege;
-import ha.setup.preflight.PreflightIssue.Gravity;
+import ha.setup.preflight.PreflightIssue.Severity;
 import ha.setup.preflight.HostFacts.OwnBmc;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -74,8 +74,8 @@ class BmcTrialTest {
       assertThat(tried(bmc, bob))
           .singleElement()
           .satisfies(c -> {
-            assertThat(c.gravity()).isEqualTo(Gravity.REFUSES);
-            assertThat(c.cause()).endsWith("is that of alice: whoever fences bob kills alice");
+            assertThat(c.gravity()).isEqualTo(Severity.REFUSES);
+            assertThat(c.cause()).endsWith("is that of alice: fencing bob would power off alice");
           });
     }
   }
@@ -97,7 +97,7 @@ class BmcTrialTest {
       OwnBmc own = new OwnBmc(Optional.empty(), Optional.of(BOB.replace("-", "")));
       assertThat(tried(bmc, Machines.numbered(bob, BOB, Optional.of(own))))
           .singleElement()
-          .satisfies(c -> assertThat(c.gravity()).isEqualTo(Gravity.WARNS));
+          .satisfies(c -> assertThat(c.gravity()).isEqualTo(Severity.WARNS));
     }
   }
 
@@ -118,7 +118,7 @@ class BmcTrialTest {
     assertThat(concerns)
         .singleElement()
         .satisfies(c -> {
-          assertThat(c.gravity()).isEqualTo(Gravity.WARNS);
+          assertThat(c.gravity()).isEqualTo(Severity.WARNS);
           assertThat(c.cause()).startsWith("cannot tell whether").contains("belongs to bob");
         });
   }
@@ -137,7 +137,7 @@ class BmcTrialTest {
     try (SimulatedBmc bmc = bmc(true, Privilege.USER, BOB)) {
       assertThat(tried(bmc, bob))
           .singleElement()
-          .satisfies(c -> assertThat(c.remedy()).isEqualTo("give ha the privilege operator there"));
+          .satisfies(c -> assertThat(c.remedy()).isEqualTo("give ha operator privilege on the BMC"));
     }
   }
 
@@ -148,7 +148,7 @@ class BmcTrialTest {
       assertThat(tried(bmc, bob))
           .singleElement()
           .satisfies(c -> {
-            assertThat(c.remedy()).isEqualTo("give the password that ha has there");
+            assertThat(c.remedy()).isEqualTo("enter the password that ha has on the BMC");
             assertThat(c.toString()).doesNotContain("guess");
           });
     }

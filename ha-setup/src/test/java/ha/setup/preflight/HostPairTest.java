@@ -85,7 +85,7 @@ class HostPairTest {
   void sameNameIsRefused() {
     assertThat(HostPair.compare(ALICE, ALICE))
         .singleElement()
-        .satisfies(c -> assertThat(c.cause()).isEqualTo("both machines are called alice"));
+        .satisfies(c -> assertThat(c.cause()).isEqualTo("both servers have the host name alice"));
   }
 
   @Test

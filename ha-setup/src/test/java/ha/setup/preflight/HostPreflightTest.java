@@ -9,7 +9,7 @@ import ha.membership.ledger.LedgerStore;
 import ha.membership.ledger.LogEntry;
 import ha.model.Term;
 import ha.model.ledger.LedgerEntry;
-import ha.setup.preflight.PreflightIssue.Gravity;
+import ha.setup.preflight.PreflightIssue.Severity;
 import ha.setup.preflight.HostFacts.FormerSetup;
 import ha.setup.preflight.HostFacts.OwnAddress;
 import ha.setup.preflight.HostFacts.WatchdogFound;
@@ -93,7 +93,7 @@ class HostPreflightTest {
   void oneAddressOfEachNetworkMayBeALink() {
     assertThat(links()).containsExactly("10.0.0.1", "192.168.9.1", "172.16.0.1");
     assertThat(unfit("10.0.0.50")).hasValue("shares eth0 with 10.0.0.1");
-    assertThat(unfit("10.0.5.5")).hasValue("is in no network with others");
+    assertThat(unfit("10.0.5.5")).hasValue("is a single-host address");
   }
 
   @Test
@@ -109,7 +109,7 @@ class HostPreflightTest {
   void addressThatTheClusterMovesIsNoLink() throws IOException {
     machine.file("/etc/had/cluster.yaml", CLUSTER);
 
-    assertThat(unfit("172.16.0.1")).hasValue("is one that the cluster moves");
+    assertThat(unfit("172.16.0.1")).hasValue("is a virtual IP of the cluster");
   }
 
   @Test
@@ -179,8 +179,8 @@ class HostPreflightTest {
 
     assertThat(look().concerns())
         .containsExactly(
-            new PreflightIssue(
-                Gravity.REFUSES,
+            new PreflightIssue(Optional.of(SetupCode.PREVIOUS_SETUP_FOUND.code()), 
+                Severity.REFUSES,
                 "/etc/had/had.yaml was copied from bob, but this is alice",
                 "rm /etc/had/had.yaml"));
   }
@@ -234,7 +234,7 @@ class HostPreflightTest {
 
     assertThat(look().concerns())
         .singleElement()
-        .satisfies(c -> assertThat(c.gravity()).isEqualTo(Gravity.UNSEEN));
+        .satisfies(c -> assertThat(c.gravity()).isEqualTo(Severity.UNSEEN));
   }
 
   @Test

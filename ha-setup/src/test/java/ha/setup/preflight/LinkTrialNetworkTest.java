@@ -125,7 +125,7 @@ class LinkTrialNetworkTest {
     assertThat(tried())
         .isNotEmpty()
         .allSatisfy(c -> {
-          assertThat(c.gravity()).isEqualTo(PreflightIssue.Gravity.WARNS);
+          assertThat(c.gravity()).isEqualTo(PreflightIssue.Severity.WARNS);
           assertThat(c.cause()).contains("short packets arrive").contains("MTU");
         });
   }

@@ -2,7 +2,7 @@ package ha.setup.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.setup.preflight.PreflightIssue.Gravity;
+import ha.setup.preflight.PreflightIssue.Severity;
 import ha.setup.preflight.LinkTrial.Heard;
 import ha.setup.preflight.LinkTrial.OverLink;
 import java.io.IOException;
@@ -49,7 +49,7 @@ class LinkTrialTest {
       assertThat(tried(daemon.getLocalPort(), Duration.ofMillis(500)))
           .singleElement()
           .satisfies(c -> {
-            assertThat(c.gravity()).isEqualTo(Gravity.UNSEEN);
+            assertThat(c.gravity()).isEqualTo(Severity.UNSEEN);
             assertThat(c.cause()).startsWith("link 0: from alice (127.0.7.1) to bob could not");
           });
     }

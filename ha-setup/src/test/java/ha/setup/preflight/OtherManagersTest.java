@@ -76,7 +76,7 @@ class OtherManagersTest {
     assertThat(found(NO_RESOURCES))
         .singleElement()
         .satisfies(c -> {
-          assertThat(c.gravity()).isEqualTo(PreflightIssue.Gravity.REFUSES);
+          assertThat(c.gravity()).isEqualTo(PreflightIssue.Severity.REFUSES);
           assertThat(c.remedy()).startsWith("systemctl disable --now pacemaker; ");
         });
   }
@@ -130,7 +130,7 @@ class OtherManagersTest {
 
     assertThat(found(NO_RESOURCES))
         .singleElement()
-        .satisfies(c -> assertThat(c.gravity()).isEqualTo(PreflightIssue.Gravity.UNSEEN));
+        .satisfies(c -> assertThat(c.gravity()).isEqualTo(PreflightIssue.Severity.UNSEEN));
   }
 
   @Test
@@ -155,8 +155,8 @@ class OtherManagersTest {
     assertThat(found(NO_RESOURCES))
         .extracting(PreflightIssue::remedy)
         .containsExactly(
-            "ha-manager remove vm:501, if the cluster is to manage it",
-            "ha-manager remove ct:102, if the cluster is to manage it");
+            "ha-manager remove vm:501 (if this cluster should manage it)",
+            "ha-manager remove ct:102 (if this cluster should manage it)");
   }
 
   @Test
@@ -177,7 +177,7 @@ class OtherManagersTest {
         .extracting(PreflightIssue::remedy)
         .containsExactly(
             "sed -i '3s/^/#/' /etc/fstab && systemctl daemon-reload",
-            "take become-primary-on out of its configuration in /etc/drbd.d");
+            "remove become-primary-on from its configuration in /etc/drbd.d");
   }
 
   @Test
