@@ -1,4 +1,5 @@
 package ha.cli;
+import ha.model.message.Fix;
 
 import ha.api.ApiError.Kind;
 import ha.cli.text.Line;
@@ -39,14 +40,11 @@ public record Consent(Context context, boolean given) {
       context.print(page.gap());
     }
     if (!canAsk()) {
-      throw new CommandFailure(
-          Kind.REFUSED,
-          "this needs a confirmation, and there is no terminal to ask on",
-          "look at the consequences, then repeat the command with --yes");
+      throw new CommandFailure(Kind.REFUSED, CommandError.CONFIRMATION_REQUIRED, "this command needs a confirmation, but there is no terminal", Fix.advice("review the consequences, then repeat the command with --yes"));
     }
     String answer = context.ask(question + " [y/N] ");
     if (!answer.equalsIgnoreCase("y") && !answer.equalsIgnoreCase("yes")) {
-      throw new CommandFailure(Kind.REFUSED, "not confirmed; nothing was changed", "");
+      throw new CommandFailure(Kind.REFUSED, CommandError.NOT_CONFIRMED, "not confirmed; nothing was changed");
     }
   }
 }

@@ -1,4 +1,6 @@
 package ha.cli;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.ApiSocket;
@@ -64,10 +66,7 @@ public record Context(
     return Durations.read(given)
         .filter(Duration::isPositive)
         .orElseThrow(() ->
-            new CommandFailure(
-                ApiError.Kind.USAGE,
-                "HACTL_ANSWER is '" + given + "', and no duration",
-                "write it as 30s, or unset it"));
+            new CommandFailure(ApiError.Kind.USAGE, RequestError.INVALID_ARGUMENT, "HACTL_ANSWER is '" + given + "', which is not a duration", Fix.advice("use a value such as 30s, or unset the variable")));
   }
 
   /** What a plan for thousands of resources may take beyond that, unless the time was given. */

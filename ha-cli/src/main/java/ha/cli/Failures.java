@@ -1,4 +1,6 @@
 package ha.cli;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -40,12 +42,7 @@ record Failures(Context context) {
       }
     }
     show(
-        new ApiError(
-            Kind.USAGE,
-            String.valueOf(failure.getMessage()),
-            "",
-            expected.isEmpty() ? "" : "perhaps " + expected,
-            command.getCommandSpec().qualifiedName() + " --help"));
+        ApiError.of(Kind.USAGE, CommandError.INVALID_COMMAND, String.valueOf(failure.getMessage()), Fix.run((Object[]) command.getCommandSpec().qualifiedName().split(" ", -1)).with("--help")).at("", expected.isEmpty() ? "" : "perhaps " + expected));
     return ExitCode.USAGE;
   }
 
@@ -56,17 +53,12 @@ record Failures(Context context) {
             && command.subcommands().isEmpty()
             && more.stream().noneMatch(argument -> argument.startsWith("-"))
         ? Optional.of(
-            new ApiError(
-                Kind.USAGE,
-                command.qualifiedName()
+            ApiError.of(Kind.USAGE, CommandError.INVALID_COMMAND, command.qualifiedName()
                     + " takes one "
                     + taken.getFirst().paramLabel()
                     + ", and '"
                     + String.join("', '", more)
-                    + "' is one too many",
-                "",
-                "",
-                instead(more.getFirst(), command)))
+                    + "' is one too many", Fix.advice(instead(more.getFirst(), command))).at("", ""))
         : Optional.empty();
   }
 
@@ -84,7 +76,7 @@ record Failures(Context context) {
             .map(option -> String.join(" ", name, first, option, second))
             .map(line -> "if " + second + " is a node: " + line + "; else ")
             .orElse("");
-    return asNode + "one after the other: " + name + " " + second;
+    return asNode + "run the command once for each: " + name + " " + second;
   }
 
   private static List<String> suggestions(UnmatchedArgumentException unmatched) {
@@ -103,12 +95,7 @@ record Failures(Context context) {
       return ExitCode.REFUSED;
     }
     show(
-        new ApiError(
-            Kind.INTERNAL,
-            "this is a bug in hactl: " + failure,
-            "",
-            "",
-            "report it together with the lines below"));
+        ApiError.of(Kind.INTERNAL, RequestError.INTERNAL_ERROR, "this is a bug in hactl: " + failure, Fix.advice("report it with the stack trace below")).at("", ""));
     failure.printStackTrace(context.err());
     return ExitCode.FAILED;
   }
@@ -122,7 +109,7 @@ record Failures(Context context) {
         new Page(
             Style.of(context.environment(), context.surroundings().outputIsTerminal()),
             context.surroundings().width().getAsInt());
-    page.add(Line.of(Tone.BAD, "error: "), Line.of("       "), Line.of(error.message()));
+    page.add(Line.of(Tone.BAD, "error: "), Line.of("       "), Line.of(error.message() + error.code().map(code -> " [" + code + "]").orElse("")));
     page.detail("where:", Line.of(error.where()));
     page.detail("expected:", Line.of(error.expected()));
     page.detail("do:", Line.of(Tone.COMMAND, error.remedy()));

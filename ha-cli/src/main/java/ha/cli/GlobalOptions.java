@@ -28,7 +28,7 @@ final class GlobalOptions {
       OptionSpec.builder("--socket")
           .type(Path.class)
           .paramLabel("PATH")
-          .description("The daemon's socket (else $HACTL_SOCKET, else /run/had/api.sock).")
+          .description("The daemon's socket (default: $HACTL_SOCKET or /run/had/api.sock).")
           .scopeType(ScopeType.INHERIT)
           .build();
   private final OptionSpec output =
@@ -38,7 +38,7 @@ final class GlobalOptions {
           .paramLabel("FORMAT")
           .completionCandidates(() -> Stream.of(Output.values()).map(Output::toString).iterator())
           .description(
-              "text, wide (text with more columns) or json. For import: the file to write.")
+              "Output format: text, wide (more columns) or json. For import and report: the file to write.")
           .scopeType(ScopeType.INHERIT)
           .build();
 

@@ -115,12 +115,12 @@ public final class Hactl {
     Map<String, String> exitCodes = new LinkedHashMap<>();
     exitCodes.put("0", "done");
     exitCodes.put("1", "failed");
-    exitCodes.put("2", "the command line is wrong");
-    exitCodes.put("3", "asked something, and the answer is no");
-    exitCodes.put("4", "no quorum, or no daemon to talk to");
+    exitCodes.put("2", "invalid command line");
+    exitCodes.put("3", "a check found a problem");
+    exitCodes.put("4", "no quorum, or the daemon is unreachable");
     exitCodes.put("5", "refused for safety");
     spec.usageMessage()
-        .description("Shows and directs a high-availability cluster.")
+        .description("Monitor and control a high-availability cluster.")
         .sortOptions(false)
         .synopsisSubcommandLabel("COMMAND")
         .exitCodeListHeading("%nExit codes:%n")
@@ -159,7 +159,7 @@ public final class Hactl {
     if (!file && options.format().isEmpty()) {
       throw new ParameterException(
           parsed.commandSpec().commandLine(),
-          "'" + options.written() + "' is no format for --output; expected text, wide or json");
+          "'" + options.written() + "' is not a valid format for --output; expected text, wide or json");
     }
   }
 }

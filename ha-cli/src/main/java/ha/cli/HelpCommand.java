@@ -1,4 +1,5 @@
 package ha.cli;
+import ha.model.message.Fix;
 
 import ha.api.ApiError;
 import ha.model.Phrases;
@@ -12,12 +13,12 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code hactl help}; picocli's own has an option -h, which all commands inherit already. */
-@Command(name = "help", helpCommand = true, description = "Shows the help of a command.")
+@Command(name = "help", helpCommand = true, description = "Show the help for a command.")
 final class HelpCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..*",
       paramLabel = "COMMAND",
-      description = "Which, for example migrate or config diff; else all are listed.")
+      description = "The command, such as migrate or config diff (default: list all commands).")
   private List<String> names = new ArrayList<>();
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -31,12 +32,7 @@ final class HelpCommand implements Callable<Integer> {
       }
       CommandLine named = line.getSubcommands().get(name);
       if (named == null) {
-        throw new CommandFailure(
-            ApiError.Kind.USAGE,
-            "there is no command '" + name + "'",
-            "",
-            Phrases.perhaps(name, line.getSubcommands().keySet(), ""),
-            "hactl --help");
+        throw new CommandFailure(ApiError.of(ApiError.Kind.USAGE, CommandError.INVALID_COMMAND, "there is no command '" + name + "'", Fix.hactl("--help")).at("", Phrases.perhaps(name, line.getSubcommands().keySet(), "")));
       }
       line = named;
     }

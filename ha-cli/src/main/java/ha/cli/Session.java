@@ -1,4 +1,5 @@
 package ha.cli;
+import ha.model.message.Fix;
 
 import ha.api.ApiClient;
 import ha.api.ApiError;
@@ -98,12 +99,9 @@ public final class Session {
    */
   public Definitions definitions() {
     String yaml = revision(Optional.empty()).yaml();
-    return YamlReader.definitionsIn("the definitions in force", yaml)
+    return YamlReader.definitionsIn("the current configuration", yaml)
         .orElseThrow(() ->
-            new CommandFailure(
-                ApiError.Kind.INVALID,
-                "the definitions in force hold errors",
-                "hactl config show"));
+            new CommandFailure(ApiError.Kind.INVALID, CommandError.INVALID_INPUT_FILE, "the current configuration has errors", Fix.hactl("config", "show")));
   }
 
   /** The cluster at this moment. */

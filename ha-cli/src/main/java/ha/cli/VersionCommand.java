@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /** {@code hactl version}. */
-@Command(name = "version", description = "Prints the version of hactl and of its Java.")
+@Command(name = "version", description = "Print the versions of hactl and Java.")
 public record VersionCommand(Context context) implements Callable<Integer> {
   /** What is printed with {@code -o json}. */
   record Version(String version, String java) {}

@@ -33,16 +33,15 @@ public final class Had {
              had --rehearse
 
         --config FILE      node-local configuration (default /etc/had/had.yaml)
-        --witness          only vote; does not start unless the definitions call it a witness
-        --foreground       stay in the foreground and log to standard output (always so;
-                           accepted for those who are used to it)
-        --create-key FILE  make a new cluster key, to be copied to every node
-        --set-links LINKS  give this stopped node the new link addresses of the nodes, each as
+        --witness          run as a witness; the configuration must list this node as one
+        --foreground       stay in the foreground and log to standard output (the default)
+        --create-key FILE  create a new cluster key, which you then copy to every node
+        --set-links LINKS  set the link addresses of the nodes while this daemon is stopped, each as
                            NODE=ADDRESS[,ADDRESS...]; without arguments, print the current ones
-        --rehearse         be a cluster of one in a directory of its own, start and stop what does
-                           nothing, and end; bin/had learns from it how to start faster
+        --rehearse         run a temporary single-node cluster and exit; bin/had uses this to
+                           build its startup cache
 
-      SIGTERM shuts down cleanly: resources move away or stop, the node says goodbye.
+      SIGTERM shuts down cleanly: resources are moved or stopped, then the node leaves the cluster.
       """;
 
   private Had() {}
@@ -125,7 +124,7 @@ public final class Had {
 
   private static int createKey(Path file, PrintStream out) throws LinksException {
     KeyFile.create(file);
-    out.println("made " + file + "; copy it to every node, owner root, mode 0600");
+    out.println("created " + file + "; copy it to every node with owner root and mode 0600");
     return OK;
   }
 

@@ -43,7 +43,7 @@ final class CommandPages {
     return pages;
   }
 
-  private static List<CommandLine> commands(CommandSpec spec) {
+  static List<CommandLine> commands(CommandSpec spec) {
     return spec.subcommands().values().stream().distinct().toList(); // Not once more by an alias.
   }
 
@@ -56,7 +56,7 @@ final class CommandPages {
       String name = "hactl-" + command.getCommandName();
       page.item("`" + name + "`(8)", description(command.getCommandSpec()));
     }
-    page.section("OPTIONS").paragraph("Every command takes these, before or after its name.");
+    page.section("OPTIONS").paragraph("Every command accepts these options, before or after its name.");
     options(page, root.options().stream());
     return end("hactl", page).seeAlso("had(8)", "had.yaml(5)", "cluster.yaml(5)");
   }
@@ -69,7 +69,7 @@ final class CommandPages {
     if (spec.aliases().length > 0) {
       page.paragraph("Also called `" + String.join("`, `", spec.aliases()) + "`.");
     }
-    page.paragraph("The options of `hactl`(8) are taken as well.");
+    page.paragraph("The global options of `hactl`(8) also apply.");
     if (spec.subcommands().isEmpty()) {
       if (!usage(spec).isEmpty()) {
         page.section("OPTIONS");
@@ -87,7 +87,7 @@ final class CommandPages {
   }
 
   /** The commands that do something. */
-  private static Stream<CommandSpec> leaves(CommandSpec spec) {
+  static Stream<CommandSpec> leaves(CommandSpec spec) {
     return spec.subcommands().isEmpty()
         ? Stream.of(spec)
         : commands(spec).stream().flatMap(command -> leaves(command.getCommandSpec()));
@@ -111,15 +111,20 @@ final class CommandPages {
             text(option.description())));
   }
 
-  private static String value(OptionSpec option) {
+  /** The first long name; later ones are older spellings. */
+  private static String mainName(OptionSpec option) {
+    return Stream.of(option.names()).filter(name -> name.startsWith("--")).findFirst().orElse(option.longestName());
+  }
+
+  static String value(OptionSpec option) {
     return option.arity().max() == 0 ? "" : " " + option.paramLabel();
   }
 
-  private static String usage(CommandSpec spec) {
+  static String usage(CommandSpec spec) {
     List<String> words = new ArrayList<>();
     for (OptionSpec option : spec.options()) {
       if (!option.inherited()) {
-        words.add(optional(option, option.longestName() + value(option)));
+        words.add(optional(option, mainName(option) + value(option)));
       }
     }
     spec.positionalParameters().forEach(p -> words.add(optional(p, p.paramLabel())));
@@ -140,12 +145,12 @@ final class CommandPages {
     return first.substring(0, 1).toLowerCase(Locale.ROOT) + first.substring(1);
   }
 
-  private static String description(CommandSpec spec) {
+  static String description(CommandSpec spec) {
     return text(spec.usageMessage().description());
   }
 
   /** Without examples, which stand beside the text of some commands. */
-  private static String text(String... lines) {
+  static String text(String... lines) {
     return Arrays.stream(lines)
         .filter(line -> !line.startsWith(EXAMPLE))
         .map(CommandPages::formatted)

@@ -20,26 +20,26 @@ final class KeyPages {
   private KeyPages() {}
 
   static Roff node(String date, List<String> more) {
-    Roff page = new Roff("had.yaml", 5, date, "what a node is told of itself");
+    Roff page = new Roff("had.yaml", 5, date, "node-local configuration of the cluster daemon");
     page.section("DESCRIPTION")
         .paragraph(
-            "A file in YAML that had(8) reads when it starts. Relative paths are relative to it.");
+            "A YAML file that had(8) reads at startup. Relative paths are resolved from the file's directory.");
     page.section("KEYS");
     NodeConfigReader.TABLES.values().forEach(keys -> keys(page, keys));
     return page.lines(more).seeAlso("had(8)", "cluster.yaml(5)");
   }
 
   static Roff definitions(String date, List<String> more) {
-    Roff page = new Roff("cluster.yaml", 5, date, "definitions of a high-availability cluster");
+    Roff page = new Roff("cluster.yaml", 5, date, "configuration of a high-availability cluster");
     page.lines(more);
     page.section("KEYS")
-        .paragraph("Of each mapping, the keys that may stand in it; `file` is the whole file.");
+        .paragraph("The valid keys of each mapping; `file` is the top level.");
     tables(page, DefinitionKeys.tables());
     page.section("PARAMETERS OF FENCE DEVICES")
-        .paragraph("What stands beside the key `agent` of a fence device, by agent.");
+        .paragraph("The parameters of fence devices, by agent. Set them next to the key `agent`.");
     tables(page, DeviceParameters.tables());
     page.section("PARAMETERS OF RESOURCES")
-        .paragraph("What stands under the key `with` of a resource, by agent.");
+        .paragraph("The parameters of resources, by agent. Set them under the key `with`.");
     tables(page, AgentTable.tables());
     return page.seeAlso("hactl-check(8)", "hactl-apply(8)", "hactl-agents(8)", "had.yaml(5)");
   }
@@ -76,7 +76,7 @@ final class KeyPages {
             .flatMap(found -> Stream.of(found.group(1).split(" \\+ ")))
             .distinct()
             .collect(Collectors.joining("`, `"));
-    return (key.example().isEmpty() ? "" : "; as in `" + key.example() + "`")
+    return (key.example().isEmpty() ? "" : "; for example `" + key.example() + "`")
         + (names.isEmpty() ? "" : "; see `" + names + "`");
   }
 }

@@ -79,10 +79,10 @@ enum Compression {
   private void check(int exitCode) throws IOException {
     if (exitCode == MISSING) {
       throw new IOException(
-          "it is packed with " + program + ", and there is no such program on this machine");
+          "the file is compressed with " + program + ", which is not installed on this host");
     }
     if (exitCode != 0) {
-      throw new IOException("it is packed with " + program + " and damaged");
+      throw new IOException("the file is compressed with " + program + " and is damaged");
     }
   }
 }

@@ -1,4 +1,6 @@
 package ha.cli.input;
+import ha.model.message.Fix;
+import ha.cli.CommandError;
 
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
@@ -32,12 +34,12 @@ public record DefinitionsFile(String label, String text) {
   }
 
   private static DefinitionsFile read(String name, Context context, FileFormat... formats) {
-    InputFile file = InputFile.read(name, "a file of definitions", LARGEST_MIB, context, formats);
+    InputFile file = InputFile.read(name, "a cluster configuration file", LARGEST_MIB, context, formats);
     try {
       return new DefinitionsFile(file.label(), TextFile.read(file.content()));
     } catch (NotText e) {
       String place = new SourcePosition(file.label(), e.line, e.column).toString();
-      throw new CommandFailure(Kind.USAGE, e.found, place, NotText.EXPECTED, NotText.FIX);
+      throw new CommandFailure(ApiError.of(Kind.USAGE, CommandError.INVALID_INPUT_FILE, e.found, Fix.advice(NotText.FIX)).at(place, NotText.EXPECTED));
     }
   }
 }

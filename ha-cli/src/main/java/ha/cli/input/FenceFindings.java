@@ -83,8 +83,8 @@ final class FenceFindings {
     if ("cycle".equals(device.parameters().get("method"))) {
       warn(
           device,
-          "method: cycle proves nothing: a power cycle is reported as done without being read",
-          "off, read back, on, which is what is done whatever stands here",
+          "method: cycle is ignored, because a power cycle cannot be verified",
+          "no method; the cluster always powers off, confirms, and then powers on",
           "remove method");
     }
     boolean known =
@@ -100,7 +100,7 @@ final class FenceFindings {
                 Severity.ERROR,
                 device.position(),
                 withoutPosition(problem, device),
-                "parameters that agent '" + device.agent() + "' takes",
+                "valid parameters for the agent '" + device.agent() + "'",
                 "see docs/FENCING.md"));
       }
     }
@@ -118,8 +118,8 @@ final class FenceFindings {
       if (!others.isEmpty()) {
         warn(
             device,
-            "secret file " + file + " of '" + device.id() + "' is open to others",
-            "mode 0600; such a file is not used",
+            "secret file " + file + " of '" + device.id() + "' is readable by other users",
+            "mode 0600; otherwise the file is not used",
             "chmod 600 " + Shell.word(file));
       }
     } catch (IOException | UnsupportedOperationException e) {
@@ -146,10 +146,9 @@ final class FenceFindings {
           new Finding(
               Severity.WARNING,
               node.position(),
-              "all that can fence node '" + node.name() + "' shares its power",
-              "a further level that answers when the node has no power: a switched outlet, disk,"
-                  + " or watchdog",
-              "add a level under fence, or be there to say: hactl fence confirm " + node.name()));
+              "every fence device of node '" + node.name() + "' loses power when the node does",
+              "another fencing level that works when the node has no power: a switched PDU, a shared disk or a watchdog",
+              "add a level under fence; otherwise, after a power loss you must run: hactl fence confirm " + node.name()));
     }
   }
 

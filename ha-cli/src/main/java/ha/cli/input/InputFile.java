@@ -1,4 +1,6 @@
 package ha.cli.input;
+import ha.model.message.Fix;
+import ha.cli.CommandError;
 
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
@@ -53,12 +55,7 @@ public final class InputFile {
     FileFormat.of(content)
         .filter(format -> !List.of(formats).contains(format))
         .ifPresent(format -> {
-          throw new CommandFailure(
-              Kind.INVALID,
-              "this is " + format.description(),
-              label(name),
-              expected,
-              format.command(name.equals("-") ? name : Shell.word(name)));
+          throw new CommandFailure(ApiError.of(Kind.INVALID, CommandError.INVALID_INPUT_FILE, "this is " + format.description(), Fix.advice(format.command(name.equals("-") ? name : Shell.word(name)))).at(label(name), expected));
         });
     return new InputFile(label(name), content);
   }
@@ -74,19 +71,14 @@ public final class InputFile {
       int maximum = MAX_DECOMPRESSED_MIB * MEBIBYTE;
       byte[] unpacked = packing.get().unpack(content, Math.min(enough, maximum + 1), context);
       if (unpacked.length > maximum) {
-        throw new CommandFailure(
-            Kind.USAGE,
-            "the file decompresses to more than " + MAX_DECOMPRESSED_MIB + " MiB",
-            label(name),
-            "",
-            "decompress it first, and name the result");
+        throw new CommandFailure(ApiError.of(Kind.USAGE, CommandError.INVALID_INPUT_FILE, "the file decompresses to more than " + MAX_DECOMPRESSED_MIB + " MiB", Fix.advice("decompress it first, and name the result")).at(label(name), ""));
       }
       return unpacked;
     }
   }
 
   private static CommandFailure unusable(String name, String why, String expected) {
-    return new CommandFailure(Kind.USAGE, why, label(name), expected, "name another file");
+    return new CommandFailure(ApiError.of(Kind.USAGE, CommandError.INVALID_INPUT_FILE, why, Fix.advice("choose another file")).at(label(name), expected));
   }
 
   private static String label(String name) {

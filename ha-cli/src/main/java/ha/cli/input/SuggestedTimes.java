@@ -55,7 +55,7 @@ public final class SuggestedTimes {
       }
     }
     if (any) {
-      page.heading("Times that the file leaves to scripts");
+      page.heading("Timeouts that the file leaves to the agents");
       table.onto(page, 0);
       page.gap();
     }
@@ -80,7 +80,7 @@ public final class SuggestedTimes {
     Duration least = OperationOptions.DEFAULT_TIMEOUT;
     if (!(agents.find(primitive.agent()).map(ResourceAgent::describe).orElse(null)
         instanceof AgentMetadata metadata)) {
-      return "as the nodes' scripts say, " + Durations.text(least) + " at least";
+      return "as suggested by the agent on each node, " + Durations.text(least) + " at least";
     }
     List<String> times = new ArrayList<>();
     for (Operation operation : open) {

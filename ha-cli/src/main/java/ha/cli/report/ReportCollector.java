@@ -106,9 +106,9 @@ final class ReportCollector {
 
   private static String absent(NodeName node, Standing standing) {
     return node
-        + " is no member now ("
+        + " is not a member ("
         + standing.name().toLowerCase(Locale.ROOT)
-        + "): its log, black box and machine are not in here; run hactl report there";
+        + "), so its log, black box and host information are missing; run hactl report on that node";
   }
 
   private void facts(String directory, NodeFacts facts) {

@@ -1,4 +1,6 @@
 package ha.cli.report;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError.Kind;
 import ha.api.Product;
@@ -25,10 +27,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = "report",
     description = {
-      "Writes all that helps to find a cause into one file, from every node that can be reached:"
-          + " status, definitions, decisions, history, fence checks, log lines, black boxes,"
-          + " machines.",
-      "Secrets are masked. --output FILE names the file; situation.json in it can be replayed."
+      "Collect troubleshooting information from all reachable nodes into one file: status, configuration, plans, history, fence checks, logs, black boxes and host information.",
+      "Secrets are masked. --output FILE names the file; you can replay its situation.json with hactl simulate."
     },
     footer = {"", "Example: hactl report --output incident.tar.gz"})
 public record ReportCommand(Context context) implements Callable<Integer> {
@@ -56,15 +56,15 @@ public record ReportCommand(Context context) implements Callable<Integer> {
   private static String readme(Instant now, ReportCollector.Found found) {
     StringBuilder text = new StringBuilder();
     text.append("hactl report of ").append(now).append(", hactl ").append(Product.version());
-    text.append(", Java ").append(Runtime.version()).append("\n\nIn here:\n");
+    text.append(", Java ").append(Runtime.version()).append("\n\nContents:\n");
     found.texts().keySet().forEach(name -> text.append("  ").append(name).append('\n'));
-    text.append("\nAsked for in vain:\n");
+    text.append("\nCould not be collected:\n");
     found.missing().forEach(why -> text.append("  ").append(why).append('\n'));
     if (found.missing().isEmpty()) {
       text.append("  nothing\n");
     }
-    text.append("\nSecrets in the definitions are masked, wherever they stand. Look at it all the");
-    text.append(" same\nbefore you pass it on. Replay: hactl simulate --snapshot situation.json\n");
+    text.append("\nSecrets from the configuration are masked everywhere. Still, review the report");
+    text.append("\nbefore you share it. To replay it: hactl simulate --snapshot situation.json\n");
     return text.toString();
   }
 
@@ -73,13 +73,9 @@ public record ReportCommand(Context context) implements Callable<Integer> {
     try {
       TarGz.write(file, directory, texts, now);
     } catch (FileAlreadyExistsException e) {
-      throw new CommandFailure(
-          Kind.USAGE, file + " is there already", "name another file: --output FILE");
+      throw new CommandFailure(Kind.USAGE, RequestError.OUTPUT_FILE_EXISTS, file + " already exists", Fix.advice("choose another file: --output FILE"));
     } catch (IOException e) {
-      throw new CommandFailure(
-          Kind.USAGE,
-          file + " cannot be written: " + e.getMessage(),
-          "name another: --output FILE");
+      throw new CommandFailure(Kind.USAGE, RequestError.FILE_NOT_WRITABLE, file + " cannot be written: " + e.getMessage(), Fix.advice("choose another file: --output FILE"));
     }
   }
 
@@ -92,7 +88,7 @@ public record ReportCommand(Context context) implements Callable<Integer> {
             + written.texts().size()
             + " files, secrets masked, readable by you only");
     if (!whole) {
-      page.heading("Asked for in vain");
+      page.heading("Could not be collected");
       written.missing().forEach(why -> page.add(Line.of("  "), Line.of("    "), Line.of(why)));
     }
   }

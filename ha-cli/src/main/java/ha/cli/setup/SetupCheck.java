@@ -34,7 +34,7 @@ record SetupCheck(Context context, SetupQuestions questions) {
     boolean really =
         questions.yes(
             "fence-test",
-            "Switch " + joined + " off and on now to test fencing?",
+            "Power " + joined + " off and on now to test fencing?",
             false);
     return really
         ? NestedCommand.run(context, List.of("fence", "test", joined, "--really", "--yes"))

@@ -128,9 +128,9 @@ public final class ApiServer implements AutoCloseable {
     int length = socket.toString().getBytes(StandardCharsets.UTF_8).length;
     if (length > ApiSocket.LONGEST_PATH) {
       throw new IOException(
-          "the path of the API's socket has "
+          "the path of the API socket has "
               + length
-              + " bytes, Linux takes "
+              + " bytes, but Linux allows "
               + ApiSocket.LONGEST_PATH
               + " at most: "
               + socket
@@ -139,10 +139,10 @@ public final class ApiServer implements AutoCloseable {
     Path directory = socket.toAbsolutePath().getParent();
     if (directory == null || !Files.isDirectory(directory)) {
       throw new IOException(
-          "there is no directory for the API's socket " + socket + "; make it, or change 'socket'");
+          "there is no directory for the API socket " + socket + "; create it, or change 'socket'");
     }
     if (Files.getPosixFilePermissions(directory).contains(PosixFilePermission.OTHERS_WRITE)) {
-      LOG.warn("every user may write into {}, where the API's socket is: chmod o-w it", directory);
+      LOG.warn("the directory of the API socket, {}, is world-writable; run chmod o-w on it", directory);
     }
   }
 

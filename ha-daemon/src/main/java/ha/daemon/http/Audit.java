@@ -1,4 +1,6 @@
 package ha.daemon.http;
+import ha.model.message.Fix;
+import ha.daemon.call.DaemonError;
 
 import ha.api.ApiError;
 import ha.api.AuditEntry;
@@ -114,7 +116,7 @@ public final class Audit implements AutoCloseable {
     var _ =
         noted.whenComplete((_, failure) -> {
           if (failure != null && answer.cancel(false) && deed.effect() != AuditAction.Effect.NONE) {
-            note.accept(Result.FAILED, "no answer; it may have been done");
+            note.accept(Result.FAILED, "no response; the request may have been carried out");
           }
         });
     return noted;
@@ -212,7 +214,7 @@ public final class Audit implements AutoCloseable {
     try {
       file.add(entry);
     } catch (IOException e) {
-      LOG.warn("the audit stands in this log only: {}", e.toString());
+      LOG.warn("cannot write the audit file, so audit entries go only to this log: {}", e.toString());
     }
   }
 
@@ -223,8 +225,7 @@ public final class Audit implements AutoCloseable {
           try {
             return ApiReply.ok(page(QueryString.read(call.query(), Queries.OfAudit.class)));
           } catch (IOException e) {
-            return ApiReply.failed(
-                ApiError.Kind.INTERNAL, "the audit cannot be read: " + e, "journalctl -u had");
+            return ApiReply.failed(ApiError.Kind.INTERNAL, DaemonError.NODE_FILE_ERROR, "cannot read the audit log: " + e, Fix.run("journalctl", "-u", "had"));
           }
         },
         thread);
@@ -244,7 +245,7 @@ public final class Audit implements AutoCloseable {
     thread.shutdown();
     try {
       if (!thread.awaitTermination(FAREWELL.toMillis(), TimeUnit.MILLISECONDS)) {
-        LOG.warn("the disk is too slow for the end of the audit");
+        LOG.warn("timed out while writing the last audit entries");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

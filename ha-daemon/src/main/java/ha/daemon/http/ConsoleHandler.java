@@ -1,4 +1,6 @@
 package ha.daemon.http;
+import ha.model.message.Fix;
+import ha.daemon.call.DaemonError;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -43,7 +45,7 @@ final class ConsoleHandler extends Handler.Abstract {
   /** Requests under way, of all together: whoever reaches the port cannot fill the memory. */
   private static final int MOST_UNDER_WAY = 800;
 
-  private static final String NEW_LINK = "on this node: hactl console";
+  private static final Fix NEW_LINK = Fix.hactl("console").after("to get a new link, run on this node");
 
   /** Without Strict-Transport-Security: that would hold for every other port of the machine. */
   private static final HttpFields GUARDS =
@@ -103,8 +105,8 @@ final class ConsoleHandler extends Handler.Abstract {
     } else if (route.equals("POST " + SESSION)) {
       answer(logIn(request, browser, response), response, callback);
     } else if (session.isEmpty()) {
-      String message = "there is no session, or it has ended";
-      ApiHttpHandler.send(ApiReply.failed(Kind.NO_SESSION, message, NEW_LINK), response, callback);
+      String message = "you are not logged in, or your session has ended";
+      ApiHttpHandler.send(ApiReply.failed(Kind.NO_SESSION, DaemonError.CONSOLE_LOGIN_REQUIRED, message, NEW_LINK), response, callback);
     } else if (route.equals("GET " + SESSION)) {
       answer(looking(browser, session.get()).thenApply(this::who), response, callback);
     } else if (route.equals("DELETE " + SESSION)) {
@@ -166,13 +168,13 @@ final class ConsoleHandler extends Handler.Abstract {
 
   private CompletableFuture<ApiReply> foreign(
       String browser, String route, Optional<Pass> session) {
-    String message = "this does not come from a page of the console";
+    String message = "this request did not come from the web console";
     return session
         .map(known -> looking(browser, known))
         .orElseGet(() -> CompletableFuture.completedFuture(ofNobody(browser)))
         .thenApply(call -> {
           backend.audit().atTheDoor(call, route, Optional.of(message));
-          return ApiReply.failed(Kind.DENIED, message, "send the header " + HEADER + ": 1");
+          return ApiReply.failed(Kind.DENIED, DaemonError.CONSOLE_FOREIGN_REQUEST, message, Fix.advice("send the header " + HEADER + ": 1"));
         });
   }
 
@@ -184,10 +186,10 @@ final class ConsoleHandler extends Handler.Abstract {
             body -> {
               Optional<Sessions.Granted> granted = token(body).flatMap(sessions::logIn);
               if (granted.isEmpty()) {
-                String message = "this link was used already, is too old, or is of another node";
+                String message = "this link has already been used, has expired, or belongs to another node";
                 backend.audit().atTheDoor(ofNobody(browser), "log in", Optional.of(message));
                 return CompletableFuture.completedFuture(
-                    ApiReply.failed(Kind.NO_SESSION, message, NEW_LINK));
+                    ApiReply.failed(Kind.NO_SESSION, DaemonError.CONSOLE_LOGIN_REQUIRED, message, NEW_LINK));
               }
               setCookie(response, granted.get().secret(), Sessions.SESSION_LIFE);
               return looking(browser, granted.get().pass())

@@ -117,7 +117,7 @@ final class ConsoleServer implements AutoCloseable {
     try {
       tls.reload(factory -> factory.setSslContext(context));
     } catch (Exception e) {
-      throw new IOException("the new certificate is not taken: " + e.getMessage(), e);
+      throw new IOException("cannot load the new certificate: " + e.getMessage(), e);
     }
   }
 

@@ -1,4 +1,6 @@
 package ha.daemon.http;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.daemon.call.ApiReply;
@@ -64,9 +66,9 @@ final class EventStreams implements AutoCloseable {
       Callback callback) {
     thread.execute(() -> {
       if (readers.stream().filter(reader -> reader.user().equals(user)).count() >= MOST) {
-        String message = user + " reads " + MOST + " streams already";
+        String message = user + " already has " + MOST + " event streams, the maximum";
         ApiHttpHandler.send(
-            ApiReply.failed(ApiError.Kind.REFUSED, message, "close some tabs"), response, callback);
+            ApiReply.failed(ApiError.Kind.REFUSED, RequestError.DAEMON_BUSY, message, Fix.advice("close some browser tabs")), response, callback);
         return;
       }
       EventStream stream = new EventStream(response, callback, thread);

@@ -1,4 +1,6 @@
 package ha.daemon.http;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.daemon.call.ApiReply;
@@ -81,7 +83,7 @@ final class LimitedConnector extends UnixDomainServerConnector {
 
   private static void refuse(SocketChannel channel, String message) {
     ApiReply reply =
-        ApiReply.failed(ApiError.Kind.TIMED_OUT, message, "close unused connections and retry");
+        ApiReply.failed(ApiError.Kind.TIMED_OUT, RequestError.DAEMON_BUSY, message, Fix.advice("close unused connections and retry"));
     String response =
         "HTTP/1.1 "
             + reply.status()

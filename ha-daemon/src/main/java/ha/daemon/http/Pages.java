@@ -1,4 +1,6 @@
 package ha.daemon.http;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.daemon.call.ApiReply;
@@ -52,7 +54,7 @@ final class Pages {
         reads ? found.computeIfAbsent(path.equals("/") ? "/index.html" : path, Pages::read) : null;
     if (file == null) {
       ApiHttpHandler.send(
-          ApiReply.failed(ApiError.Kind.NOT_FOUND, "no such page", "begin at /"),
+          ApiReply.failed(ApiError.Kind.NOT_FOUND, RequestError.NO_SUCH_ENDPOINT, "no such page", Fix.advice("open the start page, /")),
           response,
           callback);
       return;

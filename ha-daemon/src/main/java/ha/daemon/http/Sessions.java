@@ -69,7 +69,7 @@ final class Sessions {
         }
       }
     } catch (IOException | RuntimeException e) {
-      LOG.warn("the console's sessions have ended, for {} cannot be read: {}", file, e.toString());
+      LOG.warn("all console sessions have ended, because {} cannot be read: {}", file, e.toString());
     }
   }
 
@@ -149,7 +149,7 @@ final class Sessions {
         PrivateFiles.replaceForGood(file, Json.bytes(List.copyOf(sessions.values())));
       }
     } catch (IOException e) {
-      LOG.warn("the console's sessions are not kept in {}: {}", file, e.toString());
+      LOG.warn("cannot save the console sessions in {}: {}", file, e.toString());
     }
   }
 

@@ -1,4 +1,6 @@
 package ha.daemon.http;
+import ha.model.message.Fix;
+import ha.daemon.call.DaemonError;
 
 import ha.api.ApiError;
 import ha.api.Refusal;
@@ -127,11 +129,8 @@ final class SocketUsers {
 
   /** The error for a caller whose name or groups could not be looked up in time. */
   static Refusal directoryTimeout(Duration timeout) {
-    return new Refusal(
-        ApiError.Kind.TIMED_OUT,
-        "the user directory (such as LDAP) did not answer within "
+    return new Refusal(ApiError.Kind.TIMED_OUT, DaemonError.USER_LOOKUP_TIMEOUT, "the user directory (such as LDAP) did not respond within "
             + timeout.toSeconds()
-            + " s, so your role is unknown",
-        "retry later, or run the command as root");
+            + " s, so your role is unknown", Fix.advice("retry later, or run the command as root"));
   }
 }

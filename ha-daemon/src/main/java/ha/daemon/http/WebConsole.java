@@ -1,4 +1,6 @@
 package ha.daemon.http;
+import ha.model.message.Fix;
+import ha.daemon.call.DaemonError;
 
 import ha.api.ApiError.Kind;
 import ha.api.ConsoleClosed;
@@ -85,10 +87,7 @@ public final class WebConsole implements AutoCloseable {
 
   private ApiReply link(ApiCall call) {
     if (config.opening() == NodeConfig.Opening.NEVER) {
-      return ApiReply.failed(
-          Kind.REFUSED,
-          backend.node() + " has no console: its had.yaml says 'console: never'",
-          "ask on another node, or take that line out and restart had");
+      return ApiReply.failed(Kind.REFUSED, DaemonError.CONSOLE_UNAVAILABLE, backend.node() + " has no console: its had.yaml sets 'console: never'", Fix.advice("use another node, or remove that line and restart had"));
     }
     try {
       ConsoleRequest request = call.read(ConsoleRequest.class);
@@ -109,10 +108,7 @@ public final class WebConsole implements AutoCloseable {
     } catch (IllegalArgumentException e) {
       return ApiReply.malformed(e);
     } catch (IOException e) {
-      return ApiReply.failed(
-          Kind.REFUSED,
-          "the console of " + backend.node() + " does not open: " + e.getMessage(),
-          "mend that and ask again; a change of had.yaml takes a restart of had");
+      return ApiReply.failed(Kind.REFUSED, DaemonError.CONSOLE_UNAVAILABLE, "the console of " + backend.node() + " cannot be started: " + e.getMessage(), Fix.advice("fix the cause and try again; restart had if you change had.yaml"));
     }
   }
 
@@ -138,7 +134,7 @@ public final class WebConsole implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       String trouble = String.valueOf(e.getMessage());
       if (!trouble.equals(lastTrouble)) {
-        LOG.warn("the console: {}; this is tried again", trouble);
+        LOG.warn("web console: {}; retrying", trouble);
       }
       lastTrouble = trouble;
     }
@@ -155,7 +151,7 @@ public final class WebConsole implements AutoCloseable {
     if (open.isEmpty()) {
       ConsoleServer server =
           ConsoleServer.open(config.address(), certificate, backend, sessions, beat);
-      LOG.info("the console is open at port {}", server.port());
+      LOG.info("the web console is listening on port {}", server.port());
       open = Optional.of(new Open(server, certificate));
     } else if (!open.get().certificate().certificate().equals(certificate.certificate())) {
       open.get().server().show(certificate);

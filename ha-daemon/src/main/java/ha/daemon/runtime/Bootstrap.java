@@ -43,7 +43,7 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
   static Bootstrap read(NodeConfig config, Durable durable) throws Daemon.CannotStart {
     Optional<String> recorded = durable.definitions();
     if (recorded.isPresent()) {
-      return of(recorded.get(), "definitions in the ledger", false);
+      return of(recorded.get(), "stored configuration", false);
     }
     try {
       return of(TextFile.read(config.clusterFile()), config.clusterFile().toString(), true);
@@ -55,7 +55,7 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
               + config.clusterFile()
               + " ("
               + e.getClass().getSimpleName()
-              + "); the ledger holds no definitions yet, so it is needed");
+              + "); it is needed because this node has no stored configuration yet");
     }
   }
 
@@ -71,7 +71,7 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
 
   private static Daemon.CannotStart erroneous(List<Finding> findings) {
     return new Daemon.CannotStart(
-        "the definitions hold errors:\n"
+        "the configuration has errors:\n"
             + findings.stream().map(Finding::toString).collect(Collectors.joining("\n")));
   }
 
@@ -105,15 +105,15 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
       throw new Daemon.CannotStart(
           "this node is called "
               + node
-              + ", but the definitions know only "
+              + ", but the configuration lists only "
               + definitions.nodes().keySet()
-              + "; mend 'node' in the configuration file");
+              + "; correct 'node' in had.yaml");
     }
     if (witness && !definitions.witnesses().contains(node)) {
       throw new Daemon.CannotStart(
-          "the definitions do not call "
+          "the configuration does not list "
               + node
-              + " a witness; write kind: witness at that node, or start had without --witness");
+              + " as a witness; set kind: witness for that node, or start had without --witness");
     }
   }
 }

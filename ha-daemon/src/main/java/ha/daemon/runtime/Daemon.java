@@ -185,15 +185,14 @@ public final class Daemon implements AutoCloseable {
     });
     if (watchdog.isEmpty() && promise != WatchdogPromise.NOTHING) {
       LOG.warn(
-          "the definitions count on this node's watchdog, but its configuration names none: set"
-              + " 'watchdog' in had.yaml");
+          "the cluster uses watchdog fencing for this node, but no watchdog is configured: set 'watchdog' in had.yaml");
     }
   }
 
   /** The others are told, for they know what was done to this node. */
   private void tellFormerEnd(FormerEnd end) {
     if (!end.sameBoot()) {
-      LOG.info("this machine was booted since {}; why: hactl why-rebooted", end.lastSign());
+      LOG.info("this server has rebooted since {}; for the cause, run: hactl why-rebooted", end.lastSign());
     }
     loop.post(new CoreEvent.AttributeSet(FormerEnd.ATTRIBUTE, Optional.of(end.write())));
   }
@@ -279,7 +278,7 @@ public final class Daemon implements AutoCloseable {
    * @param flushLog runs after the last log line, before a signal may end the process
    */
   public int serve(Runnable flushLog) throws InterruptedException {
-    LOG.info("had of node {} begins", config.node());
+    LOG.info("had is starting on node {}", config.node());
     DaemonJars.open();
     host.start();
     blackBox.formerEnd().ifPresent(this::tellFormerEnd);
@@ -290,7 +289,7 @@ public final class Daemon implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(stop);
     Thread links = Thread.ofVirtual().start(this::watchLinks);
     Thread.setDefaultUncaughtExceptionHandler(
-        (thread, e) -> LOG.error("Bug: {} ended by an exception", thread, e));
+        (thread, e) -> LOG.error("Bug: {} failed with an exception", thread, e));
     try {
       RealTimePriority.lockMemory().ifPresent(LOG::info);
       RealTimePriority.comeFirst().ifPresent(LOG::warn);
@@ -306,7 +305,7 @@ public final class Daemon implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(stop);
     } catch (IllegalStateException e) {
-      LOG.debug("shutting down already");
+      LOG.debug("already shutting down");
     }
     return exitCode;
   }
@@ -317,12 +316,11 @@ public final class Daemon implements AutoCloseable {
    */
   private void failed(Throwable cause) {
     LOG.error(
-        "Bug: this daemon cannot go on and ends; resources here go on, and the other nodes will"
-            + " fence this one before they take them over",
+        "Bug: this daemon must exit. Its resources keep running, and the other nodes will fence this node before they take them over",
         cause);
     blackBox.note(Note.Kind.BROKE, cause.toString());
     exitCode = FAILED;
-    systemd.stopping("ended by a bug, see the log");
+    systemd.stopping("exited because of a bug; see the log");
     loop.stop();
   }
 
@@ -336,7 +334,7 @@ public final class Daemon implements AutoCloseable {
 
   /** Asks the cluster to be let go, and waits for it. */
   void shutDown() {
-    LOG.info("asked to stop: leaving the cluster");
+    LOG.info("stop requested: leaving the cluster");
     systemd.stopping("leaving the cluster");
     loop.post(new CoreEvent.LeaveRequested());
     try {
@@ -365,7 +363,7 @@ public final class Daemon implements AutoCloseable {
       DuplicateMarker marker = new DuplicateMarker(config);
       refusedBy.ifPresent(_ -> marker.set());
       String why = refusedBy.isPresent() ? marker.explanation() : takenName(config.node());
-      LOG.error("{}; this daemon ends", why);
+      LOG.error("{}; this daemon is exiting", why);
       ExitReasonFile.tell(config.socket(), why);
       exitCode = FAILED;
       loop.stop();
@@ -375,12 +373,12 @@ public final class Daemon implements AutoCloseable {
   /** What is wrong, and the likely cause: a file that was copied from that machine. */
   private static String takenName(NodeName node) {
     String taken =
-        "had.yaml says node: " + node + ", and the cluster has a living " + node + " already";
+        "had.yaml sets node: " + node + ", but " + node + " is already running on another server";
     return HostName.read()
         .filter(machine -> !machine.isOf(node.value()))
         .map(machine ->
-            taken + "; this machine is called " + machine.value() + ": " + machine.ifCopied())
-        .orElse(taken + "; every node needs a name of its own");
+            taken + "; this server's host name is " + machine.value() + ": " + machine.ifCopied())
+        .orElse(taken + "; every node needs a unique name");
   }
 
   private void carryOut(CoreEffect effect) {
@@ -420,7 +418,7 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.Exit e -> leave(e.recorded(), e.detail());
       case CoreEffect.NodeOff e -> agents.tell(executor -> executor.nodeIsOff(e.node()));
       case CoreEffect.StopsFailed e -> stopsFailed(e);
-      case CoreEffect.GiveUp ignored -> leave(false, "to be fenced: not all could be stopped");
+      case CoreEffect.GiveUp ignored -> leave(false, "waiting to be fenced: some resources could not be stopped");
       case CoreEffect.Noted e -> blackBox.note(e.kind(), e.text());
       case CoreEffect.OfAgreement(AgreementEffect.Say e) -> LOG.info(e.sentence());
       case CoreEffect.Say e -> LOG.info(e.sentence());
@@ -444,14 +442,14 @@ public final class Daemon implements AutoCloseable {
         messages.links().reconfigure(next.peers());
         addresses = next;
       } catch (IOException | RuntimeException e) {
-        LOG.error("the new definitions are used in part only; restart this daemon", e);
+        LOG.error("the new configuration could be applied only in part; restart this daemon", e);
       }
     });
   }
 
   /** What runs here may run elsewhere: all of it is being stopped, then this daemon ends. */
   private void endEverything(String reason) {
-    LOG.error("the cluster holds this node for off: {}; stopping everything here", reason);
+    LOG.error("the cluster considers this node fenced: {}; stopping all local resources", reason);
     blackBox.note(Note.Kind.DISOWNED, reason);
     exitCode = FAILED;
   }
@@ -466,8 +464,7 @@ public final class Daemon implements AutoCloseable {
 
   private void stopsFailed(CoreEffect.StopsFailed effect) {
     LOG.error(
-        "could not be stopped, and may go on running here without a daemon: {}; look at it, end it"
-            + " by hand, or switch this machine off",
+        "these resources could not be stopped and may keep running without a daemon: {}; stop them manually, or power off this server",
         effect.resources());
     exitCode = FAILED;
   }
@@ -493,7 +490,7 @@ public final class Daemon implements AutoCloseable {
       try {
         each.run();
       } catch (RuntimeException e) {
-        LOG.error("Bug: an edge of the daemon does not close", e);
+        LOG.error("Bug: a component of the daemon could not be closed", e);
       }
     }
   }

@@ -59,11 +59,11 @@ final class DiskAdapter implements AutoCloseable {
       store.perform(effect.write());
       Duration took = Duration.ofNanos(System.nanoTime() - began);
       if (took.compareTo(SLOW) > 0) {
-        LOG.warn("the disk took {} ms for a write of the ledger", took.toMillis());
+        LOG.warn("writing the cluster state to disk took {} ms", took.toMillis());
       }
       loop.accept(new CoreEvent.ForAgreement(new AgreementEvent.Persisted(effect.ticket())));
       if (!trouble.isEmpty()) {
-        LOG.info("the ledger can be written again");
+        LOG.info("the cluster state can be written again");
         trouble = "";
         host.ledgerWritten(Optional.empty());
       }
@@ -71,7 +71,7 @@ final class DiskAdapter implements AutoCloseable {
       host.ledgerWritten(Optional.of(e));
       String cause = host.stateDirectory() + ": " + StateDiskCheck.reason(e);
       if (!trouble.equals(cause)) {
-        LOG.error("the ledger cannot be written: {}; trying again until it can", cause);
+        LOG.error("cannot write the cluster state: {}; retrying", cause);
         trouble = cause;
       }
       loop.accept(
@@ -82,12 +82,12 @@ final class DiskAdapter implements AutoCloseable {
   @Override
   public void close() {
     if (!thread.finish(Duration.ofSeconds(5))) {
-      LOG.warn("the disk still works on the ledger");
+      LOG.warn("a write of the cluster state is still in progress");
     }
     try {
       store.close();
     } catch (IOException e) {
-      LOG.warn("closing the ledger: {}", e.getMessage());
+      LOG.warn("cannot close the cluster state: {}", e.getMessage());
     }
   }
 }

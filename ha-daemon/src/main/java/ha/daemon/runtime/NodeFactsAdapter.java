@@ -1,4 +1,7 @@
 package ha.daemon.runtime;
+import ha.model.message.Fix;
+import ha.daemon.call.DaemonError;
+import ha.api.RequestError;
 import ha.daemon.runtime.logging.RecentLog;
 import ha.daemon.runtime.host.DaemonUnit;
 import ha.daemon.runtime.loop.Loop;
@@ -53,7 +56,7 @@ final class NodeFactsAdapter implements AutoCloseable {
   /** With other nodes; longer than these take for what they can tell. */
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-  private static final ApiReply SILENT = ApiReply.failed(ApiError.Kind.TIMED_OUT, "no answer", "");
+  private static final ApiReply SILENT = ApiReply.failed(ApiError.Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "no answer");
 
   private final NodeConfig config;
   private final BlackBox blackBox;
@@ -114,8 +117,7 @@ final class NodeFactsAdapter implements AutoCloseable {
         case CoreEffect.GatherFacts(long _, ApiCall call) -> answer(call);
       };
     } catch (RuntimeException e) {
-      return ApiReply.failed(
-          ApiError.Kind.INTERNAL, "the facts cannot be gathered: " + e, "journalctl -u had");
+      return ApiReply.failed(ApiError.Kind.INTERNAL, RequestError.INTERNAL_ERROR, "cannot collect the node's information: " + e, Fix.run("journalctl", "-u", "had"));
     }
   }
 
@@ -134,15 +136,12 @@ final class NodeFactsAdapter implements AutoCloseable {
   }
 
   private ApiReply restart(ApiCall call) {
-    LOG.info("{} has this daemon restarted", call.author());
+    LOG.info("{} requested a restart of this daemon", call.author());
     try {
       DaemonUnit.restart();
       return ApiReply.ok(new Here(config.node()));
     } catch (IOException e) {
-      return ApiReply.failed(
-          ApiError.Kind.REFUSED,
-          config.node() + " cannot restart its daemon: " + e.getMessage(),
-          "restart it there by hand");
+      return ApiReply.failed(ApiError.Kind.REFUSED, DaemonError.DAEMON_RESTART_FAILED, config.node() + " cannot restart its daemon: " + e.getMessage(), Fix.run("systemctl", "restart", "had").after("on that node, run"));
     }
   }
 

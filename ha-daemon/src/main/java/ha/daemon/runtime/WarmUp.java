@@ -116,11 +116,11 @@ final class WarmUp {
     Duration longest = Duration.ofSeconds(watched ? 8 : 30);
     long began = System.nanoTime();
     End end = run(longest);
-    LOG.debug("practised for {} ms", Duration.ofNanos(System.nanoTime() - began).toMillis());
+    LOG.debug("warm-up took {} ms", Duration.ofNanos(System.nanoTime() - began).toMillis());
     switch (end) {
       case WHOLE -> {}
-      case OUT_OF_TIME -> LOG.info("slow here: practised for {}", longest);
-      case STUCK -> LOG.warn("Bug: the practice before the links open did not come to its end");
+      case OUT_OF_TIME -> LOG.info("this server is slow: the warm-up was stopped after {}", longest);
+      case STUCK -> LOG.warn("Bug: the warm-up did not finish");
     }
   }
 
@@ -143,7 +143,7 @@ final class WarmUp {
       WarmUp practice = new WarmUp(System.nanoTime() + longest.toNanos());
       return practice.play() ? End.WHOLE : practice.isOutOfTime() ? End.OUT_OF_TIME : End.STUCK;
     } catch (IOException e) {
-      throw new IllegalStateException("memory takes everything", e);
+      throw new IllegalStateException("writing to memory cannot fail", e);
     }
   }
 
@@ -285,7 +285,7 @@ final class WarmUp {
     try {
       actor.store().perform(effect.write());
     } catch (IOException e) {
-      throw new IllegalStateException("memory takes everything", e);
+      throw new IllegalStateException("writing to memory cannot fail", e);
     }
   }
 

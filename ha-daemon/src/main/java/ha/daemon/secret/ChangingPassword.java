@@ -68,9 +68,9 @@ public final class ChangingPassword implements FenceDevice {
     }
     try {
       files.take();
-      LOG.info("{} has taken the next password, and so has {}", definition.id(), files.file());
+      LOG.info("{} accepts the new password, which is now stored in {}", definition.id(), files.file());
     } catch (IOException e) {
-      LOG.warn("{} works with {} only: {}", definition.id(), files.next(), e.getMessage());
+      LOG.warn("{} accepts only the password in {}: {}", definition.id(), files.next(), e.getMessage());
     }
     return second;
   }

@@ -1,4 +1,5 @@
 package ha.daemon.secret;
+import ha.daemon.call.DaemonError;
 
 import ha.api.ApiError.Kind;
 import ha.api.KeyRenewal;
@@ -16,8 +17,7 @@ import java.util.Map;
  * from whichever node, ends it.
  */
 record KeyChange(Nodes nodes) {
-  private static final String AGAIN =
-      "the cluster goes on as it is; once that is mended, hactl key renew finishes it";
+  private static final Fix AGAIN = Fix.hactl("key", "rotate").after("the cluster keeps working; fix the cause, then finish the rotation");
 
   KeyRenewed run(KeyRenewal wanted, byte[] fresh) throws Refusal {
     List<NodeName> present = present(wanted);
@@ -32,7 +32,7 @@ record KeyChange(Nodes nodes) {
     }
     // Who is back has the old key only, and would be lost with it.
     if (!present(wanted).equals(present)) {
-      throw new Refusal(Kind.CONFLICT, "the nodes of the cluster have changed meanwhile", AGAIN);
+      throw new Refusal(Kind.CONFLICT, DaemonError.KEY_ROTATION_INCOMPLETE, "the cluster's nodes changed during the rotation", AGAIN);
     }
     for (NodeName node : present) {
       step(node, new SecretStep.KeepOnlyKey(key));
@@ -44,8 +44,7 @@ record KeyChange(Nodes nodes) {
     try {
       nodes.ask(node, step);
     } catch (Refusal e) {
-      throw new Refusal(
-          e.error().kind(), "not all nodes have the new key yet: " + e.getMessage(), AGAIN);
+      throw new Refusal(e.error().kind(), DaemonError.KEY_ROTATION_INCOMPLETE, "not all nodes have the new key yet: " + e.getMessage(), AGAIN);
     }
   }
 

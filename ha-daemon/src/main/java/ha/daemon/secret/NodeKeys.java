@@ -1,4 +1,6 @@
 package ha.daemon.secret;
+import ha.model.message.Fix;
+import ha.daemon.call.DaemonError;
 
 import ha.api.ApiError.Kind;
 import ha.api.KeyAcceptance;
@@ -114,7 +116,7 @@ public final class NodeKeys {
       write(next);
     } catch (IOException e) {
       if (news) {
-        LOG.warn("cannot write {}, and go on trying: {}", file, e.getMessage());
+        LOG.warn("cannot write {}; retrying: {}", file, e.getMessage());
       }
     }
     use(next);
@@ -137,7 +139,7 @@ public final class NodeKeys {
     next.present()
         .forEach((node, key) -> {
           if (!node.equals(self) && !key.equals(before.get(node))) {
-            LOG.info("node {} is heard with its key {} only, from now on", node, key);
+            LOG.info("node {} must use the key {} from now on", node, key);
           }
         });
   }
@@ -147,25 +149,19 @@ public final class NodeKeys {
     NodeName node = wanted.node();
     NodeKey key = new NodeKey(wanted.key());
     if (node.equals(self)) {
-      throw new Refusal(Kind.REFUSED, "this is " + node + " itself", "say it on another node");
+      throw new Refusal(Kind.REFUSED, DaemonError.NODE_KEY_NOT_ACCEPTED, "this is " + node + " itself", Fix.advice("run the command on another node"));
     }
     if (known.nodes().isEmpty() && format < Build.NODE_KEYS) {
-      throw new Refusal(
-          Kind.REFUSED,
-          self + " knows no node by its key yet, so there is none to accept",
-          "hactl status");
+      throw new Refusal(Kind.REFUSED, DaemonError.NODE_KEY_NOT_ACCEPTED, self + " has not recorded any node keys yet, so there is no key to replace", Fix.hactl("status"));
     }
     if (links.isThere(node) && !key.equals(links.proven().get(node))) {
-      throw new Refusal(
-          Kind.CONFLICT,
-          node + " is heard at this moment, and has another key",
-          "compare with hactl key show on " + node);
+      throw new Refusal(Kind.CONFLICT, DaemonError.NODE_KEY_NOT_ACCEPTED, node + " is online with a different key", Fix.hactl("key", "show").after("compare the key with the output of this command on " + node));
     }
     KnownKeys next = known.with(node, key);
     try {
       write(next);
     } catch (IOException e) {
-      throw new Refusal(Kind.INTERNAL, "cannot write " + file + ": " + e.getMessage(), "");
+      throw new Refusal(Kind.INTERNAL, DaemonError.NODE_FILE_ERROR, "cannot write " + file + ": " + e.getMessage());
     }
     LOG.info("{} accepts the key {} of {}", author, key, node);
     use(next);

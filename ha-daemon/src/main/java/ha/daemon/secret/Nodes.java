@@ -1,4 +1,7 @@
 package ha.daemon.secret;
+import ha.model.message.Fix;
+import ha.daemon.call.DaemonError;
+import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -54,7 +57,7 @@ record Nodes(Function<ApiCall, CompletableFuture<ApiReply>> api, String author) 
   }
 
   private ApiReply ask(ApiCall call, String who) throws Refusal {
-    ApiReply silent = ApiReply.failed(Kind.TIMED_OUT, "no answer", "hactl status");
+    ApiReply silent = ApiReply.failed(Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "no answer", Fix.hactl("status"));
     ApiReply reply =
         api.apply(call)
             .completeOnTimeout(silent, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
@@ -63,12 +66,9 @@ record Nodes(Function<ApiCall, CompletableFuture<ApiReply>> api, String author) 
       return reply;
     }
     ApiError error = reply.read(ApiError.class);
-    throw error.message().startsWith("no such endpoint")
-        ? new Refusal(
-            Kind.REFUSED,
-            who + " runs an older version, which cannot do this",
-            "install the same version on all nodes, and restart had there")
-        : new Refusal(error.kind(), who + ": " + error.message(), error.remedy());
+    throw LegacyErrors.isUnknownEndpoint(error)
+        ? new Refusal(Kind.REFUSED, RequestError.UPGRADE_REQUIRED, who + " runs an older version, which cannot do this", Fix.advice("install the same version on all nodes, and restart had there"))
+        : new Refusal(error.withMessage(who + ": " + error.message()));
   }
 
   /**
@@ -80,7 +80,7 @@ record Nodes(Function<ApiCall, CompletableFuture<ApiReply>> api, String author) 
   static List<NodeName> takingPart(ClusterStatus status, List<NodeName> without, String secret)
       throws Refusal {
     if (!status.quorum().held()) {
-      throw new Refusal(Kind.NO_QUORUM, "the cluster has no quorum", "hactl status");
+      throw new Refusal(Kind.NO_QUORUM, RequestError.NO_LEADER, "the cluster has no quorum", Fix.hactl("status"));
     }
     List<NodeName> unknown = new ArrayList<>(without);
     List<NodeName> present = new ArrayList<>();
@@ -88,21 +88,15 @@ record Nodes(Function<ApiCall, CompletableFuture<ApiReply>> api, String author) 
       boolean leftOut = unknown.remove(node.name());
       boolean away = node.standing() != Standing.MEMBER;
       if (leftOut && !away && !status.witnesses().contains(node.name())) {
-        throw new Refusal(
-            Kind.REFUSED,
-            node.name() + " takes part, and needs the " + secret,
-            "leave out --without " + node.name());
+        throw new Refusal(Kind.REFUSED, RequestError.INVALID_ARGUMENT, node.name() + " is online and needs the " + secret, Fix.advice("remove --without " + node.name()));
       } else if (!leftOut && away) {
-        throw new Refusal(
-            Kind.REFUSED,
-            node.name() + " does not take part now, and would keep the former " + secret,
-            "wait until hactl status shows it as a member, or say --without " + node.name());
+        throw new Refusal(Kind.REFUSED, DaemonError.ALL_NODES_REQUIRED, node.name() + " is offline and would keep the old " + secret, Fix.advice("wait until hactl status shows it as a member, or add --without " + node.name()));
       } else if (!leftOut) {
         present.add(node.name());
       }
     }
     if (!unknown.isEmpty()) {
-      throw new Refusal(Kind.NOT_FOUND, "no node '" + unknown.getFirst() + "'", "hactl status");
+      throw new Refusal(Kind.NOT_FOUND, RequestError.NO_SUCH_NODE, "no node '" + unknown.getFirst() + "'", Fix.hactl("status"));
     }
     return present;
   }

@@ -1,4 +1,6 @@
 package ha.daemon.secret;
+import ha.model.message.Fix;
+import ha.daemon.call.DaemonError;
 
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
@@ -45,17 +47,11 @@ public final class OwnKeys {
   /** The names of the keys that are accepted, the one that seals first. */
   synchronized List<String> names() throws Refusal {
     if (store.previous().isPresent()) {
-      throw new Refusal(
-          Kind.REFUSED,
-          "had.yaml keeps " + store.previous().get() + " accepted",
-          "take previous-key-file out of had.yaml there, and restart had");
+      throw new Refusal(Kind.REFUSED, DaemonError.KEY_FILE_CONFLICT, "had.yaml keeps " + store.previous().get() + " accepted", Fix.advice("remove previous-key-file from had.yaml on that node, and restart had"));
     }
     try {
       if (!used.names().contains(store.read().names().getFirst())) {
-        throw new Refusal(
-            Kind.REFUSED,
-            "the key file was changed by hand since had started there",
-            "put the cluster's key back, or restart had there");
+        throw new Refusal(Kind.REFUSED, DaemonError.KEY_FILE_CONFLICT, "the key file was changed after had started on that node", Fix.advice("restore the cluster key, or restart had on that node"));
       }
     } catch (LinksException e) {
       throw failed(e);
@@ -78,7 +74,7 @@ public final class OwnKeys {
 
   synchronized void sealWith(String key) throws Refusal {
     use(() -> store.sealWith(key));
-    LOG.info("the cluster's key is {} from now on", key);
+    LOG.info("the cluster key is now {}", key);
   }
 
   synchronized void keepOnly(String key) throws Refusal {
@@ -95,6 +91,6 @@ public final class OwnKeys {
   }
 
   private static Refusal failed(LinksException e) {
-    return new Refusal(Kind.INTERNAL, String.valueOf(e.getMessage()), "");
+    return new Refusal(Kind.INTERNAL, DaemonError.NODE_FILE_ERROR, String.valueOf(e.getMessage()));
   }
 }

@@ -1,4 +1,7 @@
 package ha.daemon.secret;
+import ha.model.message.Fix;
+import ha.daemon.call.DaemonError;
+import ha.api.RequestError;
 
 import ha.api.ApiError.Kind;
 import ha.api.NodeSecrets.Trial;
@@ -40,10 +43,7 @@ record OwnPasswords(FenceDevices devices) {
     Known device = device(id);
     List<DeviceId> sharing = sharing(device).stream().map(d -> d.definition().id()).toList();
     if (alone && sharing.size() > 1) {
-      throw new Refusal(
-          Kind.REFUSED,
-          "the devices " + sharing + " have their password in one file, " + device.files().file(),
-          "change it at all of them yourself, then have the nodes take it without --at-device");
+      throw new Refusal(Kind.REFUSED, DaemonError.PASSWORD_CHANGE_UNSUPPORTED, "the devices " + sharing + " share one password file, " + device.files().file(), Fix.advice("change the password on all these devices yourself, then run this command without --at-device"));
     }
     settle(device);
     change(() -> device.files().propose(password));
@@ -101,11 +101,8 @@ record OwnPasswords(FenceDevices devices) {
                     .monitor(target, Deadline.after(PATIENCE)));
     boolean neither = result.cause().lasting() || result.cause() == Cause.FAILED;
     if (!result.success() && !neither) {
-      throw new Refusal(
-          Kind.CONFLICT,
-          "an earlier change of this password is not over, and the device cannot be asked: "
-              + result.detail(),
-          "try again when it answers: hactl fence test");
+      throw new Refusal(Kind.CONFLICT, DaemonError.PASSWORD_NOT_VERIFIED, "an earlier change of this password is unfinished, and the device is not responding: "
+              + result.detail(), Fix.hactl("fence", "test", "NODE").after("retry when the device responds; to check it, run"));
     }
     change(device.files()::drop);
   }
@@ -130,26 +127,26 @@ record OwnPasswords(FenceDevices devices) {
     try {
       change.make();
     } catch (SecretFile.Unusable e) {
-      throw new Refusal(Kind.USAGE, String.valueOf(e.getMessage()), "");
+      throw new Refusal(Kind.USAGE, RequestError.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
     } catch (IOException e) {
-      throw new Refusal(Kind.INTERNAL, "the password cannot be written: " + e.getMessage(), "");
+      throw new Refusal(Kind.INTERNAL, DaemonError.NODE_FILE_ERROR, "the password cannot be written: " + e.getMessage());
     }
   }
 
   private Definitions definitions() throws Refusal {
     return devices
         .definitions()
-        .orElseThrow(() -> new Refusal(Kind.NOT_FOUND, "there are no definitions", ""));
+        .orElseThrow(() -> new Refusal(Kind.NOT_FOUND, RequestError.NO_CONFIGURATION, "the cluster has no configuration"));
   }
 
   private Known device(DeviceId id) throws Refusal {
     FenceDeviceDefinition definition = definitions().fenceDevices().get(id);
     if (definition == null) {
-      throw new Refusal(Kind.NOT_FOUND, "no fence device '" + id + "'", "hactl config show");
+      throw new Refusal(Kind.NOT_FOUND, RequestError.NO_SUCH_DEVICE, "no fence device '" + id + "'", Fix.hactl("config", "show"));
     }
     return known(definition)
         .orElseThrow(() ->
-            new Refusal(Kind.REFUSED, "the definition of " + id + " names no password-file", ""));
+            new Refusal(Kind.REFUSED, DaemonError.PASSWORD_CHANGE_UNSUPPORTED, "the definition of " + id + " has no password-file"));
   }
 
   private Optional<Known> known(FenceDeviceDefinition definition) {
@@ -172,9 +169,6 @@ record OwnPasswords(FenceDevices devices) {
             FenceTopology.levels(definitions, node).stream().anyMatch(level -> level.contains(id)))
         .findFirst()
         .orElseThrow(() ->
-            new Refusal(
-                Kind.REFUSED,
-                "no node is fenced with " + id,
-                "name it at a node, or take it out of the definitions"));
+            new Refusal(Kind.REFUSED, DaemonError.PASSWORD_CHANGE_UNSUPPORTED, "no node is fenced with " + id, Fix.advice("add the device to a node's fence list, or remove it from the configuration")));
   }
 }

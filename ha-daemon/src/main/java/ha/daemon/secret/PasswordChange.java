@@ -1,4 +1,7 @@
 package ha.daemon.secret;
+import ha.model.message.Fix;
+import ha.daemon.call.DaemonError;
+import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -68,10 +71,7 @@ record PasswordChange(NodeName self, Nodes nodes) {
   /** Quorum may depend on a fence that needs this password. */
   private List<NodeName> onlyThisNode(FencePasswordChange wanted) throws Refusal {
     if (wanted.atDevice()) {
-      throw new Refusal(
-          Kind.NO_QUORUM,
-          "the cluster has no quorum, so --at-device would lock the other nodes out",
-          "set the password at the device, then: hactl fence password " + wanted.device());
+      throw new Refusal(Kind.NO_QUORUM, RequestError.NO_LEADER, "the cluster has no quorum, so --at-device would lock the other nodes out", Fix.hactl("fence", "password", wanted.device()).after("set the password on the device yourself, then run"));
     }
     return List.of(self);
   }
@@ -101,8 +101,7 @@ record PasswordChange(NodeName self, Nodes nodes) {
       why.append(why.isEmpty() ? "" : "; ").append(node).append(": ").append(trial.detail());
     }
     drop(device, present);
-    throw new Refusal(
-        Kind.REFUSED, device + " has not taken the password: " + why, "hactl fence test");
+    throw new Refusal(Kind.REFUSED, DaemonError.PASSWORD_NOT_VERIFIED, device + " did not accept the new password: " + why, Fix.hactl("fence", "test", "NODE"));
   }
 
   private Refusal nobodyGetsIn(
@@ -112,16 +111,10 @@ record PasswordChange(NodeName self, Nodes nodes) {
         why.append(why.isEmpty() ? "" : "; ").append(node).append(": ").append(trial.detail()));
     if (wanted.atDevice()) {
       // Nothing is forgotten: a device may take its time.
-      return new Refusal(
-          Kind.TIMED_OUT,
-          "no node can log in to " + wanted.device() + " with the new password yet: " + why,
-          "all nodes have both, and use the one that works; say the same again");
+      return new Refusal(Kind.TIMED_OUT, DaemonError.PASSWORD_NOT_VERIFIED, "no node can log in to " + wanted.device() + " with the new password yet: " + why, Fix.advice("all nodes keep both passwords and use the one that works; repeat the command"));
     }
     drop(wanted.device(), present);
-    return new Refusal(
-        Kind.REFUSED,
-        "no node can log in to " + wanted.device() + " with this password: " + why,
-        "nothing was changed; set it at the device first, or have that done with --at-device");
+    return new Refusal(Kind.REFUSED, DaemonError.PASSWORD_NOT_VERIFIED, "no node can log in to " + wanted.device() + " with this password: " + why, Fix.advice("nothing was changed; set the password on the device first, or add --at-device"));
   }
 
   private void drop(DeviceId device, List<NodeName> present) {

@@ -58,7 +58,7 @@ record PasswordFiles(String parameter, Path file, Path next) {
     try {
       if (!Arrays.equals(password, SecretFile.read(next))) {
         throw new SecretFile.Unusable(
-            "a password is one line, and white space at its end does not count");
+            "a password must be a single line without trailing white space");
       }
     } catch (SecretFile.Unusable e) {
       drop();

@@ -100,7 +100,7 @@ public final class NodeWatchdog {
   private void begin(MonoTime now) throws IOException {
     running = Optional.of(new Running(device.begin(), timeout, now));
     LOG.info(
-        "watchdog {}: this node is reset {} s after it was fed last", path, timeout.toSeconds());
+        "watchdog {}: this node is reset {} s after the last keepalive", path, timeout.toSeconds());
     blackBox.note(Note.Kind.WATCHDOG_BEGUN, path + ", " + timeout.toSeconds() + " s");
   }
 
@@ -193,8 +193,8 @@ public final class NodeWatchdog {
       return;
     }
     if (!recorded && mayHold) {
-      LOG.warn("the watchdog goes on: the others may count on it");
-      blackBox.note(Note.Kind.WATCHDOG_STARVED, "it goes on, for the others may count on it");
+      LOG.warn("the watchdog stays armed, because other nodes may rely on it");
+      blackBox.note(Note.Kind.WATCHDOG_STARVED, "it stays armed, because other nodes may rely on it");
       return;
     }
     try {

@@ -29,7 +29,7 @@ public record WatchdogFacts(
     // Also if nothing runs here: the fencing node's wait stays valid for this incarnation, so it
     // must not live on and start resources later.
     if (promise != WatchdogPromise.NOTHING && fenceOrdered.isPresent()) {
-      return fenceOrdered.map(why -> "this node is to be fenced: " + why);
+      return fenceOrdered.map(why -> "this node must be fenced: " + why);
     }
     if (!mayHold) {
       return Optional.empty();
@@ -43,13 +43,13 @@ public record WatchdogFacts(
     String disk = promise == WatchdogPromise.DISK ? ", cannot read the fence disk" : "";
     return lost
         ? Optional.of(
-            "this node may not act"
+            "this node has no lease"
                 + disk
-                + " and still holds resources; it is spared if they stop or it is taken in again")
+                + " and still runs resources; the reset is canceled if they stop or the node rejoins")
         : Optional.empty();
   }
 
   String spared() {
-    return mayAct ? "this node may act again" : "nothing speaks against this node any more";
+    return mayAct ? "this node has a lease again" : "this node no longer needs to be reset";
   }
 }

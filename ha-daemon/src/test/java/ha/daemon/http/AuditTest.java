@@ -129,7 +129,7 @@ final class AuditTest {
     assertThat(never).isCancelled();
     assertThat(entries())
         .map(AuditEntry::detail)
-        .containsExactly("no answer; it may have been done");
+        .containsExactly("no response; the request may have been carried out");
   }
 
   @Test

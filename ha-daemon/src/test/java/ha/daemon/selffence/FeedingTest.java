@@ -56,6 +56,6 @@ final class FeedingTest {
 
     Feeding.Verdict verdict = feed(6000, false, false);
     assertThat(verdict.feed()).isTrue();
-    assertThat(verdict.sentence().orElse("")).contains("nothing speaks against this node any more");
+    assertThat(verdict.sentence().orElse("")).contains("this node no longer needs to be reset");
   }
 }

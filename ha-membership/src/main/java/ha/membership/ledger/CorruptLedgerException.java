@@ -15,17 +15,15 @@ public final class CorruptLedgerException extends IOException {
         where
             + ": "
             + what
-            + ". This is no trace of a crash but damage; this node must not take part with it. If"
-            + " the other nodes are well, move the directory away: the node then takes the record"
-            + " from them.");
+            + ". A crash cannot cause this; the data is damaged, so this node cannot join. If the other nodes are healthy, move the directory away. The node then copies the cluster state from them.");
   }
 
   /** What was written is there as it was written, and cannot be read all the same. */
   static CorruptLedgerException unknownForm(String where, String what) {
     return new CorruptLedgerException(
         where
-            + " is whole, but this version of had cannot read it ("
+            + " is intact, but this version of had cannot read it ("
             + what
-            + "). A newer version has written it: install that again.");
+            + "). A newer version wrote it. Install that version again.");
   }
 }

@@ -51,7 +51,7 @@ public final class DirectoryDisk implements Disk {
     if (!OWNER_ONLY.containsAll(permissions)) {
       throw new IOException(
           directory
-              + " is open to others ("
+              + " is accessible to other users ("
               + PosixFilePermissions.toString(permissions)
               + "), expected rwx------: run chmod 700 "
               + Shell.word(directory));
@@ -68,14 +68,14 @@ public final class DirectoryDisk implements Disk {
       }
     } catch (OverlappingFileLockException e) {
       channel.close();
-      throw new IOException(directory + " is in use by this very process", e);
+      throw new IOException(directory + " is already in use by this process", e);
     } catch (IOException e) {
       channel.close();
       throw e;
     }
     channel.close();
     throw new IOException(
-        directory + " is in use by another daemon: stop that one, or give this one its own");
+        directory + " is in use by another daemon: stop that daemon, or use a different state directory");
   }
 
   @Override
@@ -123,9 +123,7 @@ public final class DirectoryDisk implements Disk {
         file
             + " cannot be read ("
             + cause.getMessage()
-            + "); expected a file of the ledger. If this file system was damaged, check it (fsck)"
-            + " and, while hactl status elsewhere shows another node as leader, move the"
-            + " directory away: what it held comes from there",
+            + "); it is part of the cluster state. If the file system is damaged, run fsck. If hactl status on another node shows a leader, you can move the directory away, and this node copies the state from the leader",
         cause);
   }
 

@@ -112,7 +112,7 @@ public final class LedgerStore implements AutoCloseable {
     boolean hasMeta = names.contains(META);
     if (generations.isEmpty()) {
       if (hasMeta) {
-        throw new CorruptLedgerException(META, "is there, but there is no " + LOG + " file");
+        throw new CorruptLedgerException(META, "exists, but there is no " + LOG + " file");
       }
       begin(LedgerSnapshot.EMPTY, List.of(), 0);
       return;
@@ -123,7 +123,7 @@ public final class LedgerStore implements AutoCloseable {
       Meta meta = single(META, Meta.class);
       durable = new Durable(meta, durable.snapshot(), durable.entries(), durable.commit());
     } else if (!durable.entries().isEmpty() || generation > 1) {
-      throw new CorruptLedgerException(META, "is missing, but the log holds entries");
+      throw new CorruptLedgerException(META, "is missing, but the log has entries");
     }
     for (String name : names) {
       if (isOld(name)) {
@@ -186,10 +186,10 @@ public final class LedgerStore implements AutoCloseable {
     }
     if (LedgerFrame.anyAfterDamage(tail)) {
       throw new CorruptLedgerException(
-          name, "bytes from " + validLength + " on are wrong, but later ones are right");
+          name, "bytes from " + validLength + " on are damaged, although later data is intact");
     }
     notes.add(
-        "Cut the last "
+        "Discarded the last "
             + tail.length
             + " bytes of "
             + name

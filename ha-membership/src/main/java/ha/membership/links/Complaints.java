@@ -20,25 +20,19 @@ final class Complaints {
   /** Causes, each counted for itself, and what is said of them. */
   enum Cause {
     WRONG_KEY(
-        "datagrams from %s are sealed with a key that this node does not have; copy the key file"
-            + " from a node that works to the one that does not"),
+        "packets from %s are encrypted with a key that this node does not have; copy the key file from a working node to the affected one"),
     FORGED(
-        "a datagram from %s fails authentication though its key is known: damaged on the way, or"
-            + " forged"),
+        "a packet from %s failed authentication although its key is known; it was damaged or forged"),
     VERSION(
-        "a datagram from %s is of version %s of the links, this node speaks version %s; run the"
-            + " same release on both"),
+        "a packet from %s uses link protocol version %s, but this node uses version %s; run the same release on both"),
     WRONG_CLUSTER(
-        "node %2$s at %1$s belongs to cluster '%3$s', this node to '%4$s'; correct the cluster"
-            + " name or the addresses of one of them"),
+        "node %2$s at %1$s belongs to cluster '%3$s', but this node belongs to '%4$s'; correct the cluster name or the addresses of one of them"),
     UNKNOWN_NODE(
-        "node %2$s at %1$s is not among this node's peers; add it to the nodes, or stop its"
-            + " daemon"),
+        "node %2$s at %1$s is not in this node's configuration; add it under nodes, or stop its daemon"),
     DUPLICATE_NAME(
-        "two living processes are called %2$s: incarnation %3$s sends from %1$s; give every node a"
-            + " name of its own, and stop one of the two"),
+        "two running daemons use the name %2$s: incarnation %3$s sends from %1$s; give every node a unique name, and stop one of the two"),
     NODE_KEY(
-        "%s has the cluster's key and says that it is %s, but %s; it is not heard: hactl status");
+        "%s has the cluster key and claims to be %s, but %s; its packets are ignored. See hactl status");
 
     private final String sentence;
 
@@ -91,7 +85,7 @@ final class Complaints {
       said.unsaid++;
       return false;
     }
-    String more = said.unsaid == 0 ? "" : " (and " + said.unsaid + " times more since)";
+    String more = said.unsaid == 0 ? "" : " (and " + said.unsaid + " more times since the last message)";
     LOG.warn("{}{}", sentence.get(), more);
     said.pauseNanos = Math.min(2 * said.pauseNanos, LONGEST_PAUSE);
     said.saidNanos = nowNanos;

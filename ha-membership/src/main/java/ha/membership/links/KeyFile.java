@@ -46,7 +46,7 @@ public final class KeyFile {
       channel.force(true);
     } catch (FileAlreadyExistsException e) {
       throw new LinksException(
-          "key file " + file + " is there already; a new key would shut out nodes that have it", e);
+          "key file " + file + " already exists; a new key would lock out the nodes that use it", e);
     } catch (IOException e) {
       throw new LinksException("cannot write key file " + file + ": " + e.getMessage(), e);
     } finally {

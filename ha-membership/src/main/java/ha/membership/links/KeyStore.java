@@ -89,7 +89,7 @@ public final class KeyStore {
   public KeyRing keepOnly(String name) throws LinksException {
     byte[] sealing = KeyFile.read(file);
     if (!Arrays.equals(newest(name), sealing)) {
-      throw new LinksException("key " + name + " is not sealed with yet");
+      throw new LinksException("key " + name + " is not yet used for encryption");
     }
     try {
       PrivateFiles.deleteForGood(others);
@@ -103,7 +103,7 @@ public final class KeyStore {
     Optional<byte[]> unfinished = unfinished();
     byte[] newest = unfinished.isPresent() ? unfinished.get() : KeyFile.read(file);
     if (!KeyRing.of(newest).names().contains(name)) {
-      throw new LinksException("the key is being changed to another one than " + name);
+      throw new LinksException("a rotation to a different key is in progress, not to " + name);
     }
     return newest;
   }
@@ -130,7 +130,7 @@ public final class KeyStore {
           .toList();
     } catch (IllegalArgumentException e) {
       throw new LinksException(
-          "key file " + others + " is damaged; delete it, and run: hactl key renew", e);
+          "key file " + others + " is damaged; delete it, and run: hactl key rotate", e);
     }
   }
 

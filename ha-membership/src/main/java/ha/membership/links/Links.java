@@ -292,7 +292,7 @@ public final class Links implements AutoCloseable {
         return;
       }
       end(process.name());
-      LOG.info("node {}: incarnation {} is there", process.name(), process.incarnation());
+      LOG.info("node {}: incarnation {} is connected", process.name(), process.incarnation());
       PeerStream stream =
           new PeerStream(
               process,

@@ -13,7 +13,7 @@ public record NodeKey(String text) {
   public NodeKey {
     if (!text.matches("[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]")) {
       throw new IllegalArgumentException(
-          "'" + text + "' is no node's key: that has 43 characters, as hactl key show prints it");
+          "'" + text + "' is not a node key; expected 43 characters, as printed by hactl key show");
     }
   }
 

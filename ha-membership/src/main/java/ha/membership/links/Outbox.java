@@ -90,7 +90,7 @@ final class Outbox {
     }
     long base = next - underWay.size();
     if (taken.next() < base) {
-      LOG.info("node {} forgot this connection; beginning a new one", peer);
+      LOG.info("node {} has dropped this connection; opening a new one", peer);
       restart(false);
     } else if (taken.next() > base) {
       progressNanos = nowNanos;

@@ -60,7 +60,7 @@ final class OwnLink {
                 + LinksConfig.text(address)
                 + ": "
                 + e.getMessage()
-                + "; is the daemon running already, or another program on this UDP port?",
+                + "; check whether had is already running, or another program uses this UDP port",
             e);
       }
       return false;

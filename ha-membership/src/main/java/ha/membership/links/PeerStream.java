@@ -59,7 +59,7 @@ final class PeerStream {
     long dropped = outbox.drop();
     if (dropped > 0) {
       LOG.info(
-          "node {} was silent for {} s; {} bytes of messages to it were dropped",
+          "node {} was unreachable for {} s; {} bytes of messages to it were dropped",
           process.name(),
           silence / 1_000_000_000L,
           dropped);

@@ -67,8 +67,7 @@ public final class PrivateNodeKey {
       throw new LinksException(
           "key file "
               + file
-              + " is damaged; delete it and start had: hactl status on another node then says how"
-              + " the new key is accepted",
+              + " is damaged; delete it and start had; hactl status on another node then shows how to accept the new key",
           e);
     }
   }

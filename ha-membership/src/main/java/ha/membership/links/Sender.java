@@ -61,7 +61,7 @@ final class Sender {
   /** Sends to every path of the peers; in pieces where a path does not carry it as it is. */
   synchronized void send(byte type, byte[] body, int offset, int length, Collection<Peer> peers) {
     if (length > Datagram.LONGEST_BODY) {
-      LOG.warn("dropped a datagram of {} bytes; {} fit", length, Datagram.LONGEST_BODY);
+      LOG.warn("dropped a packet of {} bytes; the maximum is {}", length, Datagram.LONGEST_BODY);
       return;
     }
     for (Peer peer : peers) {

@@ -96,20 +96,20 @@ final class Wire implements AutoCloseable {
     }
     if (missing.size() == ownLinks.size()) {
       throw new LinksException(
-          "this machine has none of the addresses of node "
+          "this server has none of the addresses of node "
               + config.self()
               + ": "
               + String.join(", ", missing)
               + whose()
                   .map(node ->
-                      "; it has those of %1$s: if had.yaml was copied, write node: %1$s into it"
+                      "; it has the addresses of %1$s. If had.yaml was copied, set node: %1$s in it"
                           .formatted(node))
                   .orElse(
                       "; set up the network, or if the addresses have changed, run on every node:"
                           + " had --set-links NODE=ADDRESS[,ADDRESS...] ..."));
     }
     for (String address : missing) {
-      LOG.warn("this machine has no address {} now; going on without that link", address);
+      LOG.warn("this server currently does not have the address {}; continuing without that link", address);
     }
   }
 
@@ -224,9 +224,9 @@ final class Wire implements AutoCloseable {
       try {
         turn();
       } catch (IOException | RuntimeException e) {
-        LOG.error("the links go on after an error that should not happen", e);
+        LOG.error("unexpected error on the cluster links; continuing", e);
       } catch (Error e) {
-        LOG.error("the links end; this node is not heard any more", e);
+        LOG.error("the cluster links have failed; other nodes can no longer reach this node", e);
         throw e;
       }
     }
@@ -269,7 +269,7 @@ final class Wire implements AutoCloseable {
       Reception.Origin origin = new Reception.Origin(link, source, answer);
       reception.take(origin, datagram, length, System.nanoTime());
     } catch (RuntimeException e) {
-      LOG.error("a datagram made the links stumble; it was dropped", e);
+      LOG.error("dropped a packet that caused an error", e);
     }
   }
 
@@ -296,7 +296,7 @@ final class Wire implements AutoCloseable {
       PeerIdentity who = peer.identity();
       if (who != null && !peer.reportedGone && peer.gone.gone(now) && !peer.isDeaf(now)) {
         peer.reportedGone = true;
-        LOG.info("node {}: its host says that the daemon's port is closed", peer.name);
+        LOG.info("node {}: its host reports that the daemon's port is closed", peer.name);
         events.hint(new PeerHint.ProcessGone(peer.name, who.incarnation()));
       }
       long until = peer.gone.untilProbe(now);

@@ -45,7 +45,7 @@ class ComplaintsTest {
       complaints.say(Cause.WRONG_KEY, null, i * 4 * MILLISECOND, () -> sentence);
     }
     assertThat(said())
-        .containsExactly("wrong key at 0", "wrong key at 100 (and 2499 times more since)");
+        .containsExactly("wrong key at 0", "wrong key at 100 (and 2499 more times since the last message)");
   }
 
   @Test

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * A device that can power off nodes.
+ * A device that can switch nodes off.
  *
  * @param agent one of {@link #BUILT_IN}, or {@code fence_…} for a fence agent
  * @param parameters as written; secrets are named by file ({@code password-file}), never held

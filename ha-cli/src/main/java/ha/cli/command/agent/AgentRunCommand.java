@@ -1,4 +1,7 @@
 package ha.cli.command.agent;
+import ha.model.message.Fix;
+import ha.cli.CommandError;
+import ha.api.RequestError;
 
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
@@ -46,8 +49,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "run",
     description = {
-      "Runs an operation of a resource's agent on this machine, past the cluster.",
-      "What changes something is refused unless the resource is in maintenance.",
+      "Run an operation of a resource's agent on this host, bypassing the cluster.",
+      "Operations that change the resource require it to be in maintenance mode.",
       "Example: hactl agent run web monitor --trace"
     })
 public final class AgentRunCommand implements Callable<Integer> {
@@ -55,35 +58,35 @@ public final class AgentRunCommand implements Callable<Integer> {
 
   @Mixin private final LocalAgents local = new LocalAgents();
 
-  @Parameters(index = "0", paramLabel = "RESOURCE", description = "As the definitions name it.")
+  @Parameters(index = "0", paramLabel = "RESOURCE", description = "Name of the resource.")
   private String name = "";
 
   @Parameters(
       index = "1",
       paramLabel = "OPERATION",
-      description = "start, stop, monitor, promote, demote, reload or validate-all.")
+      description = "The operation: start, stop, monitor, promote, demote, reload or validate-all.")
   private String operation = "";
 
   @Option(
       names = "--trace",
-      description = "Print each program that the agent runs, and what that writes.")
+      description = "Print each command that the agent runs, with its output.")
   private boolean trace;
 
   @Option(
       names = "--file",
       paramLabel = "FILE",
-      description = "Definitions, in place of those in force; works without a daemon.")
+      description = "Use this configuration file instead of the current configuration. Works without a daemon.")
   private @Nullable String file;
 
   @Option(
       names = "--timeout",
       paramLabel = "TIME",
-      description = "Of the operation (default: 60s).")
+      description = "Timeout of the operation (default: 60s).")
   private Duration timeout = Duration.ofSeconds(60);
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Do not ask.")
+      description = "Do not ask for confirmation.")
   private boolean yes;
 
   public AgentRunCommand(Context context) {
@@ -116,13 +119,10 @@ public final class AgentRunCommand implements Callable<Integer> {
   private Operation operation() {
     return Operation.named(operation)
         .orElseThrow(() ->
-            new CommandFailure(
-                Kind.USAGE,
-                "there is no operation '" + operation + "'",
-                "one of "
+            new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "there is no operation '" + operation + "'", Fix.advice("one of "
                     + String.join(
                         ", ",
-                        Arrays.stream(Operation.values()).map(Operation::wireName).toList())));
+                        Arrays.stream(Operation.values()).map(Operation::wireName).toList()))));
   }
 
   private Definitions definitions() {
@@ -134,32 +134,26 @@ public final class AgentRunCommand implements Callable<Integer> {
         .read(read.label(), read.text())
         .definitions()
         .orElseThrow(() ->
-            new CommandFailure(
-                Kind.INVALID,
-                read.label() + " holds errors",
-                "hactl check " + Shell.word(read.label())));
+            new CommandFailure(Kind.INVALID, CommandError.INVALID_INPUT_FILE, read.label() + " has errors", Fix.hactl("check", read.label())));
   }
 
   /** The cluster must keep its hands off what is changed by hand. */
   private void permit(Primitive resource, Operation wanted, Optional<ClusterStatus> status) {
     Optional<ResourceStatus> known = status.flatMap(s -> StatusLookup.resource(s, resource.id()));
     if (known.filter(ResourceStatus::managed).isPresent()) {
-      throw new CommandFailure(
-          Kind.REFUSED,
-          "the cluster manages '" + resource.id() + "' and would not know of this",
-          "hactl maintenance on " + resource.id() + " first, and off afterwards");
+      throw new CommandFailure(Kind.REFUSED, RequestError.MAINTENANCE_REQUIRED, "the cluster manages '" + resource.id() + "' and would not know about this operation", Fix.hactl("maintenance", "on", resource.id()).after("put the resource in maintenance mode first"));
     }
     if (yes) {
       return;
     }
     String question =
-        wanted.wireName() + " " + resource.id() + " on this machine, whatever runs on the others?";
+        wanted.wireName() + " " + resource.id() + " on this host, regardless of its state on other nodes?";
     if (!context.surroundings().inputIsTerminal() || context.json()) {
-      throw new CommandFailure(Kind.REFUSED, "nobody can be asked: " + question, "add --yes");
+      throw new CommandFailure(Kind.REFUSED, CommandError.CONFIRMATION_REQUIRED, "there is no terminal to confirm this: " + question, Fix.advice("repeat the command with --yes"));
     }
     String answer = context.ask(question + " [y/N] ");
     if (!answer.equals("y") && !answer.equals("yes")) {
-      throw new CommandFailure(Kind.REFUSED, "not done", "");
+      throw new CommandFailure(Kind.REFUSED, CommandError.NOT_CONFIRMED, "not confirmed; nothing was changed");
     }
   }
 
@@ -169,7 +163,7 @@ public final class AgentRunCommand implements Callable<Integer> {
     try {
       return SecretFiles.read(call, agent, definitions.toAbsolutePath().resolveSibling("."));
     } catch (SecretFile.Unusable e) {
-      throw new CommandFailure(Kind.REFUSED, String.valueOf(e.getMessage()), "");
+      throw new CommandFailure(Kind.REFUSED, CommandError.AGENT_UNAVAILABLE, String.valueOf(e.getMessage()));
     }
   }
 

@@ -1,4 +1,7 @@
 package ha.cli.command.agent;
+import ha.model.message.Fix;
+import ha.cli.CommandError;
+import ha.api.RequestError;
 import ha.cli.command.support.CommandGroup;
 
 import ha.agents.AgentDescription;
@@ -45,8 +48,8 @@ public record AgentsCommands(Context context) {
   public CommandLine group() {
     return CommandGroup.of(
         "agents",
-        "The agents of this machine: what can be managed.",
-        "say list, show or test",
+        "List, describe and test the resource agents on this host.",
+        "use list, show or test",
         new ListAll(),
         new Show(),
         new Test());
@@ -56,8 +59,8 @@ public record AgentsCommands(Context context) {
   @Command(
       name = "list",
       description = {
-        "Lists the agents of this machine.",
-        "Scripts are asked what they do with -o wide only: that takes a while.",
+        "List the resource agents on this host.",
+        "With -o wide, the summaries of OCF agents are shown too, which takes longer.",
         "Example: hactl agents list ocf:heartbeat"
       })
   private final class ListAll implements Callable<Integer> {
@@ -66,7 +69,7 @@ public record AgentsCommands(Context context) {
     @Parameters(
         arity = "0..1",
         paramLabel = "TEXT",
-        description = "Only those whose name contains it.")
+        description = "Show only agents whose name contains this text.")
     private String part = "";
 
     /** An agent as JSON. */
@@ -115,7 +118,7 @@ public record AgentsCommands(Context context) {
   @Command(
       name = "show",
       description = {
-        "Shows what an agent does, its parameters and operations.",
+        "Show an agent's description, parameters and operations.",
         "Example: hactl agents show filesystem"
       })
   private final class Show implements Callable<Integer> {
@@ -124,7 +127,7 @@ public record AgentsCommands(Context context) {
     @Parameters(
         paramLabel = "AGENT",
         completionCandidates = BuiltInAgents.class,
-        description = "Such as ip or ocf:heartbeat:IPaddr2.")
+        description = "Name of the agent, such as ip or ocf:heartbeat:IPaddr2.")
     private String name = "";
 
     @Override
@@ -134,7 +137,7 @@ public record AgentsCommands(Context context) {
           switch (LocalAgents.find(local.all(), ref).describe()) {
             case AgentMetadata found -> found;
             case AgentDescription.Unavailable no ->
-                throw new CommandFailure(Kind.NOT_FOUND, no.reason(), "hactl agents list");
+                throw new CommandFailure(Kind.NOT_FOUND, CommandError.AGENT_UNAVAILABLE, no.reason(), Fix.hactl("agents", "list"));
           };
       context.show(
           metadata,
@@ -178,11 +181,11 @@ public record AgentsCommands(Context context) {
 
     private static String notes(Parameter parameter) {
       return (parameter.uniqueGroup().isPresent() ? " (unique)" : "")
-          + (parameter.reloadable() ? " (taken over by reload)" : "");
+          + (parameter.reloadable() ? " (reloadable)" : "");
     }
 
     private static void operations(Page page, AgentMetadata metadata) {
-      page.gap().heading("Operations, with the times that it suggests");
+      page.gap().heading("Operations and their suggested timeouts");
       Table table = Table.of(2);
       for (Action action : metadata.actions()) {
         String every =
@@ -200,8 +203,8 @@ public record AgentsCommands(Context context) {
   @Command(
       name = "test",
       description = {
-        "Starts and stops something on this machine with an agent, and says what is wrong with it.",
-        "Everything is done for real, several times: never with a resource of the cluster.",
+        "Test an agent by starting and stopping a resource on this host.",
+        "The operations really run, several times. Never use a resource that the cluster manages.",
         "Example: hactl agents test dummy"
       })
   private final class Test implements Callable<Integer> {
@@ -210,25 +213,25 @@ public record AgentsCommands(Context context) {
     @Parameters(
         paramLabel = "AGENT",
         completionCandidates = BuiltInAgents.class,
-        description = "Such as ip or ocf:heartbeat:IPaddr2.")
+        description = "Name of the agent, such as ip or ocf:heartbeat:IPaddr2.")
     private String name = "";
 
     @Option(
         names = {"-p", "--with"},
         paramLabel = "NAME=VALUE",
         completionCandidates = BuiltInAgents.Parameters.class,
-        description = "A parameter; once for each.")
+        description = "A parameter for the agent. May be repeated.")
     private List<String> with = new ArrayList<>();
 
     @Option(
         names = "--timeout",
         paramLabel = "TIME",
-        description = "Of each operation (default: 60s).")
+        description = "Timeout of each operation (default: 60s).")
     private Duration timeout = Duration.ofSeconds(60);
 
     @Option(
         names = {"-y", "--yes"},
-        description = "Do not ask.")
+        description = "Do not ask for confirmation.")
     private boolean yes;
 
     /** What came of one check, as JSON. */
@@ -264,13 +267,12 @@ public record AgentsCommands(Context context) {
         return;
       }
       if (!context.surroundings().inputIsTerminal()) {
-        throw new CommandFailure(
-            Kind.REFUSED, "this starts and stops something on this machine", "add --yes");
+        throw new CommandFailure(Kind.REFUSED, CommandError.CONFIRMATION_REQUIRED, "this test starts and stops a resource on this host", Fix.advice("repeat the command with --yes"));
       }
       String answer =
-          context.ask("Start and stop " + ref + " on this machine, several times? [y/N] ");
+          context.ask("Start and stop " + ref + " on this host several times? [y/N] ");
       if (!answer.equals("y") && !answer.equals("yes")) {
-        throw new CommandFailure(Kind.REFUSED, "not done", "");
+        throw new CommandFailure(Kind.REFUSED, CommandError.NOT_CONFIRMED, "not confirmed; nothing was changed");
       }
     }
 
@@ -299,8 +301,7 @@ public record AgentsCommands(Context context) {
       for (String one : with) {
         int equals = one.indexOf('=');
         if (equals < 1) {
-          throw new CommandFailure(
-              Kind.USAGE, "'" + one + "' is no NAME=VALUE", "write it as in --with delay=1s");
+          throw new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "'" + one + "' is not in the form NAME=VALUE", Fix.advice("use a form such as --with delay=1s"));
         }
         parameters.put(one.substring(0, equals), one.substring(equals + 1));
       }

@@ -1,4 +1,6 @@
 package ha.cli.command.agent;
+import ha.model.message.Fix;
+import ha.cli.CommandError;
 
 import ha.agents.AgentSettings;
 import ha.agents.Agents;
@@ -19,19 +21,19 @@ final class LocalAgents {
   @Option(
       names = "--plugins",
       paramLabel = "DIR",
-      description = "Jars with further agents (default: /usr/local/lib/had/agents).")
+      description = "Directory with agent plugins (default: /usr/local/lib/had/agents).")
   private Path plugins = AgentsCatalog.PLUGINS;
 
   @Option(
       names = "--run-directory",
       paramLabel = "DIR",
-      description = "The daemon's (default: /run/had).")
+      description = "The daemon's run directory (default: /run/had).")
   private Path runDirectory = Path.of("/run/had");
 
   @Option(
       names = "--state-directory",
       paramLabel = "DIR",
-      description = "The daemon's (default: /var/lib/had).")
+      description = "The daemon's state directory (default: /var/lib/had).")
   private Path stateDirectory = Path.of("/var/lib/had");
 
   /** All of them, with the daemon's own notes of what runs. */
@@ -60,12 +62,7 @@ final class LocalAgents {
     Optional<ResourceAgent> found = agents.find(ref);
     return found.orElseThrow(() -> {
       List<String> names = agents.names().stream().map(AgentRef::toString).toList();
-      return new CommandFailure(
-          Kind.NOT_FOUND,
-          "this machine has no agent '" + ref + "'",
-          "",
-          Phrases.perhaps(ref.toString(), names, ""),
-          "hactl agents list");
+      return new CommandFailure(ApiError.of(Kind.NOT_FOUND, CommandError.AGENT_UNAVAILABLE, "this host has no agent '" + ref + "'", Fix.hactl("agents", "list")).at("", Phrases.perhaps(ref.toString(), names, "")));
     });
   }
 
@@ -78,8 +75,7 @@ final class LocalAgents {
     try {
       return AgentRef.parse(text);
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(
-          Kind.USAGE, String.valueOf(e.getMessage()), "hactl agents list shows their names");
+      throw new CommandFailure(Kind.USAGE, CommandError.AGENT_UNAVAILABLE, String.valueOf(e.getMessage()), Fix.hactl("agents", "list"));
     }
   }
 }

@@ -62,6 +62,6 @@ record RunnableResource(
         parameters,
         left.isEmpty()
             ? Optional.empty()
-            : Optional.of("left out, because rules decide on them: " + String.join(", ", left)));
+            : Optional.of("these parameters depend on rules and are ignored: " + String.join(", ", left)));
   }
 }

@@ -25,9 +25,9 @@ record TracingCommands(Commands commands, PrintStream out) implements Commands {
     return switch (outcome) {
       case CommandOutcome.Exited exited ->
           "exit code " + exited.code() + " after " + Durations.rounded(exited.took());
-      case CommandOutcome.Signalled signalled -> "ended by signal " + signalled.signal();
+      case CommandOutcome.Signalled signalled -> "killed by signal " + signalled.signal();
       case CommandOutcome.Expired expired ->
-          "killed at the deadline: " + String.join(", ", expired.running());
+          "killed at the timeout: " + String.join(", ", expired.running());
       case CommandOutcome.NotStarted not -> "not started: " + not.reason();
     };
   }

@@ -98,7 +98,7 @@ public record Backup(About about, SortedMap<String, byte[]> files) {
     try {
       files = verifiedEntries(from);
     } catch (ZipException | EOFException | IllegalArgumentException e) {
-      throw new IOException(from + " is no backup, or is damaged: " + e.getMessage(), e);
+      throw new IOException(from + " is not a backup, or is damaged: " + e.getMessage(), e);
     }
     byte[] about = files.remove(ABOUT);
     if (about == null || !files.containsKey(DEFINITIONS)) {

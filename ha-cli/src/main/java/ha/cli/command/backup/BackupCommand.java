@@ -1,4 +1,7 @@
 package ha.cli.command.backup;
+import ha.model.message.Fix;
+import ha.cli.CommandError;
+import ha.api.RequestError;
 
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
@@ -37,9 +40,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description = {
-      "Writes into one file what this node needs to begin anew: its files in /etc/had with key and"
-          + " passwords, the definitions with all revisions, and the history.",
-      "It holds secrets. hactl restore puts it back."
+      "Back up this node to a file: /etc/had with the key and passwords, the configuration with all its revisions, and the history.",
+      "The file contains secrets. Use hactl restore to restore it."
     },
     footer = {"", "Example: hactl backup alice.zip"})
 public final class BackupCommand implements Callable<Integer> {
@@ -47,7 +49,7 @@ public final class BackupCommand implements Callable<Integer> {
   private final NavigableSet<Path> own = new TreeSet<>();
   private final SortedMap<String, byte[]> files = new TreeMap<>();
 
-  @Parameters(paramLabel = "FILE", description = "Where to; must not be there yet.")
+  @Parameters(paramLabel = "FILE", description = "The file to create. It must not exist.")
   private Path file = Path.of("backup.zip");
 
   @Option(
@@ -82,11 +84,11 @@ public final class BackupCommand implements Callable<Integer> {
               files)
           .write(file);
     } catch (InvalidNodeConfig e) {
-      throw new CommandFailure(Kind.USAGE, String.valueOf(e.getMessage()), "");
+      throw new CommandFailure(Kind.USAGE, CommandError.BACKUP_FAILED, String.valueOf(e.getMessage()));
     } catch (FileAlreadyExistsException e) {
-      throw new CommandFailure(Kind.USAGE, file + " is there already", "name another file");
+      throw new CommandFailure(Kind.USAGE, RequestError.OUTPUT_FILE_EXISTS, file + " already exists", Fix.advice("choose another file"));
     } catch (IOException e) {
-      throw new CommandFailure(Kind.INTERNAL, "no backup: " + e.getMessage(), "are you root?");
+      throw new CommandFailure(Kind.INTERNAL, CommandError.BACKUP_FAILED, "the backup failed: " + e.getMessage(), Fix.advice("run the command as root"));
     }
     context.show(
         new Written(file.toString(), List.copyOf(files.keySet())),
@@ -94,8 +96,7 @@ public final class BackupCommand implements Callable<Integer> {
             page.add(Line.GOOD, file + ": " + files.size() + " files of this node")
                 .add(
                     Line.WARNING,
-                    "it holds the cluster's key and passwords: keep it where only you can read"
-                        + " it"));
+                    "the backup contains the cluster key and passwords; store it where only you can read it"));
     return ExitCode.OK;
   }
 

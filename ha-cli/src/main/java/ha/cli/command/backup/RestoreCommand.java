@@ -1,4 +1,6 @@
 package ha.cli.command.backup;
+import ha.model.message.Fix;
+import ha.cli.CommandError;
 
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
@@ -29,21 +31,20 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Puts a node's files back on a server whose whole cluster is gone. The definitions become the"
-          + " first ones of a new cluster.",
+      "Restore a node from a backup after the whole cluster was lost. The saved configuration becomes the initial configuration of a new cluster.",
       "Verifies the whole backup first, and enables had.service.",
-      "Where a record is left nothing is done: what the cluster has done since is worth more."
+      "Does nothing if the node still has a cluster state, because that state is newer than the backup."
     },
     footer = {"", "Example: hactl restore alice.zip"})
 public final class RestoreCommand implements Callable<Integer> {
   private final Context context;
 
-  @Parameters(paramLabel = "FILE", description = "What hactl backup has written.")
+  @Parameters(paramLabel = "FILE", description = "A file that hactl backup wrote.")
   private Path file = Path.of("backup.zip");
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Do not ask.")
+      description = "Do not ask for confirmation.")
   private boolean yes;
 
   @Option(
@@ -67,13 +68,13 @@ public final class RestoreCommand implements Callable<Integer> {
       refuseUnexpectedPaths(plan);
       tell(backup, plan.files(), plan.knownKeys());
       new Consent(context, yes)
-          .ask(List.of(), "Is the whole cluster gone, and is this to be done?");
+          .ask(List.of(), "Is the whole cluster lost, and do you want to restore this backup?");
       for (Map.Entry<Path, byte[]> each : plan.files().entrySet()) {
         PrivateFiles.replaceForGood(each.getKey(), each.getValue());
       }
       Files.deleteIfExists(plan.knownKeys());
     } catch (IOException | IllegalArgumentException e) {
-      throw new CommandFailure(Kind.INTERNAL, String.valueOf(e.getMessage()), "are you root?");
+      throw new CommandFailure(Kind.INTERNAL, CommandError.RESTORE_FAILED, String.valueOf(e.getMessage()), Fix.advice("run the command as root"));
     }
     Page page = context.page().add(Line.GOOD, "the files are restored");
     if (plan.isForTheService()) {
@@ -89,26 +90,23 @@ public final class RestoreCommand implements Callable<Integer> {
   private void refuseUnexpectedPaths(RestorePlan plan) {
     List<Path> unexpected = plan.unexpected(allowed);
     if (!unexpected.isEmpty()) {
-      throw new CommandFailure(
-          Kind.REFUSED,
-          "nothing was changed, because the backup has paths outside /etc/had: "
-              + Phrases.list(unexpected),
-          "if they belong to this node, repeat the command with --allow-path PATH for each");
+      throw new CommandFailure(Kind.REFUSED, CommandError.RESTORE_UNEXPECTED_PATH, "nothing was changed, because the backup has paths outside /etc/had: "
+              + Phrases.list(unexpected), Fix.advice("if they belong to this node, repeat the command with --allow-path PATH for each"));
     }
   }
 
   private Backup read() {
-    String remedy = "name a file that hactl backup has written";
+    String remedy = "use a file that hactl backup wrote";
     if (Files.notExists(file)) {
-      throw new CommandFailure(Kind.INVALID, "the backup file " + file + " does not exist", remedy);
+      throw new CommandFailure(Kind.INVALID, CommandError.BACKUP_INVALID, "the backup file " + file + " does not exist", Fix.advice(remedy));
     }
     if (!Files.isReadable(file)) {
-      throw new CommandFailure(Kind.DENIED, "no permission to read " + file, "run this as root");
+      throw new CommandFailure(Kind.DENIED, CommandError.BACKUP_INVALID, "no permission to read " + file, Fix.advice("run this as root"));
     }
     try {
       return Backup.read(file);
     } catch (IOException | IllegalArgumentException e) {
-      throw new CommandFailure(Kind.INVALID, String.valueOf(e.getMessage()), remedy);
+      throw new CommandFailure(Kind.INVALID, CommandError.BACKUP_INVALID, String.valueOf(e.getMessage()), Fix.advice(remedy));
     }
   }
 
@@ -118,10 +116,7 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     try (Stream<Path> inside = Files.list(ledger)) {
       if (inside.findAny().isPresent()) {
-        throw new CommandFailure(
-            Kind.REFUSED,
-            "this node has a record, in " + ledger + ": nothing was changed",
-            "start had, which goes on with it; former definitions: hactl config rollback");
+        throw new CommandFailure(Kind.REFUSED, CommandError.RESTORE_STATE_EXISTS, "this node still has a cluster state in " + ledger + ": nothing was changed", Fix.run("systemctl", "start", "had").after("to continue with that state, run"), Fix.hactl("config", "rollback", "REVISION").after("to return to an earlier configuration, start had and run"));
       }
     }
   }
@@ -133,7 +128,7 @@ public final class RestoreCommand implements Callable<Integer> {
         Line.of("node ")
             .plus(Tone.STRONG, about.node().value())
             .plus(" of cluster " + about.cluster() + ", as it was at " + about.at())
-            .plus(", definitions of revision " + about.revision()));
+            .plus(", configuration revision " + about.revision()));
     files.forEach((to, content) -> page.add(Line.of("  " + change(to, content) + to)));
     if (Files.exists(knownKeys)) {
       page.add(Line.of("  deletes   " + knownKeys));

@@ -1,4 +1,6 @@
 package ha.cli.command.completion;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.cli.command.support.SimilarNames;
 
 import ha.api.ApiError.Kind;
@@ -16,17 +18,16 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "completion",
     description = {
-      "Prints a script that teaches a shell to complete hactl's commands and options, and the names"
-          + " of nodes and resources.",
-      "bash: source <(hactl completion bash); zsh the same;",
-      "fish: hactl completion fish | source."
+      "Print a shell completion script for commands, options, and the names of nodes and resources.",
+      "In bash, run: source <(hactl completion bash). In zsh, use zsh instead of bash.",
+      "In fish, run: hactl completion fish | source."
     })
 public final class CompletionCommand implements Callable<Integer> {
   private final Context context;
 
   @Parameters(
       paramLabel = "bash|zsh|fish|names",
-      description = "Which shell; names: what the scripts ask the cluster for.")
+      description = "The shell. The scripts use the value names to get the names of nodes and resources.")
   private String what = "";
 
   public CompletionCommand(Context context) {
@@ -43,8 +44,7 @@ public final class CompletionCommand implements Callable<Integer> {
               case "fish" -> FishCompletion.script(Hactl.commands());
               case "names" -> names(new Session(context).status());
               default ->
-                  throw new CommandFailure(
-                      Kind.USAGE, "no completion for '" + what + "'", "say bash, zsh or fish");
+                  throw new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "no completion for '" + what + "'", Fix.advice("use bash, zsh or fish"));
             });
     return ExitCode.OK;
   }

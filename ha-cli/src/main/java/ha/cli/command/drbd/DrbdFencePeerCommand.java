@@ -1,4 +1,6 @@
 package ha.cli.command.drbd;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "fence-peer",
-    description = "For DRBD's and DLM's handlers: waits until the peer can do no harm.")
+    description = "Wait until a peer can no longer write. Used by the fence handlers of DRBD and DLM.")
 public final class DrbdFencePeerCommand implements Callable<Integer> {
   private static final Duration POLL = Duration.ofMillis(500);
   private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -39,7 +41,7 @@ public final class DrbdFencePeerCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "DEVICE",
-      description = "DRBD's name of the resource, such as r0; without one the lock manager asks.")
+      description = "The DRBD resource name, such as r0. The DLM handler omits it.")
   private Optional<String> device = Optional.empty();
 
   @Option(
@@ -52,7 +54,7 @@ public final class DrbdFencePeerCommand implements Callable<Integer> {
   @Option(
       names = "--timeout",
       paramLabel = "TIME",
-      description = "How long to try (default: 5min).")
+      description = "How long to wait (default: 5min).")
   private Duration timeout = Duration.ofMinutes(5);
 
   public DrbdFencePeerCommand(Context context) {
@@ -89,15 +91,9 @@ public final class DrbdFencePeerCommand implements Callable<Integer> {
       }
       if (device.isPresent() && drbdadm.isConnected(device.get(), peer)) {
         // To ask again could have a peer fenced that has come back.
-        throw new CommandFailure(
-            Kind.REFUSED,
-            device.get() + " is connected to " + peer + " again",
-            "hactl drbd status");
+        throw new CommandFailure(Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, device.get() + " is connected to " + peer + " again", Fix.hactl("drbd", "status"));
       }
     } while (System.nanoTime() - began < timeout.toNanos());
-    throw new CommandFailure(
-        Kind.REFUSED,
-        "the peer may still write: " + last,
-        "hactl status; hactl fence confirm " + peer + " if it is certainly off");
+    throw new CommandFailure(Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, "the peer may still write: " + last, Fix.hactl("status"), Fix.hactl("fence", "confirm", peer).after("if you are sure that " + peer + " is powered off, run"));
   }
 }

@@ -1,4 +1,6 @@
 package ha.cli.command.drbd;
+import ha.model.message.Fix;
+import ha.cli.CommandError;
 import ha.cli.command.support.RequestRunner;
 import ha.cli.command.support.RequestOptions;
 
@@ -28,22 +30,20 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "resolve",
     description =
-        "Ends a split brain: the data of one node counts, what was changed on this one is lost."
-            + " Run it on the node whose changes are given up, then on the other one. If one node"
-            + " is lost for good, run it only on the one that is left.")
+        "Resolve a DRBD split brain by keeping the data of one node. Run it first on the node whose changes you discard, then on the other node. If one node is permanently lost, run it only on the remaining node.")
 public final class DrbdResolveCommand implements Callable<Integer> {
   private final Context context;
 
   @Mixin private final RequestOptions options = new RequestOptions();
 
-  @Parameters(paramLabel = "RESOURCE", description = "The cluster's name of the resource.")
+  @Parameters(paramLabel = "RESOURCE", description = "Name of the resource in the cluster configuration.")
   private ResourceId resource = new ResourceId("none");
 
   @Option(
       names = "--keep",
       required = true,
       paramLabel = "NODE",
-      description = "The node whose data counts.")
+      description = "The node whose data is kept.")
   private NodeName keep = new NodeName("none");
 
   public DrbdResolveCommand(Context context) {
@@ -64,24 +64,23 @@ public final class DrbdResolveCommand implements Callable<Integer> {
     }
     if (own.isPrimary()) {
       throw refused(
-          "the replica here is promoted: stop what uses it first (hactl stop); a machine that moves"
-              + " away live would go on with the other data, and damage it",
-          "hactl standby %s, hactl unstandby %s: it comes back unpromoted; then resolve again"
+          "the replica on this node is promoted. First stop the resources that use it (hactl stop). Do not migrate a VM live, because it would continue on the other data and corrupt it",
+          "run hactl standby %s and hactl unstandby %s, so that the replica returns unpromoted; then repeat this command"
               .formatted(here, here));
     }
-    String reason = runner.requiredReason("why the data of " + here + " is given up");
+    String reason = runner.requiredReason("why the data of " + here + " is discarded");
     runner.confirm(
         List.of(
-            "Everything that was changed on " + here + " since both sides parted is lost.",
-            "The data of " + keep + " is copied over it (" + reason + ")."),
-        "Give up the changes of " + here + "?");
+            "All changes made on " + here + " since the split brain will be lost.",
+            "The data of " + keep + " will overwrite them (" + reason + ")."),
+        "Discard the changes on " + here + "?");
     Drbdadm drbdadm = new Drbdadm(context);
     drbdadm.run("disconnect", own.device());
     demand("connect", drbdadm.run("connect", "--discard-my-data", own.device()));
     context.print(
         context
             .page()
-            .add(Line.GOOD, "this side takes over")
+            .add(Line.GOOD, "this node will copy the data from " + keep)
             .add(
                 Line.of("  "),
                 Line.of("now on " + keep + ": ")
@@ -98,8 +97,8 @@ public final class DrbdResolveCommand implements Callable<Integer> {
     boolean outdated = alone && own.isOutdated();
     if (outdated) {
       runner.confirm(
-          List.of("The data here is outdated: what was written elsewhere after it is lost."),
-          "Go on with the data of " + keep + "?");
+          List.of("The data on this node is outdated. Newer writes on the other node will be lost."),
+          "Continue with the data on " + keep + "?");
     }
     String device = own.device();
     Session session = runner.session();
@@ -112,7 +111,7 @@ public final class DrbdResolveCommand implements Callable<Integer> {
       demand("primary", drbdadm.run("primary", "--force", device));
     }
     context.print(
-        context.page().add(Line.GOOD, "the data here counts, and this side connects again"));
+        context.page().add(Line.GOOD, "the data on this node is kept, and the replica is reconnecting"));
     return ExitCode.OK;
   }
 
@@ -136,20 +135,17 @@ public final class DrbdResolveCommand implements Callable<Integer> {
         .filter(s -> s.node().equals(node))
         .findFirst()
         .orElseThrow(() ->
-            new CommandFailure(
-                Kind.NOT_FOUND,
-                node + " reports no replica of '" + resource + "'",
-                "hactl drbd status"));
+            new CommandFailure(Kind.NOT_FOUND, CommandError.DRBD_RESOLVE_FAILED, node + " reports no replica of '" + resource + "'", Fix.hactl("drbd", "status")));
   }
 
   private static CommandFailure refused(String message, String remedy) {
-    return new CommandFailure(Kind.REFUSED, message, remedy);
+    return new CommandFailure(Kind.REFUSED, CommandError.DRBD_RESOLVE_FAILED, message, Fix.advice(remedy));
   }
 
   private static void demand(String command, int code) {
     if (code != 0) {
       throw refused(
-          "drbdadm " + command + " ended with " + code, "see what it wrote, then resolve again");
+          "drbdadm " + command + " exited with code " + code, "check its output, then repeat this command");
     }
   }
 }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 /** {@code hactl drbd status}. */
 @Command(
     name = "status",
-    description = "Shows each replicated volume from both sides; exits with 3 if one is not whole.")
+    description = "Show the state of each DRBD volume on every node. Exits with code 3 if a volume is not in sync.")
 public record DrbdStatusCommand(Context context) implements Callable<Integer> {
   private static final String UP_TO_DATE = "UpToDate";
 
@@ -62,7 +62,7 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
         side.peers().stream()
             .map(p -> "to " + p.name() + ": " + p.connection() + peerDisk(p))
             .collect(Collectors.joining("; "));
-    String frozen = side.suspended().isEmpty() ? "" : "; writes wait (" + side.suspended() + ")";
+    String frozen = side.suspended().isEmpty() ? "" : "; I/O is suspended (" + side.suspended() + ")";
     return new Line[] {
       Line.of(Tone.STRONG, side.node().value()),
       Line.of(side.role()),
@@ -101,10 +101,10 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
       NodeName node = sides.getFirst().node();
       page.add(
           Line.of(Tone.WARNING, "  ▲ "),
-          "the data on " + node + " is outdated: another node wrote on without it");
+          "the data on " + node + " is outdated, because another node kept writing without it");
       page.add(
           Line.of("    do: "),
-          Line.of("start the other one; if it is lost for good: ")
+          Line.of("start the other node; if it is permanently lost, run: ")
               .plus(Tone.COMMAND, "hactl drbd resolve " + resource + " --keep " + node)
               .plus(" (on " + node + ")"));
     }
@@ -114,7 +114,7 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
                 Line.of(Tone.WARNING, "  ▲ "),
                 "the replica on "
                     + ((ReplicaBehind) active.override()).node()
-                    + " is behind since "
+                    + " fell behind "
                     + Times.ago(active.since(), status.at())
                     + " and is not promoted until it has caught up"));
   }

@@ -1,4 +1,6 @@
 package ha.cli.command.drbd;
+import ha.model.message.Fix;
+import ha.cli.CommandError;
 
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
@@ -28,8 +30,7 @@ final class Drbdadm {
     try {
       return tool(List.of("env"), arguments).inheritIO().start().waitFor();
     } catch (IOException e) {
-      throw new CommandFailure(
-          Kind.REFUSED, "drbdadm cannot be run: " + e.getMessage(), "hactl drbd status");
+      throw new CommandFailure(Kind.REFUSED, CommandError.DRBD_RESOLVE_FAILED, "drbdadm cannot be run: " + e.getMessage(), Fix.hactl("drbd", "status"));
     }
   }
 

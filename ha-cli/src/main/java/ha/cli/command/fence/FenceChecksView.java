@@ -48,8 +48,7 @@ record FenceChecksView(FenceChecks checks) {
     if (measured.isEmpty() && devices().stream().anyMatch(d -> d.proof() != Proof.NOT_NEEDED)) {
       page.add(
           Line.WARNING,
-          "No proof and no latency were recorded. That needs a node that is online before the"
-              + " test, and the current version on every node.");
+          "The device's identity and latency were not recorded. This requires that the node is online before the test and that all nodes run the current version.");
     }
     checks.warnings().forEach(warning -> warning(page, warning));
   }
@@ -79,7 +78,7 @@ record FenceChecksView(FenceChecks checks) {
     NodeName node = checks.node();
     List<NodeName> unable = checks.unableToFence();
     if (checks.checks().isEmpty()) {
-      page.add(Line.BAD, node + " has no fence device, or no other member is there to use it");
+      page.add(Line.BAD, node + " has no fence device, or no other member is online to use it");
     } else if (unable.isEmpty()) {
       boolean all = checks.checks().stream().allMatch(c -> c.state() == CheckState.OK);
       boolean proven = checks.checks().stream().noneMatch(c -> c.proof() == Proof.UNPROVEN);
@@ -102,7 +101,7 @@ record FenceChecksView(FenceChecks checks) {
 
   private void identity(Page page, Check device) {
     String belongs = device.device() + " belongs to " + checks.node();
-    String test = "never proved by a real test: hactl fence test " + checks.node() + " --really";
+    String test = "never proved by a real test: hactl fence test " + checks.node() + " --power-cycle";
     Optional<Duration> latency = device.identity().flatMap(FenceIdentity::latency);
     String took = latency.map(d -> "; power-off latency " + Times.precise(d)).orElse("");
     switch (device.proof()) {

@@ -39,8 +39,8 @@ public record FenceCommands(Context context) {
   public CommandLine group() {
     return CommandGroup.of(
         "fence",
-        "Fencing: what was done, and what only a person can do.",
-        "say history, test, confirm, now, clear, password or disk",
+        "Show, test and control fencing.",
+        "use history, test, confirm, now, clear, password or disk",
         new History(),
         new Confirm(),
         new FenceTestCommand(context),
@@ -60,7 +60,7 @@ public record FenceCommands(Context context) {
   }
 
   /** {@code hactl fence history}. */
-  @Command(name = "history", description = "Shows every fencing: when, why, by what, how it ended.")
+  @Command(name = "history", description = "List fencing operations with their time, reason, device and result.")
   private final class History implements Callable<Integer> {
     @Override
     public Integer call() {
@@ -69,7 +69,7 @@ public record FenceCommands(Context context) {
           history,
           page -> {
             if (history.fencings().isEmpty()) {
-              page.remark("No node was ever fenced.");
+              page.remark("No node has been fenced.");
             }
             Table table = new Table(Table.KEEP, Table.KEEP, Table.KEEP, 1, Table.KEEP);
             for (FenceRecord fencing : history.fencings()) {
@@ -88,7 +88,7 @@ public record FenceCommands(Context context) {
     private static Line outcome(FenceRecord fencing) {
       String by = fencing.by().isEmpty() ? "" : " by " + fencing.by();
       return switch (fencing.outcome()) {
-        case UNDER_WAY -> Line.of(Tone.WARNING, "◐ under way" + by);
+        case UNDER_WAY -> Line.of(Tone.WARNING, "◐ in progress" + by);
         case CONFIRMED -> Line.GOOD.plus("off" + by + took(fencing));
         case FAILED -> Line.of(Tone.BAD, "✖ failed" + by);
       };
@@ -110,15 +110,14 @@ public record FenceCommands(Context context) {
   @Command(
       name = "confirm",
       description =
-          "Says that a lost node is off, when no device can. What it held is then started"
-              + " elsewhere.")
+          "Confirm manually that a lost node is powered off, when no fence device can. Its resources then start on other nodes.")
   private final class Confirm implements Callable<Integer> {
     private static final Duration TO_LEAD = Duration.ofSeconds(10);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
     @Mixin private final RequestOptions options = new RequestOptions();
 
-    @Parameters(paramLabel = "NODE", description = "The node that you have seen to be off.")
+    @Parameters(paramLabel = "NODE", description = "The node that you have verified to be off.")
     private NodeName node = new NodeName("none");
 
     @Override
@@ -127,16 +126,16 @@ public record FenceCommands(Context context) {
       String reason = runner.requiredReason("how you made sure that " + node + " is off");
       runner.confirm(
           List.of(
-              "On your word, what " + node + " held is started elsewhere.",
-              "If " + node + " still runs, both sides write to the same disks and data is lost.",
-              "Make sure that its power is off, not only that it does not answer."),
-          "Is " + node + " certainly off?");
+              "After your confirmation, the resources of " + node + " start on other nodes.",
+              "If " + node + " is still running, two nodes write to the same disks and data is lost.",
+              "Make sure that it is powered off, not just unresponsive."),
+          "Is " + node + " definitely powered off?");
       OrderAccepted accepted = runner.session().order(new Order.FenceConfirmOrder(node, reason));
-      String off = node + " counts as off";
+      String off = node + " is confirmed off";
       if (options.waits()) {
         ClusterStatus status = onceLed(runner.session());
         if (status.leader().isEmpty()) {
-          String text = off + "; this node still waits: " + wayOut(status);
+          String text = off + "; this node is still waiting: " + wayOut(status);
           return runner.finish(
               new RequestOutcome(true, false, text, accepted.cursor(), status.problems()),
               Duration.ZERO);
@@ -174,8 +173,7 @@ public record FenceCommands(Context context) {
   @Command(
       name = "clear",
       description =
-          "Allows a node's fence devices again after they were suspected of controlling another"
-              + " server.")
+          "Allow a node's fence devices again after they were suspected of controlling another server.")
   private final class Clear implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
@@ -199,20 +197,20 @@ public record FenceCommands(Context context) {
   /** {@code hactl fence now}. */
   @Command(
       name = "now",
-      description = "Switches a node off, and on again; what ran there is started elsewhere.")
+      description = "Power a node off and on again. Its resources start on other nodes.")
   private final class Now implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
-    @Parameters(paramLabel = "NODE", description = "Which node.")
+    @Parameters(paramLabel = "NODE", description = "Name of the node.")
     private NodeName node = new NodeName("none");
 
-    @Option(names = "--off", description = "Leave it off.")
+    @Option(names = "--off", description = "Leave the node powered off.")
     private boolean off;
 
     @Override
     public Integer call() {
       RequestRunner runner = new RequestRunner(context, options);
-      String reason = runner.requiredReason("fencing ends everything that runs on " + node);
+      String reason = runner.requiredReason("fencing kills all resources on " + node);
       Incarnation life =
           runner
               .session()

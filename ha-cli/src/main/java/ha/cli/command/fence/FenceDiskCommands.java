@@ -1,4 +1,6 @@
 package ha.cli.command.fence;
+import ha.model.message.Fix;
+import ha.cli.CommandError;
 import ha.cli.command.support.CommandGroup;
 
 import ha.api.ApiError.Kind;
@@ -33,8 +35,8 @@ record FenceDiskCommands(Context context) {
   CommandLine group() {
     return CommandGroup.of(
         "disk",
-        "Shared disks with message slots, for devices of agent disk.",
-        "say create, list or clear",
+        "Manage the shared disks that the disk fence agent uses.",
+        "use create, list or clear",
         new Create(),
         new ListSlots(),
         new Clear());
@@ -44,7 +46,7 @@ record FenceDiskCommands(Context context) {
   @Command(
       name = "create",
       description = {
-        "Prepares a shared disk, once, on one node. What stands at its beginning is lost.",
+        "Initialize a shared disk for fencing. Run it once, on one node. It overwrites the start of the disk.",
         "Example: hactl fence disk create /dev/disk/by-id/wwn-0x5 --node alice,bob"
       })
   private final class Create implements Callable<Integer> {
@@ -58,34 +60,30 @@ record FenceDiskCommands(Context context) {
         paramLabel = "NODE",
         split = ",",
         required = true,
-        description = "Every node that is to have a slot.")
+        description = "The nodes that get a message slot.")
     private List<NodeName> nodes = new ArrayList<>();
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "Whose disk it is; for people.")
+    @Option(names = "--cluster", paramLabel = "NAME", description = "Cluster name to store on the disk as a label.")
     private String cluster = "";
 
     @Option(
         names = "--loss-timeout",
         paramLabel = "TIME",
-        description = "After this time without a good read the disk counts as lost (default: 5s).")
+        description = "The disk counts as lost after this time without a successful read (default: 5s).")
     private Duration lossTimeout = Duration.ofSeconds(5);
 
-    @Option(names = "--yes", description = "Also if the disk was prepared before.")
+    @Option(names = "--yes", description = "Overwrite a disk that is already initialized.")
     private boolean yes;
 
     @Override
     public Integer call() {
       try {
         if (!yes && FenceDisk.isPrepared(device)) {
-          throw new CommandFailure(
-              Kind.REFUSED,
-              device + " is prepared already; nodes may be watching it",
-              "hactl fence disk list " + Shell.word(device) + "; to begin anew: --yes");
+          throw new CommandFailure(Kind.REFUSED, CommandError.FENCE_DISK_EXISTS, device + " is already initialized, and nodes may be using it", Fix.hactl("fence", "disk", "list", device), Fix.advice("repeat the command with --yes to initialize it again"));
         }
         FenceDisk.create(device, cluster, nodes, lossTimeout, context.now());
       } catch (IOException e) {
-        throw new CommandFailure(
-            Kind.INTERNAL, "the disk cannot be prepared: " + e.getMessage(), "are you root?");
+        throw new CommandFailure(Kind.INTERNAL, CommandError.FENCE_DISK_ERROR, "cannot initialize the disk: " + e.getMessage(), Fix.advice("check the device, and run the command as root"));
       }
       context.print(context.page().add(Line.GOOD.plus(device + " has slots for " + nodes)));
       return ExitCode.OK;
@@ -95,7 +93,7 @@ record FenceDiskCommands(Context context) {
   /** {@code hactl fence disk list}. */
   @Command(
       name = "list",
-      description = "Shows what stands on a shared disk: who watches it, which messages.")
+      description = "Show the slots of a shared disk: the nodes that monitor it, and their fence messages.")
   private final class ListSlots implements Callable<Integer> {
     @Parameters(paramLabel = "DEVICE", description = "The disk.")
     private Path device = Path.of("/");
@@ -116,7 +114,7 @@ record FenceDiskCommands(Context context) {
             page.add(
                 device
                     + (header.cluster().isEmpty() ? "" : " of cluster " + header.cluster())
-                    + ", prepared "
+                    + ", initialized "
                     + Times.moment(header.created(), context.zone())
                     + ", lost after "
                     + Times.precise(header.lossTimeout()));
@@ -140,16 +138,16 @@ record FenceDiskCommands(Context context) {
         }
         return new Listing(disk.header(), slots);
       } catch (IOException e) {
-        throw new CommandFailure(Kind.INTERNAL, String.valueOf(e.getMessage()), "are you root?");
+        throw new CommandFailure(Kind.INTERNAL, CommandError.FENCE_DISK_ERROR, String.valueOf(e.getMessage()), Fix.advice("check the device, and run the command as root"));
       }
     }
 
     private static Line watched(Optional<DiskPresence> presence) {
       return presence
           .map(p ->
-              Line.of("watched by life " + p.life())
+              Line.of("monitored by incarnation " + p.life())
                   .plus(Tone.FAINT, ", watchdog " + Times.precise(p.watchdog())))
-          .orElse(Line.of(Tone.WARNING, "watched by nobody"));
+          .orElse(Line.of(Tone.WARNING, "not monitored"));
     }
 
     private Line message(DiskMessage message) {
@@ -158,7 +156,7 @@ record FenceDiskCommands(Context context) {
         case RESET ->
             Line.of(Tone.BAD, "be reset")
                 .plus(
-                    " (life "
+                    " (incarnation "
                         + message.incarnation()
                         + "), from "
                         + message.from()
@@ -172,15 +170,14 @@ record FenceDiskCommands(Context context) {
   @Command(
       name = "clear",
       description = {
-        "Takes the message in a node's slot back, or mends a damaged slot. Needed only by hand: a",
-        "message is void once the node's daemon has begun anew. A fence under way is not confirmed"
-            + " then."
+        "Clear the fence message in a node's slot, or repair a damaged slot. This is rarely needed, because a",
+        "message expires when the node's daemon restarts. A fence that is in progress will not be confirmed."
       })
   private final class Clear implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "DEVICE", description = "The disk.")
     private Path device = Path.of("/");
 
-    @Parameters(index = "1", paramLabel = "NODE", description = "Whose slot.")
+    @Parameters(index = "1", paramLabel = "NODE", description = "The node whose slot is cleared.")
     private NodeName node = new NodeName("none");
 
     @Override
@@ -192,9 +189,9 @@ record FenceDiskCommands(Context context) {
             Incarnation.UNKNOWN,
             System.getProperty("user.name", ""),
             context.now(),
-            "cleared by hand");
+            "cleared manually");
       } catch (IOException e) {
-        throw new CommandFailure(Kind.INTERNAL, String.valueOf(e.getMessage()), "are you root?");
+        throw new CommandFailure(Kind.INTERNAL, CommandError.FENCE_DISK_ERROR, String.valueOf(e.getMessage()), Fix.advice("check the device, and run the command as root"));
       }
       context.print(context.page().add(Line.GOOD.plus("the slot of " + node + " is clear")));
       return ExitCode.OK;

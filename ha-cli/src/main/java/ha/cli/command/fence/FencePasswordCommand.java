@@ -1,4 +1,6 @@
 package ha.cli.command.fence;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.cli.command.support.WithoutOption;
 
 import ha.api.ApiError.Kind;
@@ -30,19 +32,18 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "password",
     description = {
-      "Gives all nodes another password of a fence device, which they try before they forget the"
-          + " former one.",
-      "It is asked for, or read from standard input. Without quorum, only this node gets it."
+      "Change the password of a fence device on all nodes. They keep the old password until the new one works.",
+      "The password is read from a prompt or from standard input. Without quorum, it is changed only on this node."
     })
 final class FencePasswordCommand implements Callable<Integer> {
   private final Context context;
 
-  @Parameters(paramLabel = "DEVICE", description = "Which device, as in the definitions.")
+  @Parameters(paramLabel = "DEVICE", description = "Name of the fence device.")
   private DeviceId device = new DeviceId("none");
 
   @Option(
       names = "--at-device",
-      description = "Set it at the device, too (agent ipmi; the account must be an administrator).")
+      description = "Also set the password on the device (ipmi agent only; the account must be an administrator).")
   private boolean atDevice;
 
   @Mixin private final WithoutOption without = new WithoutOption();
@@ -69,7 +70,7 @@ final class FencePasswordCommand implements Callable<Integer> {
           on.works() ? Line.GOOD : Line.WARNING,
           on.works()
               ? Line.of(on.node() + " uses the new password: " + on.detail())
-              : Line.of(on.node() + " has not seen it work yet, and keeps the former one, too: ")
+              : Line.of(on.node() + " could not verify the new password yet, so it also keeps the old one: ")
                   .plus(on.detail()));
     }
     if (!changed.skipped().isEmpty()) {
@@ -81,7 +82,7 @@ final class FencePasswordCommand implements Callable<Integer> {
       return;
     }
     for (NodeName node : without.nodes()) {
-      page.add(Line.WARNING, node + " has the former password; when it is back, say this again");
+      page.add(Line.WARNING, node + " still has the old password; repeat this command when it is back");
     }
   }
 
@@ -95,9 +96,9 @@ final class FencePasswordCommand implements Callable<Integer> {
 
   private String typed(Console console) {
     char[] first = console.readPassword("New password of %s: ", device);
-    char[] second = console.readPassword("Once more: ");
+    char[] second = console.readPassword("Repeat the password: ");
     if (first == null || !Arrays.equals(first, second)) {
-      throw new CommandFailure(Kind.USAGE, "these were two different passwords", "try again");
+      throw new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "the passwords do not match", Fix.advice("try again"));
     }
     return new String(first);
   }
@@ -107,15 +108,13 @@ final class FencePasswordCommand implements Callable<Integer> {
       String text = new String(context.in().readAllBytes(), StandardCharsets.UTF_8);
       return text.lines().findFirst().orElse("");
     } catch (IOException e) {
-      throw new CommandFailure(
-          Kind.USAGE, "the password cannot be read: " + e.getMessage(), "write it again");
+      throw new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "the password cannot be read: " + e.getMessage(), Fix.advice("enter it again"));
     }
   }
 
   private static String given(String password) {
     if (password.isEmpty()) {
-      throw new CommandFailure(
-          Kind.USAGE, "no password was given", "type it, or write it to standard input");
+      throw new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "no password was given", Fix.advice("type it, or write it to standard input"));
     }
     return password;
   }

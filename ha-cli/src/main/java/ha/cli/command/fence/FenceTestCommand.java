@@ -1,4 +1,6 @@
 package ha.cli.command.fence;
+import ha.model.message.Fix;
+import ha.cli.CommandError;
 import ha.cli.command.support.Verdict;
 import ha.cli.command.support.RequestRunner;
 import ha.cli.command.support.RequestOptions;
@@ -34,10 +36,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "test",
     description = {
-      "Asks every fence device of a node, from every other member, whether it would fence the"
-          + " node.",
-      "Nothing is switched, unless --really: then the node is switched off and on again.",
-      "That proves that the devices belong to the node, and measures their power-off latency."
+      "Check that every other member can use each fence device of a node.",
+      "The power is not changed, unless you add --power-cycle.",
+      "A power cycle proves that the devices belong to the node, and measures their power-off latency."
     })
 final class FenceTestCommand implements Callable<Integer> {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
@@ -48,13 +49,13 @@ final class FenceTestCommand implements Callable<Integer> {
 
   @Mixin private final RequestOptions options = new RequestOptions();
 
-  @Parameters(paramLabel = "NODE", description = "Which node.")
+  @Parameters(paramLabel = "NODE", description = "Name of the node.")
   private NodeName node = new NodeName("none");
 
   @Option(
-      names = "--really",
-      description = "Switch it off and on again, after showing what that does to what runs there.")
-  private boolean really;
+      names = {"--power-cycle", "--really"},
+      description = "Power the node off and on again, after showing the effect on its resources.")
+  private boolean powerCycle;
 
   FenceTestCommand(Context context) {
     this.context = context;
@@ -66,7 +67,7 @@ final class FenceTestCommand implements Callable<Integer> {
     FenceChecks checks = asked(runner);
     List<NodeName> unable = checks.unableToFence();
     boolean good = !checks.checks().isEmpty() && unable.isEmpty();
-    if (!really) {
+    if (!powerCycle) {
       show(checks);
       return good ? ExitCode.OK : ExitCode.FAILED;
     }
@@ -74,10 +75,7 @@ final class FenceTestCommand implements Callable<Integer> {
       show(checks);
     }
     if (!good) {
-      throw new CommandFailure(
-          Kind.REFUSED,
-          node + " cannot be fenced by every other member: there is nothing to try out",
-          "mend what failed, then: hactl fence test " + node);
+      throw new CommandFailure(Kind.REFUSED, CommandError.FENCE_TEST_FAILED, node + " cannot be fenced by every other member, so the power cycle was not started", Fix.hactl("fence", "test", node).after("fix the failed check, then run"));
     }
     return switchOffAndOn(runner, checks);
   }
@@ -117,7 +115,7 @@ final class FenceTestCommand implements Callable<Integer> {
   }
 
   private static Check silent(Check check) {
-    String detail = "no answer within " + Times.rough(PATIENCE);
+    String detail = "no response within " + Times.rough(PATIENCE);
     return new Check(
         check.level(),
         check.device(),
@@ -140,7 +138,7 @@ final class FenceTestCommand implements Callable<Integer> {
     int code =
         runner.runDisruptive(
             new Order.FenceOrder(node, FenceMode.REBOOT, reason),
-            "Switch " + node + " off and on again, now?",
+            "Power " + node + " off and on now?",
             after -> ended(runner, earlier));
     if (code == ExitCode.OK && options.waits() && !context.json()) {
       FenceChecks after = measured(runner, before);
@@ -180,10 +178,10 @@ final class FenceTestCommand implements Callable<Integer> {
           new Verdict(
               true,
               node
-                  + " was switched off by "
+                  + " was powered off by "
                   + done.by()
                   + FenceCommands.took(done)
-                  + ", read back, and told to switch on again");
+                  + ", confirmed off, and sent a power-on command");
       case FAILED, UNDER_WAY -> new Verdict(false, node + " is not off: " + done.detail());
     };
   }

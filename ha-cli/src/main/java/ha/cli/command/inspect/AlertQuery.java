@@ -92,8 +92,8 @@ record AlertQuery(
 
   void silentOnto(Page page) {
     if (!names().isEmpty()) {
-      silent.forEach((node, why) -> page.add(Line.BAD, node + " did not answer: " + why));
-      absent.forEach(node -> page.add(Line.WARNING, node + " is not heard, and was not asked"));
+      silent.forEach((node, why) -> page.add(Line.BAD, node + " did not respond: " + why));
+      absent.forEach(node -> page.add(Line.WARNING, node + " is unreachable and was not queried"));
     }
   }
 }

@@ -35,8 +35,8 @@ public record AlertsCommands(Context context) {
   @Command(
       name = "alerts",
       description = {
-        "Shows who is told when something happens, what waits, and the last delivery.",
-        "Exits with 1 if a recipient fails."
+        "Show the alert recipients, their queued alerts and their last delivery.",
+        "Exits with code 1 if delivery to a recipient is failing."
       })
   private final class Show implements Callable<Integer> {
     @Override
@@ -47,12 +47,12 @@ public record AlertsCommands(Context context) {
           survey,
           page -> {
             if (survey.names().isEmpty()) {
-              page.remark("Nobody is told: the definitions have no 'alerts'. See docs/ALERTS.md.");
+              page.remark("No alert recipients are configured. See docs/ALERTS.md.");
             }
             survey.names().forEach(name -> recipient(name, survey, page));
             survey.nodes().stream()
                 .filter(NodeAlerts::sends)
-                .forEach(node -> page.remark(node.node() + " sends for the cluster."));
+                .forEach(node -> page.remark(node.node() + " sends the cluster's alerts."));
             survey.silentOnto(page);
           });
       return survey.exitCode();
@@ -68,7 +68,7 @@ public record AlertsCommands(Context context) {
       Table table = Table.of(2);
       row(
           table,
-          "is told",
+          "events",
           any.kinds().stream().map(Spelling::of).collect(Collectors.joining(", ")));
       Instant now = survey.nodes().getFirst().at();
       row(
@@ -81,18 +81,18 @@ public record AlertsCommands(Context context) {
                   Times.ago(one.getValue().delivered().orElseThrow(), now)
                       + " from "
                       + one.getKey())
-              .orElse("nothing since the daemons began"));
+              .orElse("nothing since the daemons started"));
       row(
           table,
           "pending",
           Integer.toString(all.values().stream().mapToInt(NodeAlerts.Recipient::pending).sum()));
       int open = all.values().stream().mapToInt(NodeAlerts.Recipient::open).max().orElse(0);
       if (open > 0) {
-        row(table, "not over", Phrases.counted(open, "problem"));
+        row(table, "open", Phrases.counted(open, "problem"));
       }
       long dropped = all.values().stream().mapToLong(NodeAlerts.Recipient::dropped).sum();
       if (dropped > 0) {
-        row(table, "given up", Long.toString(dropped));
+        row(table, "dropped", Long.toString(dropped));
       }
       all.forEach((node, one) ->
           one.failure()
@@ -110,12 +110,11 @@ public record AlertsCommands(Context context) {
   @Command(
       name = "test",
       description = {
-        "Has every node send a test to every recipient, for any of them may have to send one"
-            + " night.",
-        "Exits with 1 if one is not delivered."
+        "Send a test alert from every node to every recipient. Any node may have to send the real alerts.",
+        "Exits with code 1 if a test alert is not delivered."
       })
   private final class Test implements Callable<Integer> {
-    @Parameters(arity = "0..1", paramLabel = "ALERT", description = "Only to this recipient.")
+    @Parameters(arity = "0..1", paramLabel = "ALERT", description = "Send only to this recipient.")
     private @Nullable String name;
 
     @Override

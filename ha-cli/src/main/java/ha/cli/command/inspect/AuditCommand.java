@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 /** {@code hactl audit}. */
 @Command(
     name = "audit",
-    description = "Shows who changed something or was refused: from where, as what, and why.")
+    description = "Show the audit log: changes and refused requests, with user, role, origin and reason.")
 public final class AuditCommand implements Callable<Integer> {
 
   private final Context context;
@@ -40,13 +40,13 @@ public final class AuditCommand implements Callable<Integer> {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "Not older than this: 2h, 02:00, 2026-01-31T02:00.")
+      description = "Show entries since this time, such as 2h, 02:00 or 2026-01-31T02:00.")
   private @Nullable String since;
 
   @Option(
       names = "--limit",
       paramLabel = "N",
-      description = "The newest N (default: " + AuditPage.USUAL_LIMIT + ").")
+      description = "Show the latest N entries (default: " + AuditPage.USUAL_LIMIT + ").")
   private int limit = AuditPage.USUAL_LIMIT;
 
   /**
@@ -68,15 +68,15 @@ public final class AuditCommand implements Callable<Integer> {
         audit,
         page -> {
           if (audit.more()) {
-            page.remark("There is more before that: --limit N");
+            page.remark("Older entries exist. Use --limit N to see more.");
           } else if (audit.entries().isEmpty()) {
-            page.remark("Nobody changed anything, and nobody was refused.");
+            page.remark("There are no changes and no refused requests.");
           }
           audit.entries().forEach(entry -> show(page, entry));
           audit
               .missing()
               .forEach((node, why) ->
-                  page.add(Line.WARNING, "what was asked of " + node + " is missing: " + why));
+                  page.add(Line.WARNING, "the audit log of " + node + " is missing: " + why));
         });
     return ExitCode.OK;
   }
@@ -94,7 +94,7 @@ public final class AuditCommand implements Callable<Integer> {
       if (node.name().equals(here)) {
         continue;
       } else if (node.version().isEmpty()) {
-        missing.put(node.name(), "its daemon is not heard");
+        missing.put(node.name(), "its daemon is unreachable");
         continue;
       }
       switch (session.attempt(Endpoints.AUDIT, query.apply(node.name()))) {

@@ -23,14 +23,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "console",
     description = {
-      "Opens this node's web console, and prints a link to it that is good once.",
-      "The browser that opens the link may do what you may. The port closes by itself when the"
-          + " last session has ended."
+      "Start this node's web console and print a one-time login link.",
+      "The browser session gets your permissions. The port closes automatically when the last session ends."
     })
 public final class ConsoleCommand implements Callable<Integer> {
   private final Context context;
 
-  @Option(names = "--close", description = "Ends all links and sessions here, and closes the port.")
+  @Option(names = "--close", description = "End all links and sessions on this node, and close the port.")
   private boolean close;
 
   public ConsoleCommand(Context context) {
@@ -61,7 +60,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         link,
         page -> {
           page.add(
-              "The console of %s, for %s as %s. The link is good once, until %s:"
+              "Web console of %s, for %s with the role %s. The link works once, until %s:"
                   .formatted(
                       link.node(),
                       link.user(),
@@ -69,12 +68,12 @@ public final class ConsoleCommand implements Callable<Integer> {
                       Times.clock(link.expires(), context.zone())));
           page.gap().exactly(Line.of("  " + link.link())).gap();
           if (!link.byAddress().isEmpty()) {
-            page.add("If the browser does not find that name, the same by address:").gap();
+            page.add("If the browser cannot resolve that name, use the address:").gap();
             link.byAddress().forEach(other -> page.exactly(Line.of("  " + other)));
             page.gap();
           }
           page.add(
-              "If the browser does not know the certificate, compare its SHA-256 fingerprint:");
+              "If the browser warns about the certificate, compare its SHA-256 fingerprint:");
           page.exactly(Line.of(Tone.FAINT, "  " + link.fingerprint()));
         });
   }
@@ -86,7 +85,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     }
     String ended = Phrases.counted(closed.sessions(), "session");
     String port =
-        closed.listening() ? " stays open, as its had.yaml says (console: always)" : " is closed";
+        closed.listening() ? " stays open, because its had.yaml sets console: always" : " is closed";
     Page page = context.page();
     page.add(Line.GOOD, "the console of " + closed.node() + port + "; " + ended + " ended");
     context.print(page);

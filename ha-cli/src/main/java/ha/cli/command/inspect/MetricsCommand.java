@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 /** {@code hactl metrics}. */
 @Command(
     name = "metrics",
-    description = "Prints metrics in the text format of Prometheus, as this node knows them.")
+    description = "Print this node's metrics in the Prometheus text format.")
 public record MetricsCommand(Context context) implements Callable<Integer> {
   @Override
   public Integer call() {

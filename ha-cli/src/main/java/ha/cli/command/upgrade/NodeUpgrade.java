@@ -1,4 +1,10 @@
 package ha.cli.command.upgrade;
+import ha.api.StatusProblem;
+import java.util.List;
+import java.util.HashSet;
+import ha.model.message.Fix;
+import ha.cli.CommandError;
+import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -35,9 +41,6 @@ import java.util.function.Predicate;
  * nothing came to harm. The daemon that is talked to may be the one that restarts.
  */
 final class NodeUpgrade {
-  /** Begins the reason of a maintenance that is ours to end. */
-  private static final String REASON = "hactl upgrade";
-
   /** After that a node whose daemon is not back counts as lost, and is fenced. */
   private static final Duration LONGEST_ABSENCE = Duration.ofMinutes(15);
 
@@ -50,7 +53,7 @@ final class NodeUpgrade {
   private final Context context;
   private final Session session;
   private final Duration timeout;
-  private final Set<String> knownErrors = new TreeSet<>();
+  private final Set<List<?>> knownErrors = new HashSet<>();
   private ClusterStatus last;
 
   /**
@@ -61,7 +64,14 @@ final class NodeUpgrade {
     this.session = session;
     this.timeout = timeout;
     this.last = status;
-    status.errors().forEach(problem -> knownErrors.add(problem.text()));
+    status.errors().forEach(problem -> knownErrors.add(identity(problem)));
+  }
+
+  /** A released daemon sends no code, so its errors can only be compared as a whole. */
+  private static List<?> identity(StatusProblem problem) {
+    return problem.code().isPresent()
+        ? List.of(problem.code(), problem.node(), problem.resource(), problem.subject())
+        : List.of(problem.text());
   }
 
   /** Why no daemon should be restarted now; empty if one can be. */
@@ -77,17 +87,17 @@ final class NodeUpgrade {
             .findFirst();
     if (missing.isPresent()) {
       return doubt(
-          missing.get().name() + " takes no part, and no other node should be away meanwhile",
-          "hactl status; bring it back first, or take it out of the definitions");
+          missing.get().name() + " is offline, so it is not safe to restart another daemon",
+          "bring that node back first, or remove it from the configuration");
     }
     return last.errors().stream()
-        .filter(problem -> !knownErrors.contains(problem.text()))
+        .filter(problem -> !knownErrors.contains(identity(problem)))
         .findFirst()
         .flatMap(problem -> doubt(problem.text(), problem.remedy()));
   }
 
   private static Optional<ApiError> doubt(String message, String remedy) {
-    return Optional.of(ApiError.of(Kind.REFUSED, message, remedy));
+    return Optional.of(ApiError.of(Kind.REFUSED, CommandError.UPGRADE_NOT_SAFE, message, Fix.advice(remedy)));
   }
 
   /** Whether it was defined, and has never been there; without a vote it is not missed. */
@@ -110,7 +120,7 @@ final class NodeUpgrade {
         .anyMatch(fact ->
             fact.override() instanceof OperatorOverride.NodeMaintenance order
                 && order.node().equals(node)
-                && fact.reason().startsWith(REASON));
+                && LegacyUpgradeMark.isIn(fact.reason()));
   }
 
   /**
@@ -142,7 +152,7 @@ final class NodeUpgrade {
     }
     refused.ifPresent(NodeUpgrade::stop);
     if (!back) {
-      stop(ApiError.of(Kind.TIMED_OUT, node + " was not restarted", "hactl upgrade again"));
+      stop(ApiError.of(Kind.TIMED_OUT, CommandError.UPGRADE_STEP_FAILED, node + " was not restarted", Fix.hactl("upgrade").after("to retry, run")));
     }
     look(outdated, runs, seen);
   }
@@ -152,36 +162,29 @@ final class NodeUpgrade {
     String version = of(node).version().orElse("");
     if (!version.equals(outdated.installed())) {
       stop(
-          ApiError.of(
-              Kind.REFUSED,
-              node + " is back, but runs " + version + " and not " + outdated.installed(),
-              "install the new version there; systemctl cat had shows what is started"));
+          ApiError.of(Kind.REFUSED, CommandError.UPGRADE_STEP_FAILED, node + " is back, but runs " + version + " and not " + outdated.installed(), Fix.advice("install the new version on that node; systemctl cat had shows which program is started")));
     }
     if (!seen) {
       Set<ResourceId> lost = new TreeSet<>(runs);
       lost.removeAll(running(node));
       stop(
-          ApiError.of(
-              Kind.REFUSED, node + " is back, and " + lost + " not seen there", "hactl status"));
+          ApiError.of(Kind.REFUSED, CommandError.UPGRADE_STEP_FAILED, node + " is back, and " + lost + " not running there", Fix.hactl("status")));
     }
     if (!await(status -> status.settled() && doubt().isEmpty())) {
       stop(
           doubt()
               .orElseGet(() ->
-                  ApiError.of(Kind.TIMED_OUT, "the cluster has not settled", "hactl status")));
+                  ApiError.of(Kind.TIMED_OUT, CommandError.UPGRADE_STEP_FAILED, "the cluster has not settled", Fix.hactl("status"))));
     }
   }
 
   private ApiError away(NodeName node, Optional<Instant> end) {
-    return ApiError.of(
-        Kind.TIMED_OUT,
-        node
+    return ApiError.of(Kind.TIMED_OUT, CommandError.UPGRADE_STEP_FAILED, node
             + "'s daemon is not back after "
             + Times.rough(timeout)
-            + "; what runs there goes on, unwatched"
-            + end.map(t -> ", until " + Times.clock(t, context.zone()) + ": then it is fenced")
-                .orElse(""),
-        "on " + node + ": journalctl -u had, systemctl start had; then hactl upgrade again");
+            + "; its resources keep running but are not monitored"
+            + end.map(t -> ", until " + Times.clock(t, context.zone()) + ", when the node is fenced")
+                .orElse(""), Fix.hactl("upgrade").after("on " + node + ", check journalctl -u had and start had, then run"));
   }
 
   private static void stop(ApiError why) {
@@ -191,7 +194,7 @@ final class NodeUpgrade {
   private NodeStatus of(NodeName node) {
     return last.node(node)
         .orElseThrow(() ->
-            new CommandFailure(Kind.NOT_FOUND, node + " is not defined any more", "hactl status"));
+            new CommandFailure(Kind.NOT_FOUND, RequestError.NO_SUCH_NODE, node + " is no longer in the configuration", Fix.hactl("status")));
   }
 
   private boolean isMember(NodeName node) {
@@ -215,7 +218,7 @@ final class NodeUpgrade {
             Optional.empty(),
             on,
             on ? Optional.of(last.at().plus(LONGEST_ABSENCE)) : Optional.empty(),
-            REASON + why);
+            LegacyUpgradeMark.PREFIX + why);
     insist(Endpoints.ORDER, new OrderRequest(order)).ifPresent(NodeUpgrade::stop);
   }
 
@@ -226,7 +229,7 @@ final class NodeUpgrade {
           .err()
           .println(
               outdated.node()
-                  + " is too old to restart itself. Type there, now: systemctl restart had");
+                  + " runs a version that cannot restart itself. Run this on that node now: systemctl restart had");
       return Optional.empty();
     }
     Queries.OfNode node = new Queries.OfNode(outdated.node());

@@ -20,32 +20,30 @@ import picocli.CommandLine.Option;
 @Command(
     name = "upgrade",
     description = {
-      "Has the daemons take over the version that is installed, one node after the other, the"
-          + " leader last. What runs, runs on where it is.",
-      "Stops at the first doubt, and says what to do; then call it again."
+      "Restart the daemons with the installed version, one node at a time and the leader last. Resources keep running.",
+      "Stops at the first problem and shows what to do. You can then run it again."
     })
 public final class UpgradeCommand implements Callable<Integer> {
   private static final List<String> CONSEQUENCES =
       List.of(
-          "One daemon after the other is restarted. What runs on its node goes on there; for these"
-              + " seconds nobody watches it, nor starts it elsewhere.");
+          "The daemons are restarted one at a time. Resources keep running, but are not monitored and cannot fail over during the few seconds of their node's restart.");
 
   private final Context context;
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Do not ask.")
+      description = "Do not ask for confirmation.")
   private boolean yes;
 
   @Option(
       names = {"-n", "--dry-run"},
-      description = "Only show which nodes it would restart, in that order.")
+      description = "Only list the nodes that would be restarted, in order.")
   private boolean dryRun;
 
   @Option(
       names = "--timeout",
       paramLabel = "TIME",
-      description = "How long a node may take for each step (default: 3min).")
+      description = "Timeout for each step on a node (default: 3min).")
   private Duration timeout = Duration.ofMinutes(3);
 
   public UpgradeCommand(Context context) {
@@ -83,13 +81,13 @@ public final class UpgradeCommand implements Callable<Integer> {
   private void show(List<OutdatedNode> outdated) {
     Page page = context.page();
     if (outdated.isEmpty()) {
-      page.add(Line.GOOD.plus("every node runs the version that is installed"));
+      page.add(Line.GOOD.plus("every node runs the installed version"));
     }
     for (OutdatedNode node : outdated) {
       String running = node.running().isEmpty() ? "an older version" : node.running();
       page.add(
           Line.of(Tone.STRONG, node.node().value())
-              .plus(" runs " + running + ", installed is " + node.installed()));
+              .plus(" runs " + running + ", installed version: " + node.installed()));
     }
     context.print(page);
   }
@@ -101,7 +99,7 @@ public final class UpgradeCommand implements Callable<Integer> {
           .ifPresent(why -> {
             throw new CommandFailure(why);
           });
-      new Consent(context, yes).ask(CONSEQUENCES, "Go on?");
+      new Consent(context, yes).ask(CONSEQUENCES, "Continue?");
     }
     upgrade.tidy();
     for (OutdatedNode node : outdated) {

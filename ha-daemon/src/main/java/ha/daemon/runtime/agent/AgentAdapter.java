@@ -87,7 +87,7 @@ public final class AgentAdapter implements AutoCloseable {
     settings
         .journal()
         .endLeftovers()
-        .forEach(left -> LOG.warn("ended what an earlier daemon left running: {}", left));
+        .forEach(left -> LOG.warn("killed processes that the previous daemon left running: {}", left));
     Agents agents =
         config
             .agentDirectory()
@@ -202,7 +202,7 @@ public final class AgentAdapter implements AutoCloseable {
 
   public void cancelQueued() {
     requests.execute(
-        () -> executor.cancelQueued("this node's authority changed before its turn came"));
+        () -> executor.cancelQueued("this node's lease changed before the operation could start"));
   }
 
   @Override

@@ -176,7 +176,7 @@ record ClusterFacts(NodeName self, Function<ApiCall, CompletableFuture<ApiReply>
         new FencePeerRequest(Optional.of(device), peer, epoch, Optional.of(asking));
     Optional<ApiReply> reply = ask(Endpoints.FENCE_PEER, Json.text(request));
     if (reply.isEmpty()) {
-      return new Declaration(epoch, false, "the cluster has not answered");
+      return new Declaration(epoch, false, "the cluster did not respond");
     }
     if (!reply.get().succeeded()) {
       String why = Json.read(reply.get().body(), ApiError.class).message();

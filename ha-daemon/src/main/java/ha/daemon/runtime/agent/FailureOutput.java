@@ -32,6 +32,6 @@ final class FailureOutput {
       }
     }
     List<String> last = lines.subList(Math.max(0, lines.size() - LINES), lines.size());
-    return last.isEmpty() ? Optional.empty() : Optional.of("it wrote: " + String.join(" | ", last));
+    return last.isEmpty() ? Optional.empty() : Optional.of("output: " + String.join(" | ", last));
   }
 }

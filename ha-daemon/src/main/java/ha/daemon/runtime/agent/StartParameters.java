@@ -113,8 +113,7 @@ final class StartParameters {
           action.base(), Json.text(new Started(action.agent(), common, action.ownParameters())));
     } catch (IOException e) {
       LOG.warn(
-          "With what {} is started cannot be noted, so it can only be stopped as it will be defined"
-              + " then: {}",
+          "Cannot record the start parameters of {}, so its stop will use the parameters that are current then: {}",
           action.base(),
           e.toString());
     }
@@ -142,7 +141,7 @@ final class StartParameters {
     try {
       remembered.forget(base);
     } catch (IOException e) {
-      LOG.warn("With what {} was started cannot be forgotten: {}", base, e.toString());
+      LOG.warn("Cannot remove the recorded start parameters of {}: {}", base, e.toString());
     }
   }
 }

@@ -70,7 +70,7 @@ record Validations(Executor executor, NodeName node) {
             Optional.empty(),
             0,
             false,
-            Reason.of("validation", "somebody asks what this node lacks")));
+            Reason.of("validation", "checking this node's prerequisites")));
   }
 
   static Optional<Lack> lack(Need need, AgentResult result) {

@@ -61,9 +61,9 @@ public record Addresses(
       restart.add(
           "the cluster's port is now "
               + definitions.cluster().port()
-              + ", but all daemons go on with "
+              + ", but the daemons keep using "
               + port
-              + " until they were restarted: "
+              + " until they are restarted: "
               + LinkChanges.RESTART);
     }
     TreeMap<NodeName, List<InetSocketAddress>> next = new TreeMap<>();
@@ -74,8 +74,7 @@ public record Addresses(
             restart.add(
                 "the links of "
                     + node
-                    + " are defined anew, but those it began with stay in use until the daemons"
-                    + " were restarted: "
+                    + " have changed, but the old ones stay in use until the daemons are restarted: "
                     + LinkChanges.RESTART);
           }
           next.put(node, used);
@@ -109,16 +108,16 @@ public record Addresses(
                 + node
                 + ", is "
                 + address.getHostAddress()
-                + " here, which no other node reaches; write the address into the definitions");
+                + " on this node, which other nodes cannot reach; use an IP address in the configuration");
       }
       return new InetSocketAddress(address, port);
     } catch (UnknownHostException e) {
       throw new IllegalArgumentException(
-          "nobody knows the address of '"
+          "cannot resolve '"
               + link
               + "', a link of "
               + node
-              + "; write the address into the definitions, or the name into /etc/hosts",
+              + "; use an IP address in the configuration, or add the name to /etc/hosts",
           e);
     }
   }

@@ -84,8 +84,7 @@ public final class LinkCorrection {
           .ifPresent(reason -> {
             rejected = current.number();
             LOG.warn(
-                "cannot write the addresses from had --set-links into the configuration: {}. They"
-                    + " stay in use; correct the links with hactl config show and hactl apply",
+                "cannot write the addresses from had --set-links into the configuration: {}. They stay in use; correct the links with hactl config edit",
                 reason);
           });
     }

@@ -264,7 +264,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
   public DeviceBuild build(FenceDeviceDefinition definition) {
     return definitions()
         .map(d -> factories(d).build(definition, directory))
-        .orElseGet(() -> new DeviceBuild.Rejected(List.of("there are no definitions")));
+        .orElseGet(() -> new DeviceBuild.Rejected(List.of("the cluster has no configuration")));
   }
 
   private DeviceFactories factories(Definitions definitions) {
@@ -323,7 +323,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
           order.request(),
           order.mode() == FenceMode.ON
               ? new OnEnded(false, why)
-              : new Failed("", why + "; if " + order.node() + " is certainly off: " + confirm));
+              : new Failed("", why + "; if " + order.node() + " is definitely powered off, run: " + confirm));
       return;
     }
     FenceRequest request =
@@ -372,12 +372,12 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
               ? FenceResult.failed(Cause.BAD_CONFIGURATION, "it cannot be used")
               : device.on(new Target(self, life), Deadline.after(device.timeout()));
       if (result.cause() != Cause.ON_CONFIRMED) {
-        LOG.warn("nothing starts here before {} lets this node in: {}", id, result);
+        LOG.warn("no resource starts on this node until {} has unfenced it: {}", id, result);
         return false;
       }
     }
     if (!ids.isEmpty()) {
-      LOG.info("let in by {}", ids);
+      LOG.info("unfenced by {}", ids);
       loop.accept(
           new CoreEvent.AttributeSet(Unfenced.ATTRIBUTE, Optional.of(Unfenced.write(life))));
     }
@@ -434,7 +434,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     FenceHandle handle = handles.get(order.request());
     if (handle != null) {
       boolean inTime = handle.cancel(order.back());
-      LOG.info("fencing called off{}: {}", inTime ? "" : " too late", order.reason());
+      LOG.info("fencing canceled{}: {}", inTime ? "" : " too late", order.reason());
     }
   }
 

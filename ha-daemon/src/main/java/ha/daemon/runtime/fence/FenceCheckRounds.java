@@ -252,7 +252,7 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
               each.result().toString());
       remember(checked.node(), each);
       if (!proof.good()) {
-        LOG.warn("{} would not fence {} now: {}", each.device(), checked.node(), proof.detail());
+        LOG.warn("{} currently cannot fence {}: {}", each.device(), checked.node(), proof.detail());
       }
       loop.accept(new CoreEvent.AttributeSet(proof.attribute(), Optional.of(proof.value())));
     }

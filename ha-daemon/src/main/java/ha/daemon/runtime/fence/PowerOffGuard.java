@@ -153,7 +153,7 @@ final class PowerOffGuard {
     if (speaks.test(node)) {
       // With several supplies, the node runs until the last one is off.
       return single
-          ? FenceResult.failed(Cause.TIMEOUT, "off was read, but " + node + " is still online")
+          ? FenceResult.failed(Cause.TIMEOUT, "the device reported off, but " + node + " is still online")
           : result;
     }
     boolean off = single || SwapCheck.read(node, guarded.all(), READ_TIMEOUT) == PowerState.OFF;
@@ -168,7 +168,7 @@ final class PowerOffGuard {
         .name("restore-power")
         .start(() ->
             LOG.warn(
-                "{} powered off another server than {}; powering it on again: {}",
+                "{} powered off a server other than {}; powering it on again: {}",
                 device.id(),
                 target.node(),
                 device.on(target, Deadline.after(device.timeout()))));

@@ -236,7 +236,7 @@ final class PowerReadings {
     }
     PowerState power =
         Fencer.readSustained(target, devices, sustained, Deadline.after(within)).power();
-    LOG.info("{} misses heartbeats; its power is {}", target.node(), power);
+    LOG.info("heartbeats from {} are missing; its power is {}", target.node(), power);
     return power == PowerState.OFF;
   }
 

@@ -14,7 +14,7 @@ public final class DaemonJars {
   public static void open() {
     boolean found = DaemonJars.class.getResource("/in-no-jar-at-all") != null;
     if (found) {
-      throw new IllegalStateException("a jar holds what none should");
+      throw new IllegalStateException("unexpected file in a jar");
     }
   }
 }

@@ -21,7 +21,7 @@ public final class DaemonUnit {
   public static void restart() throws IOException {
     String main = systemctl("show", "--property=MainPID", "--value", NAME);
     if (!main.equals(Long.toString(ProcessHandle.current().pid()))) {
-      throw new IOException("this daemon does not run as systemd's " + NAME);
+      throw new IOException("this daemon is not running as the systemd unit " + NAME);
     }
     systemctl("restart", "--no-block", NAME);
   }

@@ -82,7 +82,7 @@ public final class ServiceNotifier {
       nextSign = Optional.of(now.plus(patience.get().dividedBy(SIGNS)));
       // The timeout is repeated in each message, because a message can be lost.
       long micros = TimeUnit.MICROSECONDS.convert(Durations.max(patience.get(), minimumTimeout));
-      send("WATCHDOG_USEC=" + micros + "\nWATCHDOG=1", "no sign of life to systemd: ");
+      send("WATCHDOG_USEC=" + micros + "\nWATCHDOG=1", "the systemd watchdog is not being notified: ");
     }
   }
 
@@ -120,7 +120,7 @@ public final class ServiceNotifier {
       long length = text.length;
       if (file < 0
           || SEND.call(file, data, length, MSG_DONTWAIT, address, 2 + name.length).value() < 0) {
-        trouble.accept(ifUnheard + "cannot tell systemd at " + socket.get());
+        trouble.accept(ifUnheard + "cannot notify systemd at " + socket.get());
       }
     } finally {
       if (file >= 0) {

@@ -155,7 +155,7 @@ public final class RecentLog extends AppenderBase<ILoggingEvent> {
       }
       Files.write(file, batch, StandardOpenOption.APPEND);
     } catch (IOException e) {
-      add("(the log is not kept: " + e + ")");
+      add("(the log cannot be saved: " + e + ")");
     }
   }
 }

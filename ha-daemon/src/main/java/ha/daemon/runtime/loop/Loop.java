@@ -1,4 +1,6 @@
 package ha.daemon.runtime.loop;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.daemon.call.ApiCall;
@@ -167,7 +169,7 @@ public final class Loop {
     } finally {
       // Nobody will answer them any more, and the API waits for them before it closes.
       ApiReply ended =
-          ApiReply.failed(ApiError.Kind.NO_QUORUM, "this daemon has ended", "hactl status");
+          ApiReply.failed(ApiError.Kind.NO_QUORUM, RequestError.DAEMON_NOT_RUNNING, "this daemon has exited", Fix.hactl("status"));
       calls.values().forEach(waiting -> waiting.complete(ended));
     }
   }

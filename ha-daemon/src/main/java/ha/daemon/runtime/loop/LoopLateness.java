@@ -39,7 +39,7 @@ final class LoopLateness {
     if (late > latestNanos) {
       latestNanos = late;
       duringLatest =
-          "its longest step meanwhile took %d ms (%s)"
+          "its longest step in that time took %d ms (%s)"
               .formatted(Duration.ofNanos(longestNanos).toMillis(), longest);
     }
     longestNanos = 0;
@@ -48,7 +48,7 @@ final class LoopLateness {
       return Optional.empty();
     }
     String remark =
-        "this daemon was not run for %d ms, so the others did not hear it; %s"
+        "this daemon was stalled for %d ms and sent no heartbeats; %s"
             .formatted(Duration.ofNanos(latestNanos).plus(tick).toMillis(), duringLatest);
     silentUntilNanos = nowNanos + BETWEEN_REMARKS.toNanos();
     latestNanos = 0;

@@ -95,7 +95,7 @@ public final class CompactHeartbeat {
                       new PeerMessage.Personal(in.number(), in.flag(), in.flag(), in.names()))
                   : Optional.empty()));
     } catch (BufferUnderflowException e) {
-      throw new IllegalArgumentException("a beat ends too early", e);
+      throw new IllegalArgumentException("truncated heartbeat", e);
     }
   }
 

@@ -35,7 +35,7 @@ final class Gzip {
     try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
       out.write(json);
     } catch (IOException e) {
-      throw new UncheckedIOException("memory takes all", e);
+      throw new UncheckedIOException("writing to memory cannot fail", e);
     }
     return packed.toByteArray();
   }
@@ -57,7 +57,7 @@ final class Gzip {
       }
       return json;
     } catch (IOException e) {
-      throw new IllegalArgumentException("not packed as it should be: " + e.getMessage(), e);
+      throw new IllegalArgumentException("invalid compressed data: " + e.getMessage(), e);
     }
   }
 }

@@ -254,7 +254,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
     });
     troubles.keySet().stream()
         .filter(link -> !now.containsKey(link))
-        .forEach(link -> LOG.info("{}: in order, or down", link));
+        .forEach(link -> LOG.info("{}: no longer degraded (healthy or down)", link));
     troubles = now;
   }
 
@@ -287,7 +287,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
       }
       return Optional.of(event(from, frame));
     } catch (IllegalArgumentException e) {
-      LOG.warn("{} sent what this version does not understand: {}", from, e.getMessage());
+      LOG.warn("{} sent a message that this version cannot read: {}", from, e.getMessage());
       return Optional.empty();
     }
   }
@@ -355,7 +355,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
     announcer.stop();
     // A goodbye is worth a moment.
     if (!sender.finish(Duration.ofSeconds(1))) {
-      LOG.warn("not all was said to the other nodes");
+      LOG.warn("some messages to other nodes were not delivered");
     }
     links.close();
   }

@@ -1,4 +1,6 @@
 package ha.daemon.runtime.messaging;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.ApiJson;
@@ -44,9 +46,6 @@ final class MessageCodec {
 
   /** The answer to a call that cannot be forwarded to or from {@code node}. */
   static ApiReply tooLarge(String what, NodeName node) {
-    return ApiReply.failed(
-        ApiError.Kind.USAGE,
-        what + " is too large to be sent between nodes",
-        "run the command on " + node);
+    return ApiReply.failed(ApiError.Kind.USAGE, RequestError.REQUEST_TOO_LARGE, what + " is too large to be sent between nodes", Fix.advice("run the command on " + node));
   }
 }

@@ -83,7 +83,7 @@ public final class MetricServer implements AutoCloseable {
           connector.open();
         } catch (IOException e) {
           if (!told) {
-            LOG.warn("no metrics are served yet, this is tried again: {}", e.getMessage());
+            LOG.warn("cannot serve metrics yet; retrying: {}", e.getMessage());
           }
           told = true;
           Thread.sleep(BETWEEN_TRIALS);
@@ -93,7 +93,7 @@ public final class MetricServer implements AutoCloseable {
     } catch (InterruptedException e) {
       LOG.debug("closed before it was open");
     } catch (Exception e) {
-      LOG.error("no metrics are served: {}", e.toString());
+      LOG.error("cannot serve metrics: {}", e.toString());
     }
   }
 
@@ -130,7 +130,7 @@ public final class MetricServer implements AutoCloseable {
                     send(HttpStatus.OK_200, text, response, callback);
                   } else {
                     LOG.debug("no metrics", failure);
-                    String why = "the daemon did not answer in time\n";
+                    String why = "the daemon did not respond in time\n";
                     send(HttpStatus.SERVICE_UNAVAILABLE_503, why, response, callback);
                   }
                 });

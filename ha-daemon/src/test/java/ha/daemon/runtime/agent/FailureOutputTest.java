@@ -13,7 +13,7 @@ final class FailureOutputTest {
         "line\n".repeat(20)
             + "yes, connecting\n\nERROR: no space left\nocf-exit-reason:it is full\n";
     assertThat(FailureOutput.of(AgentResult.failed("it is full"), output).orElseThrow())
-        .isEqualTo("it wrote: " + "line | ".repeat(8) + "yes, connecting | ERROR: no space left");
+        .isEqualTo("output: " + "line | ".repeat(8) + "yes, connecting | ERROR: no space left");
   }
 
   @Test

@@ -101,7 +101,7 @@ final class ServiceNotifierTest {
 
     notifier(Map.of("NOTIFY_SOCKET", "/nowhere", "WATCHDOG_USEC", "10000000")).loopIsAlive(at(0));
     assertThat(troubles)
-        .containsExactly("no sign of life to systemd: cannot tell systemd at /nowhere");
+        .containsExactly("the systemd watchdog is not being notified: cannot notify systemd at /nowhere");
   }
 
   @Test
@@ -120,6 +120,6 @@ final class ServiceNotifierTest {
 
     notifier.ready("hello");
 
-    assertThat(troubles).containsExactly("cannot tell systemd at " + path);
+    assertThat(troubles).containsExactly("cannot notify systemd at " + path);
   }
 }

@@ -1,0 +1,23 @@
+package ha.cli;
+
+import ha.model.message.Coded;
+
+/** The codes of errors that only {@code hactl} reports. */
+public enum CommandError implements Coded {
+  AGENT_UNAVAILABLE,
+  BACKUP_FAILED,
+  BACKUP_INVALID,
+  CONFIRMATION_REQUIRED,
+  DRBD_RESOLVE_FAILED,
+  FENCE_DISK_ERROR,
+  FENCE_DISK_EXISTS,
+  FENCE_TEST_FAILED,
+  INVALID_COMMAND,
+  INVALID_INPUT_FILE,
+  NOT_CONFIRMED,
+  RESTORE_FAILED,
+  RESTORE_STATE_EXISTS,
+  RESTORE_UNEXPECTED_PATH,
+  UPGRADE_NOT_SAFE,
+  UPGRADE_STEP_FAILED
+}
