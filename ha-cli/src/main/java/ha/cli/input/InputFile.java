@@ -1,4 +1,5 @@
 package ha.cli.input;
+import ha.api.ApiError;
 import ha.model.message.Fix;
 import ha.cli.CommandError;
 

@@ -1,4 +1,5 @@
 package ha.daemon.secret;
+import ha.model.message.Fix;
 import ha.daemon.call.DaemonError;
 
 import ha.api.ApiError.Kind;

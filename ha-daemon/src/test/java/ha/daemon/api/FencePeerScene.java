@@ -31,9 +31,9 @@ import java.util.TreeMap;
 
 /** Something on two nodes has lost its peer, and asks whether it may go on; alice leads. */
 public abstract class FencePeerScene {
-  static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
-  static final NodeName ALICE = new NodeName("alice");
-  static final NodeName BOB = new NodeName("bob");
+  protected static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
+  protected static final NodeName ALICE = new NodeName("alice");
+  protected static final NodeName BOB = new NodeName("bob");
   private static final String YAML =
       """
       cluster: {name: test}
@@ -47,7 +47,7 @@ public abstract class FencePeerScene {
       """;
 
   public final TreeMap<NodeName, NodeReport> reports = new TreeMap<>();
-  ClusterRecord record = ClusterRecord.EMPTY;
+  protected ClusterRecord record = ClusterRecord.EMPTY;
   private final String agent;
   private final String yaml;
   private int calls;
@@ -79,11 +79,11 @@ public abstract class FencePeerScene {
     return yaml;
   }
 
-  Definitions definitions() {
+  public Definitions definitions() {
     return new YamlReader().read("test.yaml", yaml()).definitions().orElseThrow();
   }
 
-  ApiView situation(Instant now) {
+  protected ApiView situation(Instant now) {
     return new ApiView(
         now,
         ALICE,

@@ -47,13 +47,13 @@ import org.junit.jupiter.api.BeforeEach;
 
 /** A handler, and situations made for it. */
 public abstract class HandlerScene {
-  static final NodeName ALICE = new NodeName("alice");
-  static final NodeName BOB = new NodeName("bob");
-  static final NodeName CAROL = new NodeName("carol");
-  static final ResourceId WEB = new ResourceId("web");
-  static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
-  static final MonoTime NOW = new MonoTime(0);
-  static final String YAML =
+  protected static final NodeName ALICE = new NodeName("alice");
+  protected static final NodeName BOB = new NodeName("bob");
+  protected static final NodeName CAROL = new NodeName("carol");
+  protected static final ResourceId WEB = new ResourceId("web");
+  protected static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
+  protected static final MonoTime NOW = new MonoTime(0);
+  protected static final String YAML =
       """
       cluster: {name: test}
       nodes:
@@ -66,18 +66,18 @@ public abstract class HandlerScene {
         web: {agent: dummy}
       """;
 
-  final ApiHandler handler =
+  protected final ApiHandler handler =
       new ApiHandler(
           Scheduler::decide, new ApplyHandler((label, yaml) -> new YamlReader().read(label, yaml)));
-  ClusterRecord record = ClusterRecord.EMPTY;
-  Plan plan = Plan.EMPTY;
-  Optional<Definitions> inForce = definitions();
-  Set<NodeName> members = Set.of(ALICE, BOB);
-  List<OperationRecord> onAlice = List.of(started());
+  protected ClusterRecord record = ClusterRecord.EMPTY;
+  protected Plan plan = Plan.EMPTY;
+  protected Optional<Definitions> inForce = definitions();
+  protected Set<NodeName> members = Set.of(ALICE, BOB);
+  protected List<OperationRecord> onAlice = List.of(started());
   private long numbers;
 
   @BeforeEach
-  void definitionsAreInForce() {
+  protected void definitionsAreInForce() {
     TreeMap<NodeName, Incarnation> lives = new TreeMap<>();
     members.forEach(m -> lives.put(m, new Incarnation(1)));
     commit(new LedgerEntry.TermBegan(AT, new Term(1), ALICE, lives));
@@ -88,25 +88,25 @@ public abstract class HandlerScene {
     record = record.apply(new Position(new Term(1), record.position().index() + 1), entry);
   }
 
-  static Optional<Definitions> definitions() {
+  protected static Optional<Definitions> definitions() {
     return read(YAML);
   }
 
-  static Optional<Definitions> read(String yaml) {
+  protected static Optional<Definitions> read(String yaml) {
     return new YamlReader().read("test.yaml", yaml).definitions();
   }
 
-  static OperationRecord started() {
+  protected static OperationRecord started() {
     return Ended.well(WEB.value(), "dummy", "start", 1, OcfExitCode.OK);
   }
 
-  List<InFlight> runningOnAlice = List.of();
+  protected List<InFlight> runningOnAlice = List.of();
 
-  ApiView leading() {
+  protected ApiView leading() {
     return leadingIn(Build.NEWEST);
   }
 
-  ApiView leadingIn(int format) {
+  protected ApiView leadingIn(int format) {
     TreeMap<NodeName, NodeReport> reports = new TreeMap<>();
     members.forEach(m -> reports.put(m, NodeReport.EMPTY));
     reports.put(
@@ -127,7 +127,7 @@ public abstract class HandlerScene {
         MetricFacts.Counts.NONE);
   }
 
-  ApiView alone() {
+  protected ApiView alone() {
     Waiting waiting = new Waiting(List.of(BOB), AT, "bob is not heard", "start bob");
     return new ApiView(
         AT,
@@ -145,14 +145,14 @@ public abstract class HandlerScene {
         MetricFacts.Counts.NONE);
   }
 
-  List<ApiEffect> call(Endpoint<?, ?> endpoint, String query, String body, ApiView s) {
+  protected List<ApiEffect> call(Endpoint<?, ?> endpoint, String query, String body, ApiView s) {
     ApiCall call =
         new ApiCall(endpoint.method().name(), endpoint.path(), query, body, "root@alice");
     return considered(handler, handler.call(++numbers, call, () -> s, NOW), s);
   }
 
   /** With what is considered elsewhere considered at once. */
-  static List<ApiEffect> considered(ApiHandler handler, List<ApiEffect> effects, ApiView s) {
+  protected static List<ApiEffect> considered(ApiHandler handler, List<ApiEffect> effects, ApiView s) {
     List<ApiEffect> all = new ArrayList<>();
     for (ApiEffect effect : effects) {
       if (effect instanceof ApiEffect.Consider(long number, Lane _, Supplier<Considered> work)) {
@@ -166,18 +166,18 @@ public abstract class HandlerScene {
     return all;
   }
 
-  List<ApiEffect> order(Order order, ApiView s) {
+  protected List<ApiEffect> order(Order order, ApiView s) {
     return call(Endpoints.ORDER, "", Json.text(new OrderRequest(order)), s);
   }
 
-  List<LedgerEntry> entries(Order order) {
+  protected List<LedgerEntry> entries(Order order) {
     return order(order, leading()).stream()
         .filter(ApiEffect.Commit.class::isInstance)
         .flatMap(c -> ((ApiEffect.Commit) c).entries().stream())
         .toList();
   }
 
-  static ApiReply reply(List<ApiEffect> effects) {
+  protected static ApiReply reply(List<ApiEffect> effects) {
     List<ApiReply> answers = new ArrayList<>();
     for (ApiEffect effect : effects) {
       if (effect instanceof ApiEffect.Answer answer) {
@@ -192,13 +192,13 @@ public abstract class HandlerScene {
     return answers.getFirst();
   }
 
-  static <A> A answer(List<ApiEffect> effects, Class<A> type) {
+  protected static <A> A answer(List<ApiEffect> effects, Class<A> type) {
     ApiReply reply = reply(effects);
     assertThat(reply.status()).as(reply.body()).isEqualTo(200);
     return Json.read(reply.body(), type);
   }
 
-  static ApiError error(List<ApiEffect> effects) {
+  protected static ApiError error(List<ApiEffect> effects) {
     return Json.read(reply(effects).body(), ApiError.class);
   }
 }

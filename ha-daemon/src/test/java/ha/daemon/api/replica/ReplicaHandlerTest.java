@@ -287,7 +287,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     FencePeerScene scene =
         new FencePeerScene("drbd", "disk: {agent: drbd, with: {resource: r0}, promotable: {}}") {
           @Override
-          String yaml() {
+          public String yaml() {
             return super.yaml().replace("nodes:\n", witness);
           }
         };
