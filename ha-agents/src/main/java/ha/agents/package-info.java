@@ -1,8 +1,9 @@
 /**
- * The contract between the cluster and what it manages: agents, their calls, their results.
+ * The interface between the cluster and resource agents, with its call and result types.
  *
- * <p>An agent starts, stops and watches one kind of thing. The cluster never looks behind the
- * contract; whatever an agent cannot tell it reports as {@link ha.agents.AgentResult.Unknown}.
+ * <p>An agent starts, stops and monitors one kind of resource. The cluster knows the resource only
+ * through this interface. An agent that cannot determine the state returns {@link
+ * ha.agents.AgentResult.Unknown}.
  */
 @NullMarked
 package ha.agents;

@@ -1,10 +1,12 @@
 /**
- * What {@code hactl} and {@code had} say to each other: HTTP/1.1 with JSON over a Unix socket.
+ * The API between {@code hactl} and {@code had}: HTTP/1.1 with JSON over a Unix socket.
  *
- * <p>{@link ha.api.Endpoints} is the whole contract, one line an endpoint; both sides use it and
- * {@code docs/API.md} shows it. Answers are the records of this package and of {@code ha.model};
- * whatever goes wrong is an {@link ha.api.ApiError}. Changes are {@link ha.api.Order}s: accepted
- * first, carried out by the cluster afterwards, watched through {@link ha.api.ProgressPage}.
+ * <p>{@link ha.api.Endpoints} lists all endpoints for both the client and the server, and {@code
+ * docs/API.md} documents them. Responses are records from this package and from {@code ha.model},
+ * and errors are returned as {@link ha.api.ApiError}.
+ *
+ * <p>A change is requested with an {@link ha.api.Order}. The cluster accepts it first and executes
+ * it asynchronously. The client follows its progress through {@link ha.api.ProgressPage}.
  */
 @NullMarked
 package ha.api;

@@ -1,4 +1,4 @@
-/** What is measured with JMH; {@code bin/bench} runs it. */
+/** JMH benchmarks of the scheduler. Run them with {@code bin/bench}. */
 @NullMarked
 package ha.benchmarks;
 

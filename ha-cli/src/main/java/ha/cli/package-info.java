@@ -1,14 +1,14 @@
 /**
- * {@code hactl}, the operator's command line.
+ * The framework of {@code hactl}, the command-line client.
  *
- * <p>{@link ha.cli.Hactl} reads the arguments and runs one command. Commands ask the daemon through
- * {@link ha.cli.Session}, print through {@link ha.cli.Context}, and leave every failure to one
- * handler by {@link ha.cli.CommandFailure}. Other modules add commands by {@link
+ * <p>{@link ha.cli.Hactl} parses the arguments and runs one command. Commands call the daemon
+ * through {@link ha.cli.Session}, print through {@link ha.cli.Context}, and report errors by
+ * throwing {@link ha.cli.CommandFailure}. Other modules add commands by implementing {@link
  * ha.cli.HactlCommand}.
  *
- * <p>A command says what it takes by picocli's annotations, or by a {@code CommandSpec} that it
- * makes. The second is for those that are asked for most: for annotations the JVM makes classes at
- * each start.
+ * <p>A command declares its options with picocli annotations or builds a {@code CommandSpec}. The
+ * most frequently used commands build a spec, because annotations make the JVM generate classes at
+ * every start.
  */
 @NullMarked
 package ha.cli;

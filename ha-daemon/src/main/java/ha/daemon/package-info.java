@@ -1,4 +1,4 @@
-/** {@code had}, the daemon that runs on every node. */
+/** The entry point of {@code had}, the daemon that runs on every node. */
 @NullMarked
 package ha.daemon;
 

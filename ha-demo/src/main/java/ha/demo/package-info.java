@@ -1,8 +1,8 @@
 /**
- * {@code hactl demo}: a real cluster of several daemons on loopback, and a failover to watch.
+ * {@code hactl demo}, which starts a cluster of real daemons on loopback and shows a failover.
  *
- * <p>Everything is the real thing but the machines: a node is a group of processes, its power
- * switch a simulated BMC that speaks IPMI 2.0 and kills them.
+ * <p>Only the servers are simulated. Each node is a group of processes with a simulated BMC, which
+ * speaks IPMI 2.0 and kills the processes on power-off.
  */
 @NullMarked
 package ha.demo;

@@ -1,9 +1,9 @@
 /**
- * Switches nodes off and proves it: runs a fence request over the levels of a node's devices.
+ * Fences a node by trying its fence levels in order, and confirms that the node is off.
  *
- * <p>{@link ha.fencing.FenceMachine} decides, without clock or thread; {@link ha.fencing.Fencer} is
- * the door, and does what it says with real devices. {@link ha.fencing.FenceStage} shows the way of
- * a fence.
+ * <p>{@link ha.fencing.FenceMachine} is the deterministic state machine. {@link ha.fencing.Fencer}
+ * is the entry point and executes its effects on real devices. {@link ha.fencing.FenceStage} lists
+ * the stages of a fencing attempt.
  */
 @NullMarked
 package ha.fencing;

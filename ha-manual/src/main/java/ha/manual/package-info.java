@@ -1,4 +1,4 @@
-/** The manual pages, made from what commands and keys say of themselves. */
+/** Generates the man pages from the descriptions of commands and configuration keys. */
 @NullMarked
 package ha.manual;
 

@@ -1,7 +1,6 @@
 /**
- * The words that every module shares: names, roles, scores, terms, time.
- *
- * <p>Everything here is an immutable value. Nothing knows threads, clocks or files.
+ * Basic value types that all modules share: names, roles, scores, terms and time. They are
+ * immutable and use no threads, clocks or files.
  */
 @NullMarked
 package ha.model;

@@ -1,9 +1,10 @@
 /**
- * The policy engine: {@code decide(definitions, snapshot, instant)} gives a plan.
+ * The scheduler (policy engine): a pure, deterministic function that computes a plan from the
+ * configuration, a snapshot and the time.
  *
- * <p>Pure and deterministic. {@link ha.policy.Scheduler} is the page to read first: it lists the
- * stages, which are the packages, and their phases in order. Scores, placement and orders mean what
- * Pacemaker's documentation says they mean.
+ * <p>Start with {@link ha.policy.Scheduler}, which lists the stages and their phases in order. Each
+ * stage is a subpackage. Scores, placement and ordering have the meanings that Pacemaker's
+ * documentation gives them.
  */
 @NullMarked
 package ha.policy;

@@ -1,8 +1,8 @@
 /**
- * From machines to nodes: what {@code hactl init} and {@code hactl join} ask and do, step by step.
+ * The prompts and setup steps of {@code hactl init} and {@code hactl join}.
  *
- * <p>The first server opens a door for a short while, another comes with the code that was printed
- * there, and both talk over TLS. Nobody needs an account on the other.
+ * <p>The first server listens on a port for a short time and prints a join code. Another server
+ * connects over TLS with that code. Neither server needs an account on the other.
  */
 @NullMarked
 package ha.setup;

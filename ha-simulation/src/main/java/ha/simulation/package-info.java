@@ -1,9 +1,10 @@
 /**
- * Simulated clusters: real cores, real engine, real ledger, in virtual time, from one seed.
+ * Runs the product's core, scheduler and replicated log in simulated clusters. Time is virtual, and
+ * each run is determined by its seed.
  *
- * <p>{@link ha.simulation.SimulateMain} is the command, {@link ha.simulation.Simulation} one run: a
- * lasting outage with a deadline for the takeover, random faults during which only safety is
- * checked, and a complete recovery after the repair.
+ * <p>{@link ha.simulation.SimulateMain} is the command, and {@link ha.simulation.Simulation} is one
+ * run. A run has a persistent fault with a deadline for the takeover, then random faults during
+ * which only safety is checked, and finally a repair and a complete recovery.
  */
 @NullMarked
 package ha.simulation;

@@ -1,4 +1,4 @@
-/** The agent {@code flag}: a file that is there while the resource runs. */
+/** The example agent {@code flag}, which creates a file on start and deletes it on stop. */
 @NullMarked
 package example.flag;
 

@@ -1,6 +1,6 @@
 /**
- * The table of the agents that are called by a bare name, and the two that manage nothing but a
- * file: for tests, for the demo, and to try a cluster out.
+ * The registry of built-in agents, and two test agents that manage only a state file. The test
+ * agents are used in tests, in the demo and for trying out a cluster.
  */
 @NullMarked
 package ha.agents.builtin;

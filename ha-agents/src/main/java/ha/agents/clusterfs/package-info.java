@@ -1,11 +1,11 @@
 /**
- * What cluster file systems stand on.
+ * Agents for the lock managers that cluster file systems depend on.
  *
- * <p>{@code o2cb} is the cluster stack of OCFS2 inside the kernel: which nodes there are, and after
- * what silence on the disk one of them counts as dead (o2cb(7)).
+ * <p>{@code o2cb} manages the kernel's cluster stack for OCFS2: the list of nodes and the disk
+ * heartbeat timeout (o2cb(7)).
  *
- * <p>{@code dlm} is the distributed lock manager that GFS2 needs: the daemon {@code dlm_controld},
- * which works on top of a Corosync that runs beside this cluster and only carries its messages.
+ * <p>{@code dlm} manages {@code dlm_controld}, the distributed lock manager for GFS2. It needs a
+ * separate Corosync, which is used only to carry its messages.
  */
 @NullMarked
 package ha.agents.clusterfs;

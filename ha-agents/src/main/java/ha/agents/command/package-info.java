@@ -1,8 +1,9 @@
 /**
- * Runs programs: argument vector, no shell, given environment only, in a session of their own that
- * is killed as a whole at the deadline. Also the view of this machine's processes that this takes.
+ * Runs external programs for agents, and inspects the host's processes.
  *
- * <p>Nothing here survives the daemon as a helper: a program that outlives it depends on nobody.
+ * <p>A program gets an argument vector and an explicit environment, without a shell. It runs in its
+ * own session, and the whole session is killed on timeout. A program that outlives the daemon does
+ * not depend on any helper process.
  */
 @NullMarked
 package ha.agents.command;

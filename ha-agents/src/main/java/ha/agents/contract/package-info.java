@@ -1,6 +1,6 @@
 /**
- * What every agent has to do, as checks that can be run against any of them: in tests of built-in
- * agents and of plugins, and by {@code hactl agents test} with the real thing.
+ * Conformance checks that every agent must pass. They run in the tests of built-in agents and
+ * plugins, and against real resources in {@code hactl agents test}.
  */
 @NullMarked
 package ha.agents.contract;

@@ -1,6 +1,7 @@
 /**
- * Runs operations of agents on this node: one at a time for each resource, several resources at
- * once, each with its deadline, and only what the present leader commands.
+ * Runs agent operations on the local node. Operations of one resource run in sequence, and
+ * different resources run in parallel. Each operation has a timeout, and only commands from the
+ * current leader are executed.
  */
 @NullMarked
 package ha.agents.executor;

@@ -1,4 +1,7 @@
-/** The agent {@code filesystem}: mounts, watches and unmounts, and ends what keeps a mount busy. */
+/**
+ * The {@code filesystem} agent, which mounts, monitors and unmounts a file system, and kills the
+ * processes that keep it busy.
+ */
 @NullMarked
 package ha.agents.filesystem;
 

@@ -1,6 +1,6 @@
 /**
- * Agents that say how their node is, as attributes of it: {@code health}, whether it is short of
- * something, and {@code ping}, how many of some hosts answer.
+ * Agents that publish the node's health as node attributes. {@code health} reports shortages on the
+ * host, and {@code ping} reports how many of the configured hosts respond.
  */
 @NullMarked
 package ha.agents.health;

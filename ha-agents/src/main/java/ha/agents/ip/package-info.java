@@ -1,7 +1,4 @@
-/**
- * The agent {@code ip}: an address that moves between nodes, and the neighbours' knowledge of where
- * it is.
- */
+/** The {@code ip} agent, which manages a virtual IP and announces it to the neighboring hosts. */
 @NullMarked
 package ha.agents.ip;
 

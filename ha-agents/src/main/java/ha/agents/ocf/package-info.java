@@ -1,7 +1,4 @@
-/**
- * The bridge to scripts of the Open Cluster Framework's resource agent API 1.1: any of them runs
- * unchanged.
- */
+/** Runs unmodified resource agent scripts that follow the Open Cluster Framework (OCF) API 1.1. */
 @NullMarked
 package ha.agents.ocf;
 

@@ -1,11 +1,11 @@
 /**
- * Agents for programs of the operator's.
+ * Agents that run the administrator's own programs.
  *
- * <p>{@code process} keeps one program running, without anything between it and the cluster. The
- * program outlives the daemon; a restarted daemon recognises it by number, start time and boot, and
- * goes on watching it.
+ * <p>{@code process} supervises one program directly. The program keeps running if the daemon
+ * exits. A restarted daemon identifies it by process ID, start time and boot ID, and resumes
+ * monitoring.
  *
- * <p>{@code exec} runs any three commands that start, stop and look.
+ * <p>{@code exec} runs three configured commands for start, stop and monitor.
  */
 @NullMarked
 package ha.agents.process;

@@ -1,6 +1,6 @@
 /**
- * The bridges to the services of the system: units of systemd, {@code systemd:UNIT}, and init
- * scripts of the Linux Standard Base, {@code lsb:SCRIPT}.
+ * Agents for system services: systemd units ({@code systemd:UNIT}) and LSB init scripts ({@code
+ * lsb:SCRIPT}).
  */
 @NullMarked
 package ha.agents.service;

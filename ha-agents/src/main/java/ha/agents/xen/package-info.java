@@ -1,8 +1,8 @@
 /**
- * Xen domains by {@code xl}: created, shut down, moved while they run.
+ * The {@code xen} agent, which creates, shuts down and live-migrates Xen domains with {@code xl}.
  *
- * <p>A domain is told by its UUID where that is known, else by its name. No domain is ever unpaused
- * here while the other side of a migration may run.
+ * <p>A domain is identified by its UUID if that is known, and otherwise by its name. The agent
+ * never unpauses a domain while the other side of a migration may be running it.
  */
 @NullMarked
 package ha.agents.xen;

@@ -1,6 +1,6 @@
 /**
- * Metrics for Prometheus, made from answers of the API: pure functions, so that {@code had} and
- * {@code hactl} write the same.
+ * Converts API responses to Prometheus metrics. The conversions are pure functions, so {@code had}
+ * and {@code hactl} produce the same output.
  */
 @NullMarked
 package ha.api.metrics;

@@ -1,10 +1,10 @@
 /**
- * The commands of {@code hactl}, one class each; short ones that belong together share a file.
- * {@link ha.cli.command.BuiltInCommands} lists them.
+ * The commands of {@code hactl}, in one subpackage per topic. Each command is one class, and short
+ * related commands share a file. {@link ha.cli.command.BuiltInCommands} lists them.
  *
- * <p>Commands that change something go through {@link ha.cli.command.support.RequestRunner}: show the
- * consequences, ask, order, follow until the cluster has settled, look whether it is as it should
- * be.
+ * <p>Commands that change the cluster use {@link ha.cli.command.support.RequestRunner}. It shows
+ * the planned actions, asks for confirmation, sends the request, waits for the cluster to settle,
+ * and checks the result.
  */
 @NullMarked
 package ha.cli.command;

@@ -1,6 +1,6 @@
 /**
- * Files that a command is given: read, unpacked, and recognized if they are something else.
- * Definitions among them are checked without a daemon, and shown with what is wrong.
+ * Reads the input files of commands, decompresses them, and detects files of the wrong type. It
+ * also validates configuration files without a daemon and displays their errors and warnings.
  */
 @NullMarked
 package ha.cli.input;

@@ -1,4 +1,6 @@
-/** The report for those who look for a cause: what it holds, what it hides, and its file. */
+/**
+ * {@code hactl report}, which collects diagnostic data, masks secrets and writes a support archive.
+ */
 @NullMarked
 package ha.cli.report;
 

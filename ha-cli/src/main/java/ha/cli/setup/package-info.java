@@ -1,4 +1,4 @@
-/** {@code hactl init} and {@code hactl join}: from machines to a cluster. */
+/** The commands {@code hactl init} and {@code hactl join}, which set up a cluster interactively. */
 @NullMarked
 package ha.cli.setup;
 

@@ -1,7 +1,7 @@
 /**
- * Situations: where one comes from (the cluster as it is, a saved one, a file of definitions, or
- * Pacemaker's), what the policy engine would do in it ({@code hactl simulate}) and why ({@code
- * hactl explain}). Nothing here changes anything.
+ * The read-only commands {@code hactl simulate} and {@code hactl explain}, which show what the
+ * scheduler would do and why. Their input is the live cluster, a saved cluster state, a
+ * configuration file or a Pacemaker CIB.
  */
 @NullMarked
 package ha.cli.situation;

@@ -1,7 +1,6 @@
 /**
- * The picture of the cluster that {@code hactl status} shows: one section a class, problems first.
- *
- * <p>Everything here turns records into lines; nothing asks the daemon.
+ * Formats the output of {@code hactl status}, with one class per section and problems first. These
+ * classes only convert records to text and never call the daemon.
  */
 @NullMarked
 package ha.cli.status;

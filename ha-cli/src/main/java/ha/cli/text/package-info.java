@@ -1,8 +1,9 @@
 /**
- * Text on a terminal: toned lines, glyphs with an ASCII form, wrapping, tables, times for people.
+ * Terminal output: colors, symbols with ASCII fallbacks, line wrapping, tables and human-readable
+ * times.
  *
- * <p>Whatever is printed passes {@link ha.cli.text.Line}, which takes out control characters: no
- * name or message from another machine can move the cursor or hide text.
+ * <p>All output passes through {@link ha.cli.text.Line}, which removes control characters. A name
+ * or message from another host therefore cannot move the cursor or hide text.
  */
 @NullMarked
 package ha.cli.text;

@@ -1,8 +1,9 @@
 /**
- * Tells people and their programs what happens. Every node makes the same alerts of the ledger; one
- * sends for all, adds the problems of its status, and shares with the others how far it got.
- * Nothing here runs on the thread that beats, and nothing is loaded unless the definitions name a
- * recipient.
+ * Generates and delivers alerts.
+ *
+ * <p>Every node derives the same alerts from the replicated log. One node adds alerts for the
+ * problems in its status, sends all of them, and shares its delivery progress with the other nodes.
+ * This code never runs on the main loop, and is loaded only if a recipient is configured.
  */
 @NullMarked
 package ha.daemon.alert;

@@ -1,10 +1,10 @@
 /**
- * Answers what operators ask through the API, from the state that one step of the controller left.
+ * Handles API requests, using the state after one step of the controller.
  *
- * <p>What is asked is considered on a thread of its own, on the state of one moment; a command
- * becomes ledger entries, which are recorded only if that state still stands. {@link
- * ha.daemon.api.ApiHandler} keeps the calls that wait for a turn, for news or for the record.
- * Nothing here blocks a thread, reads files or knows HTTP.
+ * <p>A request is evaluated on a worker thread against an immutable view of that state. A change
+ * produces log entries, which are appended only if the view is still current. {@link
+ * ha.daemon.api.ApiHandler} tracks the requests that wait for a worker, an event or a commit. This
+ * package does not block, read files or handle HTTP.
  */
 @NullMarked
 package ha.daemon.api;

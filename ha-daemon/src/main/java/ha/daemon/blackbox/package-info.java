@@ -1,6 +1,6 @@
 /**
- * What this node remembers of its own last moments: a small file, written in place and forced to
- * the disk, from which the next daemon tells why the one before ended.
+ * The black box: a small file in which the daemon continuously records its state and syncs it to
+ * disk. After a restart, the daemon reads it to determine why the previous run ended.
  */
 @NullMarked
 package ha.daemon.blackbox;

@@ -1,6 +1,6 @@
 /**
- * Calls of the API as values, from the door to the answer: what is asked, what came of considering
- * it, and what is to be done about it.
+ * Value types for an API request inside the daemon: the request, the result of evaluating it, the
+ * resulting effects and the reply.
  */
 @NullMarked
 package ha.daemon.call;

@@ -1,14 +1,15 @@
 /**
- * Turns facts into operations: the deterministic half of the daemon.
+ * The controller: a deterministic state machine that turns the cluster state into resource
+ * operations. It uses no threads, clocks or I/O.
  *
- * <p>{@link ha.daemon.controller.Controller} is one state machine with two sides. {@link
- * ha.daemon.controller.member.LocalNode} is what every member does: run what the leader orders, remember
- * it, report it. {@link ha.daemon.controller.leader.Leadership} is what only the leader does: gather the
- * reports into a snapshot, decide, and carry the plan out. No threads, clocks or I/O in here.
+ * <p>{@link ha.daemon.controller.Controller} has two parts. {@link
+ * ha.daemon.controller.member.LocalNode} runs on every member: it executes the leader's commands,
+ * stores the results and reports them. {@link ha.daemon.controller.leader.Leadership} runs only on
+ * the leader: it builds a snapshot from the reports, requests a plan and executes it.
  *
- * <p>{@link ha.daemon.controller.event.CoreEvent} and {@link ha.daemon.controller.event.CoreEffect}, by which
- * the whole node is driven, are here too: most of them are the controller's own, and Java seals a
- * set of types within one package.
+ * <p>{@link ha.daemon.controller.event.CoreEvent} and {@link ha.daemon.controller.event.CoreEffect}
+ * are the inputs and outputs of the whole node. They share a package with the controller's own
+ * events and effects, because a sealed type cannot span packages.
  */
 @NullMarked
 package ha.daemon.controller;

@@ -1,9 +1,10 @@
 /**
- * One node, whole and deterministic: agreement, controller and handler joined to one state machine.
+ * Combines the membership protocol, the controller and the API handler into one deterministic state
+ * machine per node. It uses no threads, clocks or I/O.
  *
- * <p>{@link ha.daemon.core.NodeCore#step} is what the daemon's loop and the simulator drive.
- * Inside, effects of one part that are events of another are passed on until nothing is left but
- * effects on the world. No threads, clocks or I/O.
+ * <p>The daemon's main loop and the simulator both call {@link ha.daemon.core.NodeCore#step}. It
+ * delivers each component's effects to the other components as events, and returns only the effects
+ * that need I/O.
  */
 @NullMarked
 package ha.daemon.core;

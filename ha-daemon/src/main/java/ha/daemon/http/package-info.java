@@ -1,7 +1,9 @@
 /**
- * The ways in for people. What the socket and the console have in common: who calls, how a request
- * becomes a call, and the audit of it. And the console, the door for browsers: its port, links and
- * sessions, pages, and the stream of news; nothing of that is loaded until somebody asks for it.
+ * The daemon's listeners: the Unix socket and the web console.
+ *
+ * <p>Both identify the caller, convert the HTTP request to an API call, and write the audit log.
+ * The console also manages its port, login links, sessions, static pages and event streams. Its
+ * code is loaded only when the console is first requested.
  */
 @NullMarked
 package ha.daemon.http;

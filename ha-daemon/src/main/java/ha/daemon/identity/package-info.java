@@ -1,6 +1,7 @@
 /**
- * The evidence that fence devices control the power of the right node, and the rules for using
- * them. A device of another server would confirm a fence while the node keeps running.
+ * Tracks the evidence that each fence device controls the right node, and decides which devices may
+ * be used. A device that points to another server would confirm a power-off while the node keeps
+ * running.
  */
 @NullMarked
 package ha.daemon.identity;

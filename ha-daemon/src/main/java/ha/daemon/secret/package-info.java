@@ -1,6 +1,7 @@
 /**
- * Secrets that all nodes share, changed on all of them: each node's own step, and the order of the
- * steps. All of it waits for disks, devices and other nodes, and runs on threads of its own.
+ * Changes keys and passwords on all nodes. It contains the step that each node performs and the
+ * coordination of those steps. This code waits for disks, devices and other nodes, so it runs on
+ * its own threads.
  */
 @NullMarked
 package ha.daemon.secret;

@@ -1,6 +1,9 @@
 /**
- * This node's own watchdog: fed while the node may act or holds nothing, and by nobody else than
- * the controller's loop. When it is not fed, the machine is reset, and the others count on that.
+ * Self-fencing with the local watchdog.
+ *
+ * <p>Only the main loop feeds the watchdog, and only while the node has a lease or runs no
+ * resources. Otherwise the watchdog resets the host. The other nodes rely on that reset before they
+ * take over.
  */
 @NullMarked
 package ha.daemon.selffence;

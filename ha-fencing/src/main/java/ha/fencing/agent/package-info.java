@@ -1,7 +1,7 @@
 /**
- * Runs the field's fence agents, programs named {@code fence_*}, as fence devices.
+ * Runs standard fence agents (the {@code fence_*} programs) as fence devices.
  *
- * <p>Secrets go to standard input only; the runner, not the agent, owns the deadline.
+ * <p>Secrets are passed only on standard input. The timeout is enforced here and not by the agent.
  */
 @NullMarked
 package ha.fencing.agent;

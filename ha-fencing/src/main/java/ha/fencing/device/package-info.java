@@ -1,8 +1,7 @@
 /**
- * The contract of a fence device, its results as values, and how devices are built from
- * definitions.
+ * The fence device interface, its result types, and the creation of devices from the configuration.
  *
- * <p>An implementation registers a {@link ha.fencing.device.DeviceFactory} for {@code
+ * <p>An implementation registers a {@link ha.fencing.device.DeviceFactory} with {@code
  * ServiceLoader}.
  */
 @NullMarked

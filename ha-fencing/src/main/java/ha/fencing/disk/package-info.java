@@ -1,9 +1,10 @@
 /**
- * Fencing by messages on a shared disk. Each node has a slot there that it reads again and again; a
- * message in it is obeyed by not feeding the node's watchdog any more.
+ * Fencing through a shared disk. Each node polls its own slot on the disk. When it finds a fence
+ * message there, it stops feeding its watchdog.
  *
- * <p>{@link ha.fencing.disk.FenceDisk} is the disk, {@link ha.fencing.disk.DiskWatch} the side that
- * obeys, {@link ha.fencing.disk.DiskDeviceFactory} builds the side that orders.
+ * <p>{@link ha.fencing.disk.FenceDisk} accesses the disk, {@link ha.fencing.disk.DiskWatch} polls
+ * the slot, and {@link ha.fencing.disk.DiskDeviceFactory} creates the device that writes the
+ * message.
  */
 @NullMarked
 package ha.fencing.disk;

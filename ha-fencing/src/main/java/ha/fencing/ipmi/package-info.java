@@ -1,7 +1,8 @@
 /**
- * The built-in fence device {@code ipmi}: an IPMI 2.0 (RMCP+) client with verified power-off.
+ * The built-in fence device {@code ipmi}: an IPMI 2.0 (RMCP+) client that confirms each power-off.
  *
- * <p>Facts follow the IPMI 2.0 specification, revision 1.1; the resend rules were measured.
+ * <p>It follows the IPMI 2.0 specification, revision 1.1. The retransmission rules are based on
+ * measurements.
  */
 @NullMarked
 package ha.fencing.ipmi;

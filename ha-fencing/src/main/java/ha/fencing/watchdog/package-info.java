@@ -1,10 +1,10 @@
 /**
- * Proof by the clock: a countdown that resets this machine when its daemon has lost its authority
- * and cannot let go of what runs here, and the fence device that counts on the countdown of another
- * machine.
+ * Watchdog fencing. A node that has lost its lease and may still run resources is reset by its own
+ * watchdog. The other nodes wait until that must have happened.
  *
- * <p>{@link ha.fencing.watchdog.Countdown} opens the one, {@link
- * ha.fencing.watchdog.WatchdogDeviceFactory} builds the other.
+ * <p>{@link ha.fencing.watchdog.Countdown} opens the local watchdog. {@link
+ * ha.fencing.watchdog.WatchdogDeviceFactory} creates the fence device that waits for another node's
+ * watchdog.
  */
 @NullMarked
 package ha.fencing.watchdog;

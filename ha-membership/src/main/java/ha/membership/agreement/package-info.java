@@ -1,11 +1,13 @@
 /**
- * Who leads, with whom, and what all have agreed: a deterministic state machine per node.
+ * Membership, leader election and log replication, as one deterministic state machine per node. It
+ * uses no threads, clocks, files or random numbers. {@code docs/AGREEMENT.md} describes the
+ * protocol.
  *
- * <p>Start at {@link ha.membership.agreement.Agreement}. {@code Peers} knows who hears whom, {@code
- * Election} decides when to propose a term, {@code LeaderTerm} is one proposal and, if it succeeds,
- * the leading of its term, {@code TermRole} is a node's place in a term, {@code Journal} the log in
- * memory, {@code TwoNodes} the rules for two voters, {@code Departure} the clean leave. No threads,
- * clocks, files or random numbers.
+ * <p>Start with {@link ha.membership.agreement.Agreement}. {@code Peers} tracks heartbeats, and
+ * {@code Election} decides when to propose a term. {@code LeaderTerm} runs a proposal and then
+ * leads the term. {@code TermRole} is the node's state in a term, and {@code Journal} is the log in
+ * memory. {@code TwoNodes} has the rules for two voters, and {@code Departure} handles a clean
+ * shutdown.
  */
 @NullMarked
 package ha.membership.agreement;

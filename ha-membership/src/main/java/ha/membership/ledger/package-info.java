@@ -1,9 +1,10 @@
 /**
- * The replicated ledger as it lies on disk: a log of entries, snapshots, and the few facts that a
- * node must not forget (its promise, its life's number, its right to lead alone).
+ * On-disk storage of the replicated log: log entries, snapshots, and the node's own metadata (its
+ * promise, its incarnation and its last-man record).
  *
- * <p>{@link ha.membership.ledger.LedgerStore} carries out {@link ha.membership.ledger.DiskWrite}s
- * on a {@link ha.membership.ledger.Disk}; what it holds is readable whatever moment the power goes.
+ * <p>{@link ha.membership.ledger.LedgerStore} applies each {@link ha.membership.ledger.DiskWrite}
+ * to a {@link ha.membership.ledger.Disk}. The files remain readable after a power loss at any
+ * point.
  */
 @NullMarked
 package ha.membership.ledger;

@@ -1,34 +1,32 @@
 /**
- * What one daemon says to another: datagrams over every link, authenticated and encrypted.
+ * Authenticated, encrypted communication between daemons over all configured links.
  *
- * <p>{@link ha.membership.links.Links} is the door. Below it lie two floors. The lower one ({@code
- * Wire}) carries single datagrams: it seals and opens them, proves by a challenge that a session is
- * alive, drops copies and replays, measures the links. Beats use it directly. The upper one ({@code
- * Stack}) is JGroups on top of the wire; it makes messages reliable.
+ * <p>{@link ha.membership.links.Links} is the entry point, and there are two layers below it.
+ * {@code Wire} carries single packets. It encrypts and decrypts them, drops duplicates and replays,
+ * and monitors the links. Heartbeats use it directly. {@code Stack} runs JGroups on top of it to
+ * retransmit and fragment all other messages.
  *
- * <p>Every process draws a salt at its start and derives from it and the cluster's key the key of
- * its session; a counter numbers the datagrams, which are sealed with AES-256-GCM ({@code Datagram}
- * has the layout). A datagram counts only if its session is proven: if it once brought back the
- * random challenge that we drew for that peer, which nothing captured from a dead process can. Of a
- * proven session each counter counts once, which drops the other links' copies together with
- * replays.
+ * <p>Each process generates a random salt at startup, and derives its session key from the salt and
+ * the cluster key. Packets have a sequence number and are encrypted with AES-256-GCM (see {@code
+ * Datagram} for the layout). A session is accepted only after it has returned a random challenge,
+ * which traffic recorded from an earlier process cannot do. Each sequence number is accepted once,
+ * which drops both replays and the copies from other links.
  *
- * <p>That alone would let anybody who has the cluster's key speak for any node. So each node has a
- * key of its own as well, and between two that have, the key of a session also takes their {@code
- * PairSecret}. {@code PeerKeys} says which key a name stands for.
+ * <p>The cluster key alone would let any node impersonate another. Each node therefore also has its
+ * own key, and the session key of two such nodes includes their {@code PairSecret}. {@code
+ * PeerKeys} maps node names to keys.
  *
- * <p>Three datagrams make two processes known to each other: a hello with A's challenge, a hello
- * with its echo and B's challenge, and one with the echo of that. Until then, and after a restart,
- * a change of the key or a pause, and to whoever is not heard, hellos go out five times a second.
+ * <p>The handshake takes three hello packets: A's challenge, B's response with its own challenge,
+ * and A's response. Hellos are sent five times per second until the handshake completes. They are
+ * also sent after a restart, a key change or a pause, and to unreachable peers. A peer's new
+ * process is accepted only when its previous process has stopped sending ({@code Duplicates}).
  *
- * <p>A new process of a peer is admitted only when the previous one is silent ({@code Duplicates}).
- *
- * <p>Each also tells the other what came over each link ({@code Receipt}), once a second, and five
- * times where there is doubt; among many peers more seldom. From that follow the links that carry
- * datagrams in one direction only ({@code PathState}), what share gets lost, and the longest
- * datagram that arrives ({@code PathSize}). Longer ones travel over that link in pieces ({@code
- * Pieces}), so that none depends on fragments of IP or on what a router says. A daemon that sends
- * no receipts is older and gets all in one piece.
+ * <p>Each daemon reports to its peers what it received on each link ({@code Receipt}). It does so
+ * once per second, five times per second if a link seems faulty, and less often in large clusters.
+ * The reports reveal one-way links ({@code PathState}), packet loss, and the largest packet that
+ * arrives ({@code PathSize}). Larger packets are split ({@code Pieces}), so delivery depends
+ * neither on IP fragmentation nor on ICMP messages. Packets to an older daemon that sends no
+ * reports are not split.
  */
 @NullMarked
 package ha.membership.links;

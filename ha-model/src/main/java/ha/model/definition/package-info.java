@@ -1,9 +1,9 @@
 /**
- * What the operator wrote: nodes, resources, constraints, fence devices, as records; and what their
- * parameters say that resources stand on.
+ * The configuration as records: nodes, resources, constraints and fence devices, and the
+ * dependencies that their parameters imply.
  *
- * <p>These are the meaning of the YAML file (and of an imported Pacemaker CIB), already free of
- * syntax. Every definition carries the position it was read from, so that reasons can name it.
+ * <p>The records are independent of the source syntax, which is YAML or an imported Pacemaker CIB.
+ * Each keeps its position in the source file, so that messages can refer to it.
  */
 @NullMarked
 package ha.model.definition;

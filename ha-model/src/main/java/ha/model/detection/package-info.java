@@ -1,6 +1,7 @@
 /**
- * Which detection is in force: what a cluster remembers of its silences, and what follows from that
- * within the bounds of the definitions. Pure; the agreement measures, the ledger keeps.
+ * Computes the adaptive failure detection timeout from past heartbeat gaps, within the configured
+ * bounds. The code is pure: the membership protocol measures the gaps, and the replicated log
+ * stores them.
  */
 @NullMarked
 package ha.model.detection;

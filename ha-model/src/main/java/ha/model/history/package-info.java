@@ -1,9 +1,9 @@
 /**
- * What the operations that agents ran on a node mean: the one place that says so, for the policy
- * engine, the leader and the status.
+ * Derives a resource's state on a node from its operation history. The scheduler, the leader and
+ * the status all use this one interpretation.
  *
- * <p>What definitions say of a failure ({@code on-fail}, {@code failure-timeout}) is not known
- * here; that is the engine's part. A result that is not known never counts as stopped.
+ * <p>An unknown result never means "stopped". The configured reaction to a failure ({@code
+ * on-fail}, {@code failure-timeout}) is applied by the scheduler and not here.
  */
 @NullMarked
 package ha.model.history;

@@ -1,8 +1,9 @@
 /**
- * JSON form of the model's records, on disk, between nodes and in the API.
+ * JSON serialization of the model's records, for the disk, for messages between nodes and for the
+ * API.
  *
- * <p>Sealed interfaces are told apart by a {@code type} property that holds the record's simple
- * name; only permitted subtypes can be read.
+ * <p>A value of a sealed interface has a {@code type} property with the record's simple name. Only
+ * permitted subtypes can be deserialized.
  */
 @NullMarked
 package ha.model.json;

@@ -1,7 +1,6 @@
 /**
- * What a user may write, declared once: tables of keys, each with the kind of its values, what
- * holds where it is missing, and one sentence. Readers, writers, error texts, the reference and the
- * schemas for editors follow from them.
+ * Tables that declare each configuration key once, with its type, default and description. The
+ * parsers, writers, error messages, reference pages and editor schemas all use these tables.
  */
 @NullMarked
 package ha.model.key;

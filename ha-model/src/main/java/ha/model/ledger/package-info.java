@@ -1,7 +1,8 @@
 /**
- * The replicated record: its entries, and the state that follows from applying them in order.
+ * The entries of the replicated log, and the cluster state that results from applying them in
+ * order.
  *
- * <p>Every node folds the same entries into the same {@link ha.model.ledger.ClusterRecord}.
+ * <p>Every node applies the same entries and gets the same {@link ha.model.ledger.ClusterRecord}.
  */
 @NullMarked
 package ha.model.ledger;

@@ -1,4 +1,7 @@
-/** What the policy engine decided: placement, actions, their order, and the reason of each. */
+/**
+ * The scheduler's output: the placement, the actions and their order, and the reason for each
+ * decision.
+ */
 @NullMarked
 package ha.model.plan;
 

@@ -1,8 +1,8 @@
 /**
- * What is known of the cluster at one moment: facts only, no interpretation.
+ * The scheduler's input: the observed state of the cluster at one moment, without interpretation.
  *
- * <p>Whether a resource runs or failed follows from the operation history, and {@link
- * ha.model.history} says it.
+ * <p>{@link ha.model.history} derives from the operation history whether a resource is running or
+ * has failed.
  */
 @NullMarked
 package ha.model.snapshot;

@@ -1,6 +1,6 @@
 /**
- * What is asked of the operating system: people's files and our own, programs, and calls that Java
- * has not. Called from the edges only.
+ * File access: input files, private state files and secret files. The deterministic core must not
+ * use this package.
  */
 @NullMarked
 package ha.model.system;

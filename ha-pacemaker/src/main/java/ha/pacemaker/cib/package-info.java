@@ -1,4 +1,6 @@
-/** Reads Pacemaker's cluster information base, and tells it from the other files of a cluster. */
+/**
+ * Reads Pacemaker's cluster information base (CIB), and distinguishes it from other cluster files.
+ */
 @NullMarked
 package ha.pacemaker.cib;
 

@@ -1,7 +1,6 @@
 /**
- * Moving over from Pacemaker, Heartbeat or keepalived: what their configuration says, as
- * definitions that a file of ours can hold, and a note of everything that changed on the way or has
- * no meaning here.
+ * Converts a Pacemaker, Heartbeat or keepalived configuration to ours. It reports every setting
+ * that was changed or has no equivalent.
  */
 @NullMarked
 package ha.pacemaker.importing;

@@ -1,4 +1,4 @@
-/** Plans in the forms that tools compare. */
+/** Writes plans in the formats that are used to compare them with Pacemaker's. */
 @NullMarked
 package ha.pacemaker.report;
 

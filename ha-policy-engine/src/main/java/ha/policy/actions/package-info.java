@@ -1,6 +1,6 @@
 /**
- * Stage 3, what may have to be done to get from the facts to the places. Nothing is certain yet:
- * that follows from how the actions hang together.
+ * Scheduler stage 3: creates the actions that may be needed to reach the placement. The ordering
+ * stage then determines which of them are required and possible.
  */
 @NullMarked
 package ha.policy.actions;

@@ -1,6 +1,6 @@
 /**
- * Why something is as it is, and what would change it, in words: read off the reasons that a plan
- * recorded when it was made. Nothing is decided here.
+ * Explains a decision and how to change it, using the reasons that are recorded in the plan. This
+ * package makes no decisions.
  */
 @NullMarked
 package ha.policy.explanation;

@@ -1,6 +1,7 @@
 /**
- * Stage 1, what is there: nodes, resources, what runs where, what failed, from the definitions and
- * the histories. Whatever a later stage finds stands in its own value, not here.
+ * Scheduler stage 1: derives the nodes, the resources, their current state and their failures from
+ * the configuration and the operation histories. Later stages keep their results in their own
+ * types.
  */
 @NullMarked
 package ha.policy.facts;

@@ -1,4 +1,4 @@
-/** Which option values hold: sets of attributes, their rules, dates, durations. */
+/** Evaluates option values: attribute sets, their rules, dates and durations. */
 @NullMarked
 package ha.policy.options;
 

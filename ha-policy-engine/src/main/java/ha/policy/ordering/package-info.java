@@ -1,6 +1,6 @@
 /**
- * Stage 4, which actions wait for which, and what follows from that: what is required, what is
- * impossible, what can be done live.
+ * Scheduler stage 4: orders the actions, and determines which are required, which are blocked, and
+ * which moves can be live migrations.
  */
 @NullMarked
 package ha.policy.ordering;

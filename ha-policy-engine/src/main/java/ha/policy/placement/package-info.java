@@ -1,6 +1,6 @@
 /**
- * Stage 2, where everything shall be: from the facts, which nodes each resource likes and may have,
- * who wants to be with whom, and so its place.
+ * Scheduler stage 2: chooses the node and role of each resource from its location scores, bans and
+ * colocation constraints.
  */
 @NullMarked
 package ha.policy.placement;

@@ -1,4 +1,7 @@
-/** Stage 5, the plan as the rest of the system reads it, with a reason for everything. */
+/**
+ * Scheduler stage 5: builds the plan that the rest of the system reads, with a reason for every
+ * decision.
+ */
 @NullMarked
 package ha.policy.plan;
 

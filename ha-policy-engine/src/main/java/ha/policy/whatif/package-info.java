@@ -1,4 +1,4 @@
-/** Situations that did not happen: a snapshot with what somebody imagines put into it. */
+/** What-if simulation: applies hypothetical events, such as a node failure, to a snapshot. */
 @NullMarked
 package ha.policy.whatif;
 

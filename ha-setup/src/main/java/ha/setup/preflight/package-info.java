@@ -1,7 +1,9 @@
 /**
- * What has to be known of a machine before it becomes a node: what it is, who else manages what the
- * cluster is to manage, and whether two machines reach each other and each other's BMC. Looks only;
- * each look has a limit of its own, and says what it could not see.
+ * Preflight checks for a server that is to become a node. They identify the server, find other
+ * software that manages the same resources, and test whether two servers reach each other and each
+ * other's BMC.
+ *
+ * <p>The checks change nothing. Each has its own timeout and reports what it could not determine.
  */
 @NullMarked
 package ha.setup.preflight;

@@ -1,4 +1,4 @@
-/** The clusters that are simulated: from a seed, definitions as an operator would write them. */
+/** Generates a random cluster and its configuration file from a seed. */
 @NullMarked
 package ha.simulation.cluster;
 

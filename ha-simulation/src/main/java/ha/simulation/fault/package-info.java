@@ -1,6 +1,6 @@
 /**
- * What goes wrong, and what people do: a schedule drawn from the seed before the simulation begins,
- * so that it can be cut down to what a violation needs.
+ * Random faults and administrator actions. The whole schedule is generated from the seed before the
+ * run starts, so that it can be shrunk to the faults that cause a violation.
  */
 @NullMarked
 package ha.simulation.fault;

@@ -1,4 +1,4 @@
-/** What must hold after every step, whatever fails: S1 to S11 of {@code docs/SIMULATION.md}. */
+/** Checks the safety rules S1 to S11 of {@code docs/SIMULATION.md} after every step. */
 @NullMarked
 package ha.simulation.oracle;
 

@@ -1,4 +1,4 @@
-/** Virtual time and repeatable chance: what happens next, and in which order. */
+/** The virtual clock with its event queue, and repeatable random numbers. */
 @NullMarked
 package ha.simulation.time;
 

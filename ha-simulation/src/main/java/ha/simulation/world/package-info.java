@@ -1,11 +1,11 @@
 /**
- * The simulated world: machines with power, daemons, disks and what really runs on them; the
- * network between them; the controllers of their power; and virtual time.
+ * The simulated environment: servers with their power, disks and running resources, the network,
+ * and the fence devices.
  *
- * <p>The daemons are real: each drives a {@link ha.daemon.core.NodeCore} with the real policy
- * engine and the real ledger on a {@link ha.membership.ledger.MemoryDisk}. What truly is the case
- * (power, activity) is kept apart from what agents and devices report of it; an {@link
- * ha.simulation.world.WorldObserver} sees the truth.
+ * <p>Each simulated daemon runs a real {@link ha.daemon.core.NodeCore}, the real scheduler, and the
+ * real log storage on a {@link ha.membership.ledger.MemoryDisk}. The true state of power and
+ * resources is kept separate from the state that agents and devices report. A {@link
+ * ha.simulation.world.WorldObserver} sees the true state.
  */
 @NullMarked
 package ha.simulation.world;

@@ -1,4 +1,7 @@
-/** Commands that change what the cluster does: start, stop, move, standby, maintenance, tickets, quorum and keys. */
+/**
+ * Commands that change the cluster's behavior: start, stop, move, standby, maintenance, tickets,
+ * quorum and keys.
+ */
 @NullMarked
 package ha.cli.command.control;
 

@@ -1,4 +1,7 @@
-/** Answers the requests of DRBD and of lock managers to fence or outdate a peer. */
+/**
+ * Handles the requests of DRBD and of lock managers to fence a peer or mark its replica as
+ * outdated.
+ */
 @NullMarked
 package ha.daemon.api.replica;
 

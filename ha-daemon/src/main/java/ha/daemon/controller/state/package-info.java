@@ -1,4 +1,7 @@
-/** What the controller knows about nodes, resources and failures. The leader and the members share these types. */
+/**
+ * The controller's state for nodes, resources and failures. The leader and the members share these
+ * types.
+ */
 @NullMarked
 package ha.daemon.controller.state;
 

@@ -1,7 +1,6 @@
 /**
- * A BMC in software: a real IPMI 2.0 server over UDP with faults that can be set while it runs.
- *
- * <p>For tests and the demo; {@link ha.fencing.ipmi.sim.SimulatedBmc} is the door.
+ * A simulated BMC for tests and the demo: an IPMI 2.0 server over UDP, with faults that can be
+ * injected at run time. The entry point is {@link ha.fencing.ipmi.sim.SimulatedBmc}.
  */
 @NullMarked
 package ha.fencing.ipmi.sim;

@@ -1,7 +1,8 @@
 /**
- * Bytes of IPMI 2.0 that client and simulated BMC share: frames, messages, key exchange, ciphers.
+ * The IPMI 2.0 wire format, shared by the client and the simulated BMC: frames, messages, key
+ * exchange and ciphers.
  *
- * <p>Parsers answer {@code Optional.empty()} for anything malformed; they never throw.
+ * <p>The parsers return {@code Optional.empty()} for malformed input and never throw.
  */
 @NullMarked
 package ha.fencing.ipmi.wire;
