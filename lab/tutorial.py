@@ -26,6 +26,7 @@ import pty
 import re
 import select
 import signal
+import termios
 import time
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
@@ -167,6 +168,7 @@ class Terminal:
         self._pid, self._file = pty.fork()
         if self._pid == 0:
             try:
+                termios.tcsetwinsize(0, (50, 200))  # wide enough that hactl does not wrap the expected lines
                 os.execvp(arguments[0], arguments)
             finally:
                 os._exit(127)
@@ -242,7 +244,7 @@ class _Run:
             except TutorialError:
                 if time.monotonic() >= deadline:
                     raise
-                time.sleep(2)
+                time.sleep(3)
 
     def start(self, command: Command) -> Terminal:
         text = re.sub(r"\w+", lambda word: self.values.get(word[0], word[0]), command.text)
