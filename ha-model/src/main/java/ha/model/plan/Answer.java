@@ -1,4 +1,7 @@
 package ha.model.plan;
+import ha.model.message.Fix;
+import ha.model.NodeName;
+import java.util.Optional;
 
 import ha.model.definition.SourcePosition;
 import java.util.List;
@@ -70,13 +73,16 @@ public record Answer(
   }
 
   /**
-   * What would change something.
+   * A way to change the situation.
    *
-   * @param text a command, an edit, an act or what is waited for
-   * @param position of an edit: where
+   * @param text a command, an edit, an instruction or an automatic step
+   * @param position of an edit: the place in the configuration
+   * @param fix the command with its arguments, if there is one; absent from older daemons
+   * @param ifDown the remedy is valid only if this node is really down
    */
-  public record Remedy(Kind kind, String text, SourcePosition position) {
-    /** What sort of remedy. */
+  public record Remedy(
+      Kind kind, String text, SourcePosition position, Optional<Fix> fix, Optional<NodeName> ifDown) {
+    /** The type of remedy. */
     public enum Kind {
       /** A command to be pasted. */
       COMMAND,
@@ -88,24 +94,39 @@ public record Answer(
       WAIT
     }
 
-    /** A command to be pasted. */
-    public static Remedy command(String text) {
-      return new Remedy(Kind.COMMAND, text, SourcePosition.NONE);
+    /** A command, an instruction, or an instruction that leads to a command. */
+    public static Remedy of(Fix fix) {
+      return new Remedy(
+          fix.instruction().isEmpty() ? Kind.COMMAND : Kind.ACT,
+          fix.text(),
+          SourcePosition.NONE,
+          Optional.of(fix).filter(_ -> !fix.command().isEmpty()),
+          Optional.empty());
     }
 
-    /** A change of the definitions. */
+    /** A command of {@code hactl}. */
+    public static Remedy hactl(Object... arguments) {
+      return of(Fix.hactl(arguments));
+    }
+
+    /** A change of the configuration. */
     public static Remedy edit(SourcePosition position, String text) {
-      return new Remedy(Kind.EDIT, text, position);
+      return new Remedy(Kind.EDIT, text, position, Optional.empty(), Optional.empty());
     }
 
-    /** Something that a person has to do. */
+    /** An instruction for the administrator. */
     public static Remedy act(String text) {
-      return new Remedy(Kind.ACT, text, SourcePosition.NONE);
+      return of(Fix.advice(text));
     }
 
-    /** Something that will happen by itself. */
+    /** A step that happens automatically. */
     public static Remedy wait(String text) {
-      return new Remedy(Kind.WAIT, text, SourcePosition.NONE);
+      return new Remedy(Kind.WAIT, text, SourcePosition.NONE, Optional.empty(), Optional.empty());
+    }
+
+    /** The same remedy, marked as valid only if the node is really down. */
+    public Remedy onlyIfDown(NodeName node) {
+      return new Remedy(kind, text, position, fix, Optional.of(node));
     }
   }
 }

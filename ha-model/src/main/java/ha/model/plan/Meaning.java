@@ -4,18 +4,18 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 
 /**
- * What a reason says, as a value: who explains a plan asks for it and does not read the sentence.
- * The sentence is made here, when somebody wants to read it.
+ * The content of a reason as a typed value. Code that explains a plan reads this value, never the
+ * text. The text is built when it is needed.
  */
 public sealed interface Meaning {
-  /** One sentence for people, naming the things involved. */
+  /** One sentence for the user. */
   String text();
 
-  /** A sentence that nobody but people has to understand. */
+  /** A reason that no code needs to interpret. */
   record Sentence(String text) implements Meaning {}
 
   /**
-   * Why a node takes nothing, or not yet.
+   * The reason why a node cannot run resources.
    *
    * @param detail more about it; may be empty
    */
@@ -23,12 +23,14 @@ public sealed interface Meaning {
     /** How the node is. */
     public enum Because {
       MUST_BE_FENCED("node ", " must be fenced"),
-      CANNOT_BE_FENCED("", " may still hold it and cannot be fenced"),
+      /** It must be fenced because it became unreachable. */
+      LOST("node ", " must be fenced"),
+      CANNOT_BE_FENCED("", " may still be running it and cannot be fenced"),
       HOST_CANNOT_BE_FENCED("the host of ", " cannot be fenced"),
       LOST_GUEST("guest ", " is in an unknown state"),
-      NO_MEMBER("node ", " is not a member"),
+      NO_MEMBER("node ", " is offline"),
       JOINING("node ", " is still joining"),
-      LEAVING("node ", " is leaving"),
+      LEAVING("node ", " is leaving the cluster"),
       FAILED("node ", " is on standby because of a failure"),
       MAINTENANCE("node ", " is in maintenance"),
       STANDBY("node ", " is on standby");
@@ -45,6 +47,10 @@ public sealed interface Meaning {
     /** With nothing more to say about it. */
     public Unavailable(NodeName node, Because because) {
       this(node, because, "");
+    }
+
+    public boolean requiresFencing() {
+      return because == Because.MUST_BE_FENCED || because == Because.LOST;
     }
 
     @Override
@@ -91,14 +97,14 @@ public sealed interface Meaning {
     /** How the other is, in words. */
     public String state() {
       return switch (bond) {
-        case WISHES -> other + " wants to be with it";
-        case THERE -> other + " is there";
-        case ELSEWHERE -> other + " is on " + detail;
-        case NOWHERE -> other + " runs nowhere";
+        case WISHES -> other + " is colocated with it";
+        case THERE -> other + " runs there";
+        case ELSEWHERE -> other + " runs on " + detail;
+        case NOWHERE -> other + " is not running";
         case NOT_PROMOTED -> other + " is not promoted there";
         case NOT_IN_ROLE -> other + " is not " + detail + " there";
-        case NO_COPY_THERE -> "no instance of " + other + " is there";
-        case NO_COPY_TO_PAIR_WITH -> "no instance of " + other + " to pair with";
+        case NO_COPY_THERE -> "no instance of " + other + " runs there";
+        case NO_COPY_TO_PAIR_WITH -> "no instance of " + other + " is available to run with it";
       };
     }
   }
@@ -118,7 +124,7 @@ public sealed interface Meaning {
   record NothingKnown(ResourceId resource, NodeName node) implements Meaning {
     @Override
     public String text() {
-      return "nothing is known of " + resource + " on " + node + " yet";
+      return "the state of " + resource + " on " + node + " is not known yet";
     }
   }
 
@@ -127,7 +133,7 @@ public sealed interface Meaning {
     /** How it is missing. */
     public enum Lack {
       STANDBY("is on standby"),
-      NOT_HELD("is not held by this site"),
+      NOT_HELD("is not granted to this site"),
       LOST("was lost");
 
       private final String words;
@@ -145,10 +151,10 @@ public sealed interface Meaning {
 
   /** What follows from having no quorum. */
   enum NoQuorum implements Meaning {
-    NOTHING_STARTS("no quorum: nothing is started (freeze)"),
-    NOTHING_RUNS("no quorum: nothing may run in this partition"),
+    NOTHING_STARTS("no quorum: no resource is started (no-quorum-policy is freeze)"),
+    NOTHING_RUNS("no quorum: resources must not run in this partition"),
     DEMOTED("no quorum: promoted instances are demoted"),
-    NOTHING_PROMOTED("nothing is promoted without quorum");
+    NOTHING_PROMOTED("no quorum: no instance is promoted");
 
     private final String words;
 

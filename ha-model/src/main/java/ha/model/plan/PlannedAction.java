@@ -1,4 +1,5 @@
 package ha.model.plan;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -59,27 +60,7 @@ public sealed interface PlannedAction {
       environment = FixedMap.copyOf(environment);
     }
 
-    /** The same for another reason. */
-    public Operation because(Reason other) {
-      return new Operation(
-          resource,
-          base,
-          agent,
-          operation,
-          node,
-          interval,
-          timeout,
-          timeOpen,
-          expectedExitCode,
-          parameters,
-          ownParameters,
-          environment,
-          migrationSource,
-          migrationTarget,
-          timeoutsAllowed,
-          force,
-          other);
-    }
+    
 
     public OperationKey key() {
       return new OperationKey(resource, operation, interval);
@@ -91,8 +72,20 @@ public sealed interface PlannedAction {
       ResourceId resource, String operation, Duration interval, NodeName node, Reason reason)
       implements PlannedAction {}
 
-  /** Switches a node off, off then on, or on. */
-  record Fence(NodeName node, FenceMode mode, Reason reason) implements PlannedAction {}
+  /** Powers a node off, off and on again, or on. */
+  record Fence(NodeName node, FenceMode mode, Reason reason) implements PlannedAction {
+    /** The reason without the leading "node N must be fenced". */
+    public String cause() {
+      return reason.meaning() instanceof Meaning.Unavailable why ? why.detail() : reason.text();
+    }
+
+    /** True if the node is fenced because it became unreachable. */
+    @JsonIgnore
+    public boolean isNodeLost() {
+      return reason.meaning() instanceof Meaning.Unavailable why
+          && why.because() == Meaning.Unavailable.Because.LOST;
+    }
+  }
 
   /** Lets a node that asked to leave go, once nothing runs there. */
   record ReleaseNode(NodeName node, Reason reason) implements PlannedAction {}

@@ -1,52 +1,65 @@
 package ha.model.plan;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.message.Code;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
- * Something that keeps the cluster from its aim.
+ * A problem that the policy engine found. Its texts and fields are built only when they are read.
  *
- * @param text what is wrong, in one sentence
- * @param next what the cluster will do about it by itself, or empty
- * @param remedy the command or act that helps, or empty
- * @param unavailable the node that keeps it so, if one does
- * @param nextAt when the cluster will do that, where it is known (UTC)
+ * @param nextAt the time of the next automatic attempt, if it is known (UTC)
  */
 public record Problem(
     Severity severity,
     Optional<ResourceId> resource,
     Optional<NodeName> node,
-    String text,
-    String next,
-    String remedy,
-    Optional<Meaning.Unavailable> unavailable,
+    @JsonIgnore ProblemKind kind,
     Optional<Instant> nextAt) {
-  /** One for which no time is set. */
   public Problem(
-      Severity severity,
-      Optional<ResourceId> resource,
-      Optional<NodeName> node,
-      String text,
-      String next,
-      String remedy,
-      Optional<Meaning.Unavailable> unavailable) {
-    this(severity, resource, node, text, next, remedy, unavailable, Optional.empty());
+      Severity severity, Optional<ResourceId> resource, Optional<NodeName> node, ProblemKind kind) {
+    this(severity, resource, node, kind, Optional.empty());
   }
 
-  /** One that no node is behind. */
-  public Problem(
-      Severity severity,
-      Optional<ResourceId> resource,
-      Optional<NodeName> node,
-      String text,
-      String next,
-      String remedy) {
-    this(severity, resource, node, text, next, remedy, Optional.empty());
+  @JsonProperty("code")
+  public Code code() {
+    return kind.code();
   }
 
-  /** How bad. */
+  @JsonProperty("fields")
+  public SortedMap<String, String> fields() {
+    return kind.fields();
+  }
+
+  @JsonProperty("text")
+  public String text() {
+    return kind.text();
+  }
+
+  @JsonProperty("next")
+  public String next() {
+    return kind.next();
+  }
+
+  @JsonProperty("fixes")
+  public List<Fix> fixes() {
+    return kind.fixes();
+  }
+
+  /** The fixes as one text. */
+  @JsonProperty("remedy")
+  public String remedy() {
+    return Fix.text(kind.fixes());
+  }
+
+  /** How serious a problem is. */
   public enum Severity {
     WARNING,
     ERROR

@@ -57,7 +57,7 @@ public final class ChangedDefinitions {
       return;
     }
     Cleanup.changed(graph, r, node);
-    Reason why = Reason.of("definition", "the definition of " + r.base() + " has changed");
+    Reason why = Reason.of("definition", "the configuration of " + r.base() + " has changed");
     if (r.isFenceDevice() && graph.facts.unfences) {
       graph.redefinitions.unfences.putIfAbsent(node, why);
     }

@@ -61,9 +61,9 @@ public final class Cleanup {
     }
     String why =
         gone
-            ? r + " is not defined any longer"
+            ? r + " was removed from the configuration"
             : over
-                ? r.base() + " was tried again on " + node + ", and runs"
+                ? r.base() + " is running again on " + node + " after a retry"
                 : "the failures of " + r.base() + " on " + node + " have expired";
     Action clear = clear(graph, r, node, Reason.of("failures", why));
     if (gone) {
@@ -93,11 +93,11 @@ public final class Cleanup {
       return;
     }
     if (isGone(r)) {
-      forget(graph, r, node, Reason.of("orphan", "no definition of " + r + " is left"));
+      forget(graph, r, node, Reason.of("orphan", r + " was removed from the configuration"));
     } else if (!history.agent().equals(r.agent())) {
       Reason why =
           Reason.of(
-              "agent", r + " ran on " + node + " as " + history.agent() + ", now " + r.agent());
+              "agent", "the agent of " + r + " on " + node + " changed from " + history.agent() + " to " + r.agent());
       Action stop = graph.action(r, "stop", node);
       if (stop != null && r.active.contains(node)) {
         stop.require(why);

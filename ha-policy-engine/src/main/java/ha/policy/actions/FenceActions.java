@@ -1,4 +1,8 @@
 package ha.policy.actions;
+import ha.model.plan.FencingProblems.NodeCannotBeFenced;
+import ha.model.plan.FencingProblems.FenceObstacle;
+import ha.model.plan.FencingProblems.FencingPostponed;
+import ha.model.plan.FencingProblems.NodeMustBeFenced;
 
 import ha.model.plan.Meaning.Unavailable;
 import ha.model.plan.Meaning.Unavailable.Because;
@@ -68,7 +72,7 @@ public final class FenceActions {
     fence.require(Reason.of("fencing", why));
     whatWaits(node, fence);
     forgottenAfter(fence, node);
-    graph.facts.warn(null, node, why.text(), "it is fenced, then what ran there is recovered", "");
+    graph.facts.warn(null, node, new NodeMustBeFenced(node.name, why.detail(), node.lost));
     return fence;
   }
 
@@ -136,31 +140,18 @@ public final class FenceActions {
 
   /** Maintenance means no action at all; a node is fenced when it ends. */
   private void rests(Node node) {
-    graph.facts.warn(
-        null,
-        node,
-        node.mustBeFenced().text() + "; the cluster is in maintenance",
-        "it is fenced when the maintenance ends",
-        "hactl maintenance off");
+    String cause = node.mustBeFenced().detail();
+    graph.facts.warn(null, node, new FencingPostponed(node.name, cause, node.lost));
   }
 
   private void cannotFence(Node node) {
-    String why =
+    FenceObstacle why =
         !graph.facts.options.fencing()
-            ? "fencing is switched off"
-            : !graph.facts.haveFenceDevice
-                ? "no fence device is defined"
-                : "this partition has no quorum";
-    Unavailable unfenced = new Unavailable(node.name, Because.CANNOT_BE_FENCED, why);
-    graph.facts.problems.add(
-        new Problem(
-            Problem.Severity.ERROR,
-            Optional.empty(),
-            Optional.of(node.name),
-            "node " + node + " must be fenced (" + node.mustBeFenced().detail() + "), but " + why,
-            "",
-            "make sure that it is off, then: hactl fence confirm " + node + " --reason ...",
-            Optional.of(unfenced)));
+            ? FenceObstacle.FENCING_DISABLED
+            : !graph.facts.haveFenceDevice ? FenceObstacle.NO_DEVICE : FenceObstacle.NO_QUORUM;
+    String cause = node.mustBeFenced().detail();
+    graph.facts.error(null, node, new NodeCannotBeFenced(node.name, cause, node.lost, why));
+    Unavailable unfenced = new Unavailable(node.name, Because.CANNOT_BE_FENCED, why.text());
     Reason obstacle = Reason.of("fencing", unfenced);
     if (node.online) {
       return;
@@ -190,7 +181,7 @@ public final class FenceActions {
 
   private Action release(Node node) {
     Action release = graph.make(Action.Kind.RELEASE, null, "do_shutdown", Duration.ZERO, node);
-    release.require(Reason.of("leave", "node " + node + " asked to leave"));
+    release.require(Reason.of("leave", "node " + node + " is shutting down"));
     for (Resource r : graph.facts.all) {
       for (Action stop : graph.actions(r, "stop")) {
         if (stop.node == node && !r.maintenance && (r.managed || r.blocked)) {

@@ -1,4 +1,6 @@
 package ha.policy.actions;
+import ha.model.Phrases;
+import ha.model.plan.ResourceProblems.MultipleActive;
 
 import ha.model.Role;
 import ha.model.plan.Meaning;
@@ -45,7 +47,7 @@ public final class PrimitiveActions {
     }
     for (Node node : r.fillerFailedOn) {
       if (!r.active.contains(node)) {
-        stop(node, true, Reason.of("container", "what lives in " + r + " failed on " + node));
+        stop(node, true, Reason.of("container", "a resource inside " + r + " failed on " + node));
       }
     }
     judge();
@@ -62,24 +64,24 @@ public final class PrimitiveActions {
     }
     r.restartReason.ifPresent(text -> need(Reason.of("container", text)));
     if (r.partialSent && !migrating) {
-      need(Reason.of("migration", "the migration of " + r + " cannot be continued"));
+      need(Reason.of("migration", "the migration of " + r + " cannot continue"));
     }
     if (r.countsAsActive().size() > 1 && !migrating) {
       expected =
-          r.multipleActive == Resource.MultipleActive.STOP_UNEXPECTED && r.active.contains(chosen);
-      need(Reason.of("multiple-active", r + " is active on " + r.active));
+          r.multipleActive == MultipleActive.STOP_UNEXPECTED && r.active.contains(chosen);
+      need(Reason.of("multiple-active", r.base() + " is active on " + Phrases.list(r.active)));
     }
     if (current != null && chosen != null && next.isActive() && !r.active.contains(chosen)) {
       String better =
           graph.places.isOrdered(r, current, chosen)
-              ? "an operator ordered " + r + " to move"
-              : chosen + " is better for " + r + " than " + current;
+              ? "an administrator requested a move of " + r.base()
+              : chosen + " is a better node for " + r.base() + " than " + current;
       need(Reason.of("move", current.unavailability().map(Meaning::text).orElse(better)));
     } else if (migrating && chosen != current) {
-      need(Reason.of("move", "the migration of " + r + " to " + chosen + " is continued"));
+      need(Reason.of("move", "the migration of " + r.base() + " to " + chosen + " continues"));
     } else if (r.failed) {
       if (r.stopNeeded) {
-        need(Reason.of("failed", r + " failed" + (current == null ? "" : " on " + current)));
+        need(Reason.of("failed", r.base() + " failed" + (current == null ? "" : " on " + current)));
       }
       needPromote = next == Role.PROMOTED;
     } else if (r.blocked) {
@@ -114,7 +116,7 @@ public final class PrimitiveActions {
     start.pseudo = expected;
     if (r.pendingStart != null && r.pendingStart == chosen && start.runnable && r.managed) {
       start.always = true;
-      start.reason = Reason.of("pending", "the start of " + r + " on " + chosen + " is under way");
+      start.reason = Reason.of("pending", r.base() + " is already starting on " + chosen);
     }
     if (r.role == Role.PROMOTED && next == Role.PROMOTED) {
       promote(needStop || needPromote || r.demoteNeeded);
@@ -168,7 +170,7 @@ public final class PrimitiveActions {
       stop.require(reason);
     }
     if (!r.managed) {
-      stop.forbid(r.blocked ? r.whyBlocked() : Reason.of("unmanaged", r + " is unmanaged"));
+      stop.forbid(r.blocked ? r.whyBlocked() : Reason.of("unmanaged", r.base() + " is unmanaged"));
     }
   }
 
@@ -177,7 +179,7 @@ public final class PrimitiveActions {
     Runnability.check(graph, start);
     if (required) {
       start.require(
-          r.active.isEmpty() ? Reason.of("placement", chosen + " is the best node for " + r) : why);
+          r.active.isEmpty() ? Reason.of("placement", chosen + " is the best node for " + r.base()) : why);
     }
     if (!r.managed) {
       leave(start, r.role.isActive());
@@ -190,7 +192,7 @@ public final class PrimitiveActions {
     if (achieved && chosen != null && chosen.sound()) {
       action.dropped = true;
     } else {
-      action.forbid(Reason.of("unmanaged", r + " is unmanaged"));
+      action.forbid(Reason.of("unmanaged", r.base() + " is unmanaged"));
     }
   }
 
@@ -210,7 +212,7 @@ public final class PrimitiveActions {
       Action demote = graph.operation(r, "demote", node);
       Runnability.check(graph, demote);
       if (!r.managed) {
-        demote.forbid(Reason.of("unmanaged", r + " is unmanaged"));
+        demote.forbid(Reason.of("unmanaged", r.base() + " is unmanaged"));
       }
       if (required) {
         demote.require(needStop ? why : graph.nextRoleReason(r));

@@ -58,7 +58,7 @@ public final class RecurringActions {
   private void whenStopped(Resource r, Node node, OperationDefinition operation) {
     Action recurring = graph.operation(r, operation.name(), operation.interval(), node);
     recurring.expectedExitCode = OcfExitCode.NOT_RUNNING;
-    begin(recurring, r, node, "stopped " + r);
+    begin(recurring, r, node, "stopped " + r.base());
     for (Action stop : graph.actions(r, "stop")) {
       if (stop.node == node) {
         graph.order(stop, recurring, Flag.THEN_TOO, Flag.NEEDS_FIRST);
@@ -98,7 +98,7 @@ public final class RecurringActions {
     recurring.expectedExitCode =
         next == Role.PROMOTED ? OcfExitCode.RUNNING_PROMOTED : OcfExitCode.OK;
     Runnability.check(graph, recurring);
-    begin(recurring, r, node, r.toString());
+    begin(recurring, r, node, r.base().value());
     if (!r.managed) {
       return;
     }
@@ -115,7 +115,7 @@ public final class RecurringActions {
     String key =
         RecurringOperations.key(r, recurring.operation, recurring.interval.toMillis(), node);
     if (!graph.facts.recurring.containsKey(key) || graph.redefinitions.repeated.contains(key)) {
-      String text = recurring.operation + " of " + what + " is not running yet";
+      String text = recurring.operation + " of " + what + " is not scheduled yet";
       recurring.require(Reason.of("recurring", text));
     }
   }
@@ -125,11 +125,11 @@ public final class RecurringActions {
       Resource r = active.resource();
       Optional<OperationDefinition> definition =
           OperationOptions.find(r, active.operation(), active.interval());
-      String name = active.operation() + " of " + r;
+      String name = active.operation() + " of " + r.base();
       boolean there = r.active.contains(active.node()) && !r.orphan;
       if (there && (active.node().maintenance || inMaintenance(r))) {
         if (looksAt(active.node())) {
-          cancel(active, name + " rests during maintenance", "stop");
+          cancel(active, name + " is paused during maintenance", "stop");
         }
       } else if (definition.isEmpty() || !enabled(r, definition.get())) {
         // A connection into a bundle's container belongs to a node even where it is not to run.
@@ -138,11 +138,11 @@ public final class RecurringActions {
             && placed
             && active.node().available()
             && graph.facts.options.stopOrphanOperations()) {
-          cancel(active, name + " is not defined any longer", "stop");
+          cancel(active, name + " is no longer configured", "stop");
           Cleanup.changed(graph, r, active.node());
         }
       } else if (!active.begun() && forAnotherRole(r, active.node(), definition.get())) {
-        cancel(active, name + " is for another role", "start", "promote", "demote");
+        cancel(active, name + " is configured for another role", "start", "promote", "demote");
       }
     }
   }

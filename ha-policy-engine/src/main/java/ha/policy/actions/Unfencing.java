@@ -81,7 +81,7 @@ public final class Unfencing {
       unfence.require(why);
     } else if (done(node) && UnfencingDevices.changed(graph, node)) {
       unfence.require(
-          Reason.of(CHANGED, "the devices that have unfenced " + node + " are not those defined"));
+          Reason.of(CHANGED, "the fence devices have changed since " + node + " was unfenced"));
     }
     return unfence;
   }

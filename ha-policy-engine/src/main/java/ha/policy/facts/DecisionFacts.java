@@ -1,4 +1,5 @@
 package ha.policy.facts;
+import ha.model.message.ProblemKind;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -196,36 +197,34 @@ public final class DecisionFacts {
     }
   }
 
-  /** Tells of what is not as it should be, what happens next, and what a person can do. */
-  public void warn(
-      @Nullable Resource r, @Nullable Node node, String text, String next, String remedy) {
-    problem(Problem.Severity.WARNING, r, node, text, next, Optional.empty(), remedy);
+  /** Concludes that the node must be fenced because it became unreachable. */
+  void lost(Node node) {
+    boolean first = node.fenceReason == null;
+    mustFence(node, "it is unreachable and did not shut down cleanly");
+    node.lost |= first && node.fenceReason != null;
   }
 
-  /** The same of what somebody has to see to. */
-  public void error(
-      @Nullable Resource r, @Nullable Node node, String text, String next, String remedy) {
-    problem(Problem.Severity.ERROR, r, node, text, next, Optional.empty(), remedy);
+  public void warn(@Nullable Resource r, @Nullable Node node, ProblemKind kind) {
+    problem(Problem.Severity.WARNING, r, node, kind, Optional.empty());
   }
 
-  /** The same with the time at which the cluster does something about it. */
+  public void error(@Nullable Resource r, @Nullable Node node, ProblemKind kind) {
+    problem(Problem.Severity.ERROR, r, node, kind, Optional.empty());
+  }
+
+  /** Reports a problem with the time of the next automatic attempt. */
   public void problem(
       Problem.Severity severity,
       @Nullable Resource resource,
       @Nullable Node node,
-      String text,
-      String next,
-      Optional<Instant> nextAt,
-      String remedy) {
+      ProblemKind kind,
+      Optional<Instant> nextAt) {
     problems.add(
         new Problem(
             severity,
             Optional.ofNullable(resource).map(r -> r.id),
             Optional.ofNullable(node).map(n -> n.name),
-            text,
-            next,
-            remedy,
-            Optional.empty(),
+            kind,
             nextAt));
   }
 }

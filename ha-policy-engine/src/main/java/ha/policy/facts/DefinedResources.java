@@ -1,4 +1,5 @@
 package ha.policy.facts;
+import ha.model.plan.ResourceProblems.MultipleActive;
 
 import ha.model.Durations;
 import ha.model.ResourceId;
@@ -245,10 +246,10 @@ public final class DefinedResources {
     r.multipleActive =
         switch (o.getOrDefault(OptionNames.Resource.MULTIPLE_ACTIVE, "stop-start")
             .replace('_', '-')) {
-          case "stop-only" -> Resource.MultipleActive.STOP_ONLY;
-          case "block" -> Resource.MultipleActive.BLOCK;
-          case "stop-unexpected" -> Resource.MultipleActive.STOP_UNEXPECTED;
-          default -> Resource.MultipleActive.STOP_START;
+          case "stop-only" -> MultipleActive.STOP_ONLY;
+          case "block" -> MultipleActive.BLOCK;
+          case "stop-unexpected" -> MultipleActive.STOP_UNEXPECTED;
+          default -> MultipleActive.STOP_START;
         };
     r.requires = requires(r, o.get(OptionNames.Resource.REQUIRES));
     Optional.ofNullable(o.get(OptionNames.Resource.TARGET_ROLE))
@@ -292,7 +293,7 @@ public final class DefinedResources {
     r.targetRole
         .filter(role -> role != Role.PROMOTED)
         .ifPresent(role -> {
-          String why = "the operator wants it " + role.name().toLowerCase(Locale.ROOT);
+          String why = "its target-role is " + role.name().toLowerCase(Locale.ROOT);
           r.setNextRole(role, Reason.of("target-role", why));
         });
   }

@@ -1,4 +1,8 @@
 package ha.policy.facts;
+import ha.model.plan.ResourceProblems.ResourceBlocked;
+import ha.model.plan.ResourceProblems.LiveMigrationFailed;
+import ha.model.plan.ResourceProblems.StandbyAfterFailure;
+import ha.model.plan.ResourceProblems;
 
 import ha.model.Role;
 import ha.model.plan.Reason;
@@ -35,7 +39,7 @@ final class FailureReaction {
       }
       case BLOCK -> block(facts, r, node, reader);
       case STOP ->
-          r.setNextRole(Role.STOPPED, Reason.of("on-fail", what(r, node, reader) + ": stop"));
+          r.setNextRole(Role.STOPPED, Reason.of("on-fail", what(r, node, reader) + ", and on-fail is stop"));
       case RESTART, RESET_REMOTE, RESTART_CONTAINER, MIGRATE, STANDBY, FENCE -> {}
     }
     common(facts, r, node, reader);
@@ -63,15 +67,10 @@ final class FailureReaction {
       case STANDBY -> {
         node.standby = true;
         node.standbyOnFail = true;
-        facts.warn(
-            r,
-            node,
-            what + "; the node is put on standby",
-            "its resources move away",
-            "hactl cleanup " + r.base() + " --node " + node);
+        facts.warn(r, node, new StandbyAfterFailure(r.id, node.name, operation(reader), result(reader)));
       }
       case MIGRATE ->
-          r.scores.add(node.index, -Scores.INFINITY, Reason.of("on-fail", what + ": move away"));
+          r.scores.add(node.index, -Scores.INFINITY, Reason.of("on-fail", what + ", so it must move to another node"));
       case RESTART_CONTAINER ->
           r.container.ifPresent(container -> container.restartFor(r, node, what));
       case RESET_REMOTE -> resetRemote(facts, r, what);
@@ -92,7 +91,7 @@ final class FailureReaction {
 
   private static void rest(DecisionFacts facts, Resource r, String what) {
     if (RemoteFailures.reconnects(facts, r)) {
-      r.setNextRole(Role.STOPPED, Reason.of("reconnect", what + ": it is tried again later"));
+      r.setNextRole(Role.STOPPED, Reason.of("reconnect", what + "; the connection is retried later"));
     }
   }
 
@@ -104,45 +103,37 @@ final class FailureReaction {
     if (node.shutdown || !facts.quorate || r.targetRole.equals(Optional.of(Role.STOPPED))) {
       return;
     }
-    String why = what(r, node, reader) + "; " + r + " goes on there";
-    FailedMigrations.hold(r, node, why);
-    facts.warn(
-        r,
-        node,
-        why,
-        "it stays, with what it needs, until that failure is forgotten",
-        "mend the cause, then: hactl cleanup "
-            + r.base()
-            + "; or hactl restart "
-            + r.base()
-            + ", which stops it and starts it where it may run");
+    var problem = new LiveMigrationFailed(r.id, node.name, operation(reader), result(reader));
+    FailedMigrations.hold(r, node, problem.text());
+    facts.warn(r, node, problem);
   }
 
   private static void block(DecisionFacts facts, Resource r, Node node, OperationResults reader) {
     r.block(what(r, node, reader));
-    facts.error(
-        r,
-        node,
-        r.blockReason + "; " + r + " is blocked",
-        "",
-        "make sure of its state by hand, then: hactl cleanup " + r.base());
+    facts.error(r, node, new ResourceBlocked(r.id, node.name, operation(reader), result(reader)));
   }
 
   private static String what(Resource r, Node node, OperationResults reader) {
-    if (reader.failure().isEmpty()) {
-      return r + " failed on " + node;
+    return ResourceProblems.describe(r.id, node.name, operation(reader), result(reader));
+  }
+
+  private static String operation(OperationResults reader) {
+    return reader.failure().map(OperationRecord::operation).orElse("");
+  }
+
+  private static String result(OperationResults reader) {
+    return reader.failure().map(FailureReaction::result).orElse("");
+  }
+
+  private static String result(OperationRecord op) {
+    if (!op.exitReason().isEmpty()) {
+      return "failed ('" + op.exitReason() + "')";
     }
-    OperationRecord op = reader.failure().get();
-    String cause =
-        op.exitReason().isEmpty()
-            ? switch (op.status()) {
-              case TIMED_OUT -> "timed out";
-              case UNKNOWN -> "has an unknown outcome";
-              case DONE, ERROR, ERROR_HARD, ERROR_FATAL -> "failed with exit code " + op.exitCode();
-              case PENDING, CANCELLED, NOT_SUPPORTED, NOT_INSTALLED, NOT_CONNECTED, INVALID ->
-                  "failed";
-            }
-            : "failed ('" + op.exitReason() + "')";
-    return op.operation() + " of " + r + " on " + node + " " + cause;
+    return switch (op.status()) {
+      case TIMED_OUT -> "timed out";
+      case UNKNOWN -> "has an unknown outcome";
+      case DONE, ERROR, ERROR_HARD, ERROR_FATAL -> "failed with exit code " + op.exitCode();
+      case PENDING, CANCELLED, NOT_SUPPORTED, NOT_INSTALLED, NOT_CONNECTED, INVALID -> "failed";
+    };
   }
 }

@@ -1,4 +1,9 @@
 package ha.policy.facts;
+import ha.model.key.Spelling;
+import ha.model.NodeName;
+import ha.model.plan.ResourceProblems.ResourceMultipleActive;
+import ha.model.plan.FencingProblems.FencingNotConfigured;
+import ha.model.plan.ResourceProblems.MultipleActive;
 
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -86,12 +91,7 @@ public final class HistoryReader {
     }
     facts.nothingToFenceWith = true;
     facts.all.forEach(r -> r.managed = false);
-    facts.error(
-        null,
-        null,
-        "nothing is started or stopped: fencing is on, but no fence device is defined",
-        "",
-        "define fence devices; or, where nothing is shared, set fencing: false");
+    facts.error(null, null, new FencingNotConfigured());
   }
 
   /** Remote nodes and guests, each once its connection is known to be up. */
@@ -173,7 +173,7 @@ public final class HistoryReader {
       if (limits && r.next.map(next -> target.compareTo(next.role()) < 0).orElse(true)) {
         r.setNextRole(
             target,
-            Reason.of("target-role", "the operator wants " + r + " no further than " + target));
+            Reason.of("target-role", "the target-role of " + r.base() + " is " + Spelling.of(target)));
       }
     });
     if (saved.compareTo(r.role) > 0) {
@@ -207,7 +207,7 @@ public final class HistoryReader {
         if (guest) {
           r.failAndStop();
         }
-        facts.mustFence(node, r + " is thought to be active there");
+        facts.mustFence(node, r + " may still be running there");
       }
     }
     if (!active && reader.danglingMigration()) {
@@ -236,7 +236,7 @@ public final class HistoryReader {
       r.scores.add(
           node.index,
           Scores.INFINITY,
-          Reason.of("unmanaged", r + " is left alone where it is, on " + node));
+          Reason.of("unmanaged", r.base() + " is unmanaged and stays on " + node));
     } else if (r.active.size() > 1) {
       multiplyActive(facts, r);
     }
@@ -248,32 +248,21 @@ public final class HistoryReader {
   }
 
   private static void multiplyActive(DecisionFacts facts, Resource r) {
-    facts.error(
-        r,
-        null,
-        r + " is active on " + r.active.size() + " nodes at once: " + r.active,
-        switch (r.multipleActive) {
-          case STOP_START -> "it is stopped everywhere and started on one of them";
-          case STOP_UNEXPECTED -> "it is stopped where it is not expected";
-          case STOP_ONLY -> "it is stopped everywhere";
-          case BLOCK -> "";
-        },
-        r.multipleActive == Resource.MultipleActive.BLOCK
-            ? "stop it by hand on all but one node, then: hactl cleanup " + r.base()
-            : "");
+    List<NodeName> nodes = r.active.stream().map(node -> node.name).toList();
+    facts.error(r, null, new ResourceMultipleActive(r.id, nodes, r.multipleActive));
     switch (r.multipleActive) {
       case STOP_START, STOP_UNEXPECTED -> {}
       case STOP_ONLY ->
-          r.scores.forbidAll(Reason.of("multiple-active", r + " was active more than once"));
+          r.scores.forbidAll(Reason.of("multiple-active", r + " was active on more than one node"));
       case BLOCK -> {
         List<Resource> blocked =
             r.parent != null
                     && r.parent.isGroup()
-                    && r.parent.multipleActive == Resource.MultipleActive.BLOCK
+                    && r.parent.multipleActive == MultipleActive.BLOCK
                 ? r.parent.children
                 : List.of(r);
         for (Resource member : blocked) {
-          member.block(r + " is active more than once");
+          member.block(r + " is active on more than one node");
         }
       }
     }

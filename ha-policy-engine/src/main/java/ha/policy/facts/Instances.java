@@ -158,7 +158,7 @@ final class Instances {
             SourcePosition.NONE);
     Resource orphan = DefinedResources.orphan(facts, definition);
     if (facts.options.stopOrphanResources()) {
-      Reason gone = Reason.of("orphan", "no definition of " + orphan + " is left");
+      Reason gone = Reason.of("orphan", orphan + " was removed from the configuration");
       orphan.setNextRole(Role.STOPPED, gone);
       orphan.scores.forbidAll(gone);
     } else {

@@ -1,4 +1,5 @@
 package ha.policy.facts;
+import ha.model.plan.ResourceProblems.ResourceFrozen;
 
 import ha.model.Role;
 import ha.model.definition.Constraint;
@@ -55,12 +56,7 @@ public final class LostTickets {
                   node, "ticket " + ticket.ticket() + " was lost while " + r + " ran there"));
       case FREEZE -> {
         r.block("ticket " + ticket.ticket() + " was lost");
-        facts.error(
-            r,
-            null,
-            r + " is frozen: ticket " + ticket.ticket() + " was lost",
-            "it goes on when the ticket is granted again",
-            "let this site have the ticket " + ticket.ticket());
+        facts.error(r, null, new ResourceFrozen(r.id, ticket.ticket()));
       }
     }
   }

@@ -63,6 +63,9 @@ public final class Node {
   /** Why it must be fenced. */
   public @Nullable String fenceReason;
 
+  /** True if that reason is that it became unreachable. */
+  public boolean lost;
+
   /** Resources active there. */
   public final List<Resource> active = new ArrayList<>();
 
@@ -148,8 +151,8 @@ public final class Node {
   public Unavailable mustBeFenced() {
     return new Unavailable(
         name,
-        Because.MUST_BE_FENCED,
-        fenceReason == null ? "it is in an unknown state" : fenceReason);
+        lost ? Because.LOST : Because.MUST_BE_FENCED,
+        fenceReason == null ? "its state is unknown" : fenceReason);
   }
 
   /** That it takes no part, and how it stands. */
@@ -159,13 +162,13 @@ public final class Node {
 
   private String standingWord() {
     return switch (standing) {
-      case MEMBER -> "member";
+      case MEMBER -> "not connected";
       case JOINING -> "joining";
       case LEAVING -> "leaving";
-      case LEFT -> "left";
-      case LOST -> "lost";
-      case FENCED -> "off";
-      case UNSEEN -> "never seen";
+      case LEFT -> "shut down";
+      case LOST -> "unreachable";
+      case FENCED -> "fenced";
+      case UNSEEN -> "never joined";
     };
   }
 

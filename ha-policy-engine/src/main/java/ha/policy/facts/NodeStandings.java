@@ -144,11 +144,11 @@ public final class NodeStandings {
         node.standby = true;
       }
       case LEFT, FENCED -> node.online = false;
-      case LOST -> facts.mustFence(node, "it left without goodbye");
+      case LOST -> facts.lost(node);
       case UNSEEN -> {
         node.unseen = true;
         if (facts.options.startupFencing() && facts.options.fencing()) {
-          facts.mustFence(node, "it was never seen since the cluster came up");
+          facts.mustFence(node, "it has not joined since the cluster started");
         }
       }
     }
@@ -161,7 +161,7 @@ public final class NodeStandings {
             && node.online
             && node.standing != Standing.LEAVING;
     if (asked || node.state.map(NodeState::fenceWanted).orElse(false)) {
-      facts.mustFence(node, "somebody asked for it");
+      facts.mustFence(node, "fencing was requested");
     }
   }
 

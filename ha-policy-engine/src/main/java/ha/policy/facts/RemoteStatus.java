@@ -14,7 +14,8 @@ public final class RemoteStatus {
       boolean reached = node.kind == Node.Kind.REMOTE && node.connection.isPresent();
       if (reached && node.unseen && facts.options.startupFencing() && facts.options.fencing()) {
         node.unclean = true;
-        node.fenceReason = "it was never seen since the cluster came up";
+        node.fenceReason = "it has not joined since the cluster started";
+      node.lost = false;
       }
     }
   }
@@ -58,7 +59,7 @@ public final class RemoteStatus {
       node.maintenance = true;
     }
     if (node.shutdown && !connection.isToStop()) {
-      connection.setNextRole(Role.STOPPED, Reason.of("leave", "node " + node + " asked to leave"));
+      connection.setNextRole(Role.STOPPED, Reason.of("leave", "node " + node + " is shutting down"));
     }
   }
 
@@ -76,6 +77,7 @@ public final class RemoteStatus {
     if (node.unseen && !connection.failed) {
       node.unclean = false;
       node.fenceReason = null;
+    node.lost = false;
     }
   }
 }

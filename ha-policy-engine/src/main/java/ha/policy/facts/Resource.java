@@ -1,4 +1,5 @@
 package ha.policy.facts;
+import ha.model.plan.ResourceProblems.MultipleActive;
 
 import ha.model.FixedMap;
 import ha.model.ResourceId;
@@ -41,14 +42,6 @@ public final class Resource {
     QUORUM,
     FENCING,
     UNFENCING
-  }
-
-  /** What happens when it is active more often than it should. */
-  public enum MultipleActive {
-    STOP_START,
-    STOP_ONLY,
-    STOP_UNEXPECTED,
-    BLOCK
   }
 
   // identity

@@ -1,4 +1,5 @@
 package ha.policy.ordering;
+import ha.model.plan.PlacementProblems.OrderingCycle;
 
 import ha.model.plan.Reason;
 import ha.policy.actions.Action;
@@ -44,12 +45,9 @@ public final class Circles {
    */
   private void giveUp() {
     List<Action> circle = circle();
-    String text =
-        "these wait for each other without end: "
-            + circle.stream().map(Action::describe).collect(Collectors.joining(", then "));
-    String remedy = "take one of the orders between them out of the definitions";
-    graph.facts.error(circle.getFirst().resource, null, text, "", remedy);
-    Reason obstacle = Reason.of("circle", text);
+    OrderingCycle cycle = new OrderingCycle(circle.stream().map(Action::describe).toList());
+    graph.facts.error(circle.getFirst().resource, null, cycle);
+    Reason obstacle = Reason.of("circle", cycle.text());
     Waits.without(circle.getFirst()).forEach(action -> action.forbid(obstacle));
   }
 

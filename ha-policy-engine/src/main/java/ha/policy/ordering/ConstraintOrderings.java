@@ -325,7 +325,7 @@ public final class ConstraintOrderings {
     if (!r.isPrimitive()) {
       Action milestone = r.isClone() && r.notify ? graph.notified(r, action) : graph.end(r, action);
       if (action.equals("promote") && !r.promotable && !r.inPromotable()) {
-        milestone.forbid(Reason.of("promotion", r + " is nothing that can be promoted"));
+        milestone.forbid(Reason.of("promotion", r + " is not promotable"));
       }
       return List.of(milestone);
     }

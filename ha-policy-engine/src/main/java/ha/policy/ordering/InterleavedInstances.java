@@ -50,7 +50,7 @@ final class InterleavedInstances {
 
   private void stop(Resource instance, Need need, Node place) {
     String text = "order " + need.order() + ": no instance of " + need.first();
-    Awaits meaning = new Awaits(need.first().id, text + " is going to be on " + place);
+    Awaits meaning = new Awaits(need.first().id, text + " will run on " + place);
     Reason why = Reason.of("order", meaning).by(need.order(), need.position());
     for (Resource part : instance.primitives()) {
       for (Action action : graph.actions(part, need.action())) {

@@ -106,7 +106,7 @@ public final class Notifications {
     Action end = graph.end(clone, operation);
     Action told = graph.notified(clone, operation);
     if (end.planned()) {
-      told.require(Reason.of("notify", clone + " has notifications"));
+      told.require(Reason.of("notify", clone + " has notifications enabled"));
     }
     // What is under way has been announced.
     boolean ahead =
@@ -169,7 +169,7 @@ public final class Notifications {
     notify.require(
         Reason.of(
             "notify",
-            clone + " is told " + ("pre".equals(type) ? "before " : "after ") + operation));
+            clone + " is notified " + ("pre".equals(type) ? "before " : "after ") + operation));
     lists.forEach(notify::tell);
     notify.tell(PlannedAction.Operation.NOTIFY_TYPE, type);
     notify.tell(PREFIX + "operation", operation);

@@ -202,7 +202,7 @@ public final class Propagation {
     } else if (!start.runnable && r.managed) {
       if (!stop.required) {
         Reason why = start.obstacle;
-        stop.require(why == null ? Reason.of("unrunnable", r + " may not run any longer") : why);
+        stop.require(why == null ? Reason.of("unrunnable", r.base() + " can no longer run") : why);
         enqueue(stop);
       }
       if (stop.migratable) {
@@ -223,7 +223,7 @@ public final class Propagation {
       Reason reason =
           ordering.definition.isEmpty() && because.reason != null
               ? because.reason
-              : reason(ordering, idOf(because), because.describe() + " is needed");
+              : reason(ordering, idOf(because), because.describe() + " is required");
       action.require(reason);
       enqueue(action);
       if (action.resource != null && action.operation.equals("start")) {

@@ -122,7 +122,7 @@ public final class RemoteOrderings {
       default -> {
         boolean probe = action.operation.equals("monitor") && action.interval.isZero();
         if (probe && state == ConnectionState.FAILED) {
-          graph.facts.mustFence(node, "what runs there is not known, and its connection is lost");
+          graph.facts.mustFence(node, "its connection is lost, and the state of its resources is unknown");
         }
         if (action.interval.isZero()
             && state == ConnectionState.STOPPED
@@ -138,7 +138,7 @@ public final class RemoteOrderings {
   private void stop(Action stop, Node node, Resource connection, ConnectionState state) {
     boolean goesDown = graph.nextRole(connection) == Role.STOPPED;
     if (state == ConnectionState.FAILED) {
-      graph.facts.mustFence(node, "resources are active there, and its connection is lost");
+      graph.facts.mustFence(node, "its connection is lost while resources are active there");
     } else if (state == ConnectionState.ALIVE || goesDown) {
       beforeStop(stop, connection);
     } else {

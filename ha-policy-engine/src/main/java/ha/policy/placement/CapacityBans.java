@@ -43,11 +43,11 @@ final class CapacityBans {
       }
     }
     Map<String, Long> needed = someFitsAll ? all : r.utilization;
-    String who = someFitsAll && together.size() > 1 ? r + " with what belongs to it" : r.toString();
+    String who = someFitsAll && together.size() > 1 ? r + " and its colocated resources" : r.toString();
     for (Node node : places.facts.nodes) {
       if (places.allows(r, node) && !places.room(node).fits(needed)) {
-        String left = " has no room for " + who + ": " + places.room(node) + " left, needs ";
-        places.ban(r, node, Reason.of("utilization", node + left + needed));
+        String text = "not enough capacity for " + who + ": " + places.room(node).shortfall(needed);
+        places.ban(r, node, Reason.of("utilization", text));
       }
     }
     return someFitsAll ? null : roomiest;

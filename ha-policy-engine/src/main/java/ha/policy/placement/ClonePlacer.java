@@ -49,7 +49,7 @@ final class ClonePlacer {
       }
       if (placed >= clone.limits.all()) {
         Reason full =
-            Reason.of("clone-max", clone + " has its " + clone.limits.all() + " instances already");
+            Reason.of("clone-max", clone + " already has the maximum number of instances (" + clone.limits.all() + ")");
         places.facts.nodes.forEach(node -> places.banWhole(instance, node, full));
       }
       if (placeInstance(clone, instance, null, stuck) != null) {
@@ -115,20 +115,20 @@ final class ClonePlacer {
       Resource clone, Resource instance, Node node, List<Resource> stuck) {
     if (instance.orphan) {
       return new Sentence(
-          instance + " is more than the " + clone.limits.all() + " instances wanted");
+          instance.base() + " has more instances than configured (" + clone.limits.all() + ")");
     }
     if (!node.available()) {
       return node.unavailability().orElseThrow();
     }
     if (places.score(clone, node) < 0) {
-      return new Sentence(clone + " may not run on " + node);
+      return new Sentence(clone + " must not run on " + node);
     }
     boolean full =
         places.of(clone).instancesOn[node.index] + held(instance, node, stuck)
             >= clone.limits.perNode();
     return full
         ? new Sentence(
-            node + " has its " + clone.limits.perNode() + " instances of " + clone + " already")
+            node + " already has the maximum number of instances of " + clone + " (" + clone.limits.perNode() + ")")
         : null;
   }
 

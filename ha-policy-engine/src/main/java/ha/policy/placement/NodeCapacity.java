@@ -1,4 +1,6 @@
 package ha.policy.placement;
+import java.util.stream.Collectors;
+import ha.model.Sizes;
 
 import ha.policy.facts.Node;
 import java.util.Map;
@@ -38,6 +40,14 @@ final class NodeCapacity {
     return needed.entrySet().stream().allMatch(e -> e.getValue() <= left(e.getKey()));
   }
 
+  /** The capacities that do not suffice, such as {@code memory 64 needed, 8 free}. */
+  String shortfall(Map<String, Long> needed) {
+    return needed.entrySet().stream()
+        .filter(e -> e.getValue() > left(e.getKey()))
+        .map(e -> e.getKey() + " " + Sizes.text(e.getValue()) + " needed, " + Sizes.text(left(e.getKey())) + " free")
+        .collect(Collectors.joining(" and "));
+  }
+
   /** One instance more, which takes of the kinds that the node has at all. */
   void take(Map<String, Long> needed) {
     instances++;
@@ -48,10 +58,5 @@ final class NodeCapacity {
   void give(Map<String, Long> freed) {
     instances--;
     freed.forEach((kind, amount) -> left.computeIfPresent(kind, (k, v) -> v + amount));
-  }
-
-  @Override
-  public String toString() {
-    return left.toString();
   }
 }

@@ -1,4 +1,9 @@
 package ha.policy.placement;
+import java.time.Instant;
+import java.time.Duration;
+import ha.model.plan.ResourceProblems.Retry;
+import ha.model.plan.ResourceProblems.FailureLimit;
+import ha.model.plan.ResourceProblems.ResourceBanned;
 
 import ha.model.Durations;
 import ha.model.Score;
@@ -62,14 +67,14 @@ public final class NodeCriteria {
     }
     Node node = r.active.getFirst();
     if (places.facts.options.symmetric() || places.allows(r, node)) {
-      String text = r + " is on " + node + " and " + (r.stickiness > 0 ? "stays" : "leaves");
+      String text = r.base() + " already runs on " + node + " (stickiness)";
       places.scores(r).add(node.index, r.stickiness, reason("stickiness", text, r.stickiness));
     }
   }
 
   /** It counts for each resource as if a location constraint said it of the whole. */
   private static void health(Placements places, Node node) {
-    Reason reason = reason("health", "health of " + node, node.health);
+    Reason reason = reason("health", "health score of " + node, node.health);
     for (Resource r : places.resources) {
       // One that finds out what ails nodes has to run on unhealthy ones as well.
       if (node.health > 0
@@ -98,7 +103,7 @@ public final class NodeCriteria {
     }
     for (Node node : places.facts.nodes) {
       if (places.scores(r).discovery(node.index) != Discovery.EXCLUSIVE) {
-        String text = r + " is looked for, and runs, on other nodes only";
+        String text = r.base() + " is limited to other nodes by exclusive discovery";
         places.ban(r, node, Reason.of("discovery", text));
       }
     }
@@ -109,22 +114,20 @@ public final class NodeCriteria {
     for (Node node : places.facts.nodes) {
       Optional<FailureCount> cause = FailCounts.causedFence(r, node);
       if (cause.isPresent()) {
-        String text =
-            r.base()
-                + " failed on "
-                + node
-                + ", and its failed "
-                + cause.get().operation()
-                + " required fencing";
-        places.banWhole(r.orAnonymousClone(), node, Reason.of("failures", text));
-        places.facts.problem(
-            Problem.Severity.WARNING,
+        ban(
+            places,
             r,
             node,
-            text,
-            "it is not started there again before a cleanup, to avoid another fence",
-            Optional.empty(),
-            "hactl cleanup " + r.base() + " --node " + node);
+            new ResourceBanned(
+                r.base(),
+                node.name,
+                FailureLimit.FENCING,
+                cause.get().operation(),
+                cause.get().count(),
+                Score.of(r.migrationThreshold),
+                Retry.NONE,
+                Duration.ZERO),
+            Optional.empty());
       }
     }
   }
@@ -141,47 +144,38 @@ public final class NodeCriteria {
           || Retries.mayRun(places.facts, r, node)) {
         continue;
       }
-      String text = text(places, r, node, count);
-      places.banWhole(r.orAnonymousClone(), node, Reason.of("failures", text));
-      places.facts.problem(
-          Problem.Severity.WARNING,
-          r,
-          node,
-          text,
-          next(places, r, node),
-          Retries.next(places.facts, r, node),
-          "hactl cleanup " + r.base() + " --node " + node);
+      ResourceBanned banned =
+          new ResourceBanned(
+              r.base(),
+              node.name,
+              limit(r, node, count),
+              "",
+              Score.of(count),
+              Score.of(r.migrationThreshold),
+              retry(places, r, node),
+              r.failureTimeout);
+      ban(places, r, node, banned, Retries.next(places.facts, r, node));
     }
   }
 
-  private static String text(Placements places, Resource r, Node node, int count) {
+  private static void ban(
+      Placements places, Resource r, Node node, ResourceBanned why, Optional<Instant> retryAt) {
+    places.banWhole(r.orAnonymousClone(), node, Reason.of("failures", why.text()));
+    places.facts.problem(Problem.Severity.WARNING, r, node, why, retryAt);
+  }
+
+  private static FailureLimit limit(Resource r, Node node, int count) {
     if (FailCounts.failures(r, node).stream().anyMatch(FailureCount::isCrashLoop)) {
-      return r.base()
-          + " failed repeatedly on "
-          + node
-          + " shortly after its start (default limit; migration-threshold is not set)";
-    } else if (count < Scores.INFINITY) {
-      return r.base()
-          + " failed "
-          + count
-          + " times on "
-          + node
-          + " (threshold "
-          + Score.of(r.migrationThreshold)
-          + ")";
+      return FailureLimit.CRASH_LOOP;
     }
-    boolean retried = Retries.at(places.facts, r, node).isPresent();
-    return r.base() + (retried ? " failed on " : " failed for good on ") + node;
+    return count < Scores.INFINITY ? FailureLimit.MIGRATION_THRESHOLD : FailureLimit.SINGLE_FAILURE;
   }
 
-  private static String next(Placements places, Resource r, Node node) {
-    if (Retries.at(places.facts, r, node).isPresent()) {
-      return "it is tried there again"
-          + (Retries.isWaiting(places.facts, r) ? "" : " when no other node has it");
+  private static Retry retry(Placements places, Resource r, Node node) {
+    if (Retries.at(places.facts, r, node).isEmpty()) {
+      return Retry.NONE;
     }
-    return r.failureTimeout.isZero()
-        ? ""
-        : "the failures expire after " + Durations.text(r.failureTimeout);
+    return Retries.isWaiting(places.facts, r) ? Retry.SCHEDULED : Retry.IF_NO_OTHER_NODE;
   }
 
   /** The failures are about to be cleared. */

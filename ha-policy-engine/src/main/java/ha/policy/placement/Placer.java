@@ -54,7 +54,7 @@ public final class Placer {
     if (place.next.isEmpty()) {
       place.setNextRole(
           node == null ? Role.STOPPED : r.startedRole(),
-          Reason.of("placement", node == null ? r + " has no node" : r + " belongs on " + node));
+          Reason.of("placement", node == null ? r.base() + " has no node" : r.base() + " is assigned to " + node));
     }
     boolean demoted =
         !places.facts.quorate
@@ -190,7 +190,7 @@ public final class Placer {
     Scores before = mayYield ? scores.copy() : scores;
     colocation.follow(r, c);
     if (mayYield && !ColocationScores.anyAvailable(places, scores)) {
-      String text = "colocation " + c.id() + " yields: it would leave no node";
+      String text = "colocation " + c.id() + " is ignored because it would exclude every node";
       Reason yields = Reason.of("colocation", text).by(c.id(), c.position());
       scores.adopt(before, (node, difference) -> yields.scoring(difference));
     }
@@ -210,10 +210,10 @@ public final class Placer {
       return r.whyBlocked();
     }
     if (places.facts.nothingToFenceWith) {
-      return Reason.of("no-fence-device", "fencing is on, but no fence device is defined");
+      return Reason.of("no-fence-device", "fencing is enabled, but no fence device is configured");
     }
     String why = r.maintenance ? "maintenance" : "unmanaged";
-    return Reason.of(why, r + " is left as it is (" + why + ")");
+    return Reason.of(why, r.base() + (r.maintenance ? " is in maintenance" : " is unmanaged"));
   }
 
   private void choose(Resource r, @Nullable Node preferred) {
@@ -227,7 +227,7 @@ public final class Placer {
       return;
     }
     if (places.facts.options.stopAll()) {
-      String why = "the operator wants everything stopped";
+      String why = "stop-all-resources is set";
       places.of(r).setNextRole(Role.STOPPED, Reason.of("stop-all-resources", why));
       return;
     }
@@ -236,7 +236,7 @@ public final class Placer {
         || places.score(r, best) < 0
         || !(best.available() || best.kind == Node.Kind.GUEST)) {
       if (!places.of(r).becomes(Role.STOPPED)) {
-        places.of(r).setNextRole(Role.STOPPED, Reason.of("no-node", "no node may run " + r));
+        places.of(r).setNextRole(Role.STOPPED, Reason.of("no-node", r.base() + " cannot run on any node"));
       }
       return;
     }

@@ -1,4 +1,5 @@
 package ha.policy.placement;
+import ha.model.key.Spelling;
 
 import ha.model.Role;
 import ha.model.Score;
@@ -120,15 +121,15 @@ final class Promotion {
     if (wanted.isPresent()
         && (wanted.get() == Role.STOPPED || wanted.get() == Role.UNPROMOTED)
         && instance.primitives().stream().allMatch(p -> p.managed)) {
-      String text = "wanted no further than " + wanted.get();
+      String text = "its target-role is " + Spelling.of(wanted.get());
       place.promote(-Scores.INFINITY, Reason.of("target-role", text));
       return;
     }
     OptionalInt score = score(instance, node);
     Meaning says =
         score.isPresent()
-            ? new Sentence("promotion score of " + instance + " on " + node)
-            : new NoPromotionScore(instance.id, node.name);
+            ? new Sentence("promotion score of " + instance.base() + " on " + node)
+            : new NoPromotionScore(instance.base(), node.name);
     place.promote(score.orElse(-1), Reason.of("promotion", says));
     for (Place.PromotedScore location : place.promotedLocations) {
       if (location.node() == node) {
@@ -214,17 +215,17 @@ final class Promotion {
       Resource clone, Resource instance, Scores wanted, int promoted, int[] promotedOn) {
     if (promoted >= clone.limits.promoted()) {
       return Optional.of(
-          Reason.of("promoted-max", clone + " has its " + clone.limits.promoted() + " promoted"));
+          Reason.of("promoted-max", clone + " already has the maximum number of promoted instances (" + clone.limits.promoted() + ")"));
     }
     Node node = places.placeOf(instance);
     boolean incomplete = instance.primitives().stream().anyMatch(p -> places.assigned(p) == null);
     if (node == null || incomplete) {
-      return Optional.of(Reason.of("no-node", instance + " runs nowhere"));
+      return Optional.of(Reason.of("no-node", instance.base() + " is not running"));
     }
     if (instance.primitives().stream().anyMatch(p -> !p.managed)) {
       return instance.currentRole() == Role.PROMOTED
           ? Optional.empty()
-          : Optional.of(Reason.of("unmanaged", instance + " is left as it is"));
+          : Optional.of(Reason.of("unmanaged", instance.base() + " is unmanaged"));
     }
     if (places.of(clone).neverPromoted.isPresent()) {
       return places.of(clone).neverPromoted;
@@ -232,20 +233,20 @@ final class Promotion {
     if (places.of(instance).promotionPriority < 0) {
       return Optional.ofNullable(places.of(instance).promotionReason)
           .or(() ->
-              Optional.of(Reason.of("promotion", instance + " has a promotion score below zero")));
+              Optional.of(Reason.of("promotion", instance.base() + " has a negative promotion score")));
     }
     if (!node.available()) {
       return node.unavailability().map(meaning -> Reason.of("node", meaning));
     }
     Optional<Resource> container = node.container();
     if (container.isPresent() && places.assigned(container.get()) == null) {
-      return Optional.of(Reason.of("no-node", "no node may run what holds " + node));
+      return Optional.of(Reason.of("no-node", "the container of " + node + " cannot run on any node"));
     }
     if (wanted.get(node.index) < 0) {
-      return Optional.of(Reason.of("location", clone + " may not be promoted on " + node));
+      return Optional.of(Reason.of("location", clone + " must not be promoted on " + node));
     }
     if (promotedOn[node.index] >= clone.limits.promotedPerNode()) {
-      return Optional.of(Reason.of("promoted-node-max", node + " has its promoted instance"));
+      return Optional.of(Reason.of("promoted-node-max", node + " already has the maximum number of promoted instances"));
     }
     boolean frozen =
         !places.facts.quorate && places.facts.options.quorumPolicy() == QuorumPolicy.FREEZE;
@@ -332,8 +333,8 @@ final class Promotion {
             .anyMatch(l -> l.reason().definition().filter(Move::isKey).isPresent());
     return reason(
         ordered
-            ? "an operator ordered the promoted role to move"
-            : instance + " has the best promotion score",
+            ? "an administrator requested a move of the promoted role"
+            : "this instance of " + instance.base() + " has the best promotion score",
         place.promotionPriority);
   }
 

@@ -11,10 +11,10 @@ public final class RemotePlacement {
   public static void apply(Placements places) {
     for (Resource r : places.facts.primitives) {
       if (r.isConnection()) {
-        keepOffRemoteNodes(places, r, "a connection starts from a member");
+        keepOffRemoteNodes(places, r, "a remote connection must run on a full cluster node");
       }
       if (r.guest().isPresent() && !r.anyHost) {
-        keepOffRemoteNodes(places, r, "what holds a guest runs on a member");
+        keepOffRemoteNodes(places, r, "a guest's container must run on a full cluster node");
       }
       r.container
           .filter(container -> !r.isConnection())
@@ -26,7 +26,7 @@ public final class RemotePlacement {
   private static void keepOffRemoteNodes(Placements places, Resource r, String why) {
     for (Node node : places.facts.nodes) {
       if (node.remote()) {
-        places.ban(r, node, Reason.of("container", r + " does not run on " + node + ": " + why));
+        places.ban(r, node, Reason.of("container", r + " cannot run on " + node + ": " + why));
       }
     }
   }
@@ -34,7 +34,7 @@ public final class RemotePlacement {
   private static void keepInside(Placements places, Resource r, Node guest) {
     for (Node node : places.facts.nodes) {
       if (node != guest) {
-        places.ban(r, node, Reason.of("container", r + " lives in " + guest));
+        places.ban(r, node, Reason.of("container", r + " runs inside " + guest));
       }
     }
   }

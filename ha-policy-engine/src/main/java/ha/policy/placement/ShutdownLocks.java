@@ -82,14 +82,14 @@ public final class ShutdownLocks {
     if (!r.managed) {
       return;
     }
-    Reason why = Reason.of(RULE, r + " has waited long enough for " + node);
+    Reason why = Reason.of(RULE, "the shutdown lock of " + r + " on " + node + " has expired");
     places.obsolete.add(new DecisionFacts.Obsolete(r, node, false, why));
   }
 
   private static void bind(Placements places, Resource r, Node node) {
     for (Node other : places.facts.nodes) {
       if (other.index != node.index) {
-        places.ban(r, other, Reason.of(RULE, r + " waits for " + node + ", which left cleanly"));
+        places.ban(r, other, Reason.of(RULE, r + " is locked to " + node + ", which was shut down cleanly"));
       }
     }
   }

@@ -1,4 +1,11 @@
 package ha.policy.plan;
+import ha.model.plan.PlacementProblems.ResourceActionBlocked;
+import ha.model.plan.PlacementProblems.ResourceCannotStart;
+import ha.model.plan.PlacementProblems.NoEligibleNode;
+import ha.model.plan.PlacementProblems.Exclusion;
+import ha.model.plan.PlacementProblems.WaitsFor;
+import ha.model.plan.Meaning.Unavailable.Because;
+import ha.model.message.Fix;
 
 import ha.model.Role;
 import ha.model.Score;
@@ -15,29 +22,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Turns decisions that leave a resource short of its aim into problems with a way out. */
+/** Reports a problem for each decision that is blocked or leaves a wanted resource stopped. */
 final class DecisionProblems {
   private DecisionProblems() {}
 
   static void find(ActionGraph graph, Resource r, Decision decision) {
     boolean wanted = !r.targetRole.equals(Optional.of(Role.STOPPED)) && !r.orphan;
     if (r.blocked && !r.managed) {
-      return; // told when it was found
+      return; // Already reported when it was blocked.
     }
     if (decision.blocked()) {
-      String text =
-          r
-              + " should "
-              + verb(decision.kind())
-              + decision.to().or(decision::from).map(n -> " on " + n).orElse("")
-              + " but cannot: "
-              + decision.reasons().getFirst().text();
       graph.facts.error(
           r,
           null,
-          text,
-          next(decision),
-          r.blocked ? "hactl cleanup " + r.base() : remedy(decision));
+          new ResourceActionBlocked(
+              r.id,
+              verb(decision.kind()),
+              decision.to().or(decision::from),
+              decision.reasons().getFirst().text(),
+              waitsFor(decision),
+              r.blocked ? Fix.hactl("cleanup", r.base()) : fix(decision)));
       return;
     }
     boolean down =
@@ -47,19 +51,13 @@ final class DecisionProblems {
       return;
     }
     if (graph.assigned(r) == null) {
-      graph.facts.warn(
-          r,
-          null,
-          "no node may run " + r + ": " + obstacles(decision.nodes()),
-          "it starts as soon as a node may run it",
-          remedy(decision));
+      List<Exclusion> exclusions = decision.nodes().stream().map(DecisionProblems::exclusion).toList();
+      WaitsFor waitsFor =
+          exclusions.stream().anyMatch(e -> isJoining(e.reason())) ? WaitsFor.JOINING : WaitsFor.NOTHING;
+      graph.facts.warn(r, null, new NoEligibleNode(r.id, exclusions, waitsFor, fix(decision)));
     } else {
-      graph.facts.warn(
-          r,
-          null,
-          r + " is stopped: " + decision.reasons().getFirst().text(),
-          next(decision),
-          remedy(decision));
+      String reason = decision.reasons().getFirst().text();
+      graph.facts.warn(r, null, new ResourceCannotStart(r.id, reason, waitsFor(decision), fix(decision)));
     }
   }
 
@@ -76,72 +74,65 @@ final class DecisionProblems {
     };
   }
 
-  private static String next(Decision decision) {
+  private static WaitsFor waitsFor(Decision decision) {
     return switch (decision.reasons().getFirst().rule()) {
-      case "quorum" -> "it starts when this partition has quorum again";
-      case "order" -> "it starts when what it waits for runs";
-      case "fencing" -> "it starts when the node is confirmed off";
-      case "joining" -> "it goes on when the node has joined";
-      default -> "";
+      case "quorum" -> WaitsFor.QUORUM;
+      case "order" -> WaitsFor.DEPENDENCY;
+      case "fencing" -> WaitsFor.FENCING;
+      case "joining" -> WaitsFor.JOINING;
+      default -> WaitsFor.NOTHING;
     };
   }
 
-  private static String remedy(Decision decision) {
+  private static boolean isJoining(Reason reason) {
+    return reason.meaning() instanceof Unavailable node && node.because() == Because.JOINING;
+  }
+
+  private static Fix fix(Decision decision) {
     for (NodeVerdict verdict : decision.nodes()) {
       for (Reason reason : verdict.contributions()) {
-        boolean bans = reason.score().map(Score::isMinusInfinite).orElse(false);
-        if (!bans) {
-          continue;
-        }
-        String command =
-            switch (reason.rule()) {
-              case "failures", "failed-stop", "hard-error", "fatal-error", "on-fail" ->
-                  "hactl cleanup " + decision.base();
-              case "node" -> reason.meaning() instanceof Unavailable node ? wakeUp(node) : "";
-              default -> "";
-            };
-        if (!command.isEmpty()) {
-          return command;
+        Optional<Fix> fix = bans(reason) ? lift(reason, decision) : Optional.empty();
+        if (fix.isPresent()) {
+          return fix.get();
         }
       }
     }
-    return "hactl explain " + decision.base();
+    return Fix.hactl("explain", decision.base());
   }
 
-  /** Ends what a person ordered; of anything else it says nothing. */
-  private static String wakeUp(Unavailable node) {
-    return switch (node.because()) {
-      case STANDBY -> "hactl unstandby " + node.node();
-      case MAINTENANCE -> "hactl maintenance off " + node.node();
-      case MUST_BE_FENCED,
-          CANNOT_BE_FENCED,
-          HOST_CANNOT_BE_FENCED,
-          LOST_GUEST,
-          NO_MEMBER,
-          JOINING,
-          LEAVING,
-          FAILED ->
-          "";
+  /** The command that lifts a ban, if there is one. */
+  private static Optional<Fix> lift(Reason ban, Decision decision) {
+    return switch (ban.rule()) {
+      case "failures", "failed-stop", "hard-error", "fatal-error", "on-fail" ->
+          Optional.of(Fix.hactl("cleanup", decision.base()));
+      case "node" -> ban.meaning() instanceof Unavailable node ? endOverride(node) : Optional.empty();
+      default -> Optional.empty();
     };
   }
 
-  /** The deciding obstacle of each node, nodes that share one taken together. */
-  private static String obstacles(List<NodeVerdict> verdicts) {
-    Map<String, String> byText = new LinkedHashMap<>();
-    for (NodeVerdict verdict : verdicts) {
-      String text =
-          verdict.contributions().stream()
-              .filter(c -> c.score().map(Score::isMinusInfinite).orElse(false))
-              .findFirst()
-              .or(() ->
-                  verdict.contributions().stream()
-                      .min(Comparator.comparing((Reason c) -> c.score().orElse(Score.ZERO))))
-              .map(Reason::text)
-              .orElse("score " + verdict.score());
-      byText.merge(text, verdict.node().value(), (a, b) -> a + ", " + b);
+  private static Optional<Fix> endOverride(Unavailable node) {
+    if (node.because() == Because.STANDBY) {
+      return Optional.of(Fix.hactl("unstandby", node.node()));
     }
-    return byText.entrySet().stream()
-        .map(e -> e.getValue() + ": " + e.getKey())
-        .collect(Collectors.joining("; "));
+    return node.because() == Because.MAINTENANCE
+        ? Optional.of(Fix.hactl("maintenance", "off", node.node()))
+        : Optional.empty();
+  }
+
+  private static boolean bans(Reason reason) {
+    return reason.score().map(Score::isMinusInfinite).orElse(false);
+  }
+
+  /** The first ban of the node, or else its lowest score. */
+  private static Exclusion exclusion(NodeVerdict verdict) {
+    Reason deciding =
+        verdict.contributions().stream()
+            .filter(DecisionProblems::bans)
+            .findFirst()
+            .or(() ->
+                verdict.contributions().stream()
+                    .min(Comparator.comparing((Reason c) -> c.score().orElse(Score.ZERO))))
+            .orElseGet(() -> Reason.of("score", "score " + verdict.score()));
+    return new Exclusion(verdict.node(), deciding);
   }
 }

@@ -47,7 +47,7 @@ final class NodeVerdicts {
         contributions.add(obstacle);
       } else if (!graph.places.allows(r, node)) {
         contributions =
-            List.of(Reason.of("asymmetric", "nothing allows " + r.base() + " on " + node));
+            List.of(Reason.of("asymmetric", "no constraint allows " + r.base() + " on " + node));
       }
       int score = obstacle == null ? graph.places.score(r, node) : -Scores.INFINITY;
       verdicts.add(verdict(node, score, contributions));

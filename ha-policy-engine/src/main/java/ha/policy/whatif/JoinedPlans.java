@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Two plans as one, of which the second was made when the first had been carried out. Copies of a
- * clone may have other numbers by then, so each is known by where it has come to.
+ * Joins two plans, of which the second starts from the result of the first. Clone instances can be
+ * renumbered in between, so they are matched by node. Their reasons name no instance number.
  */
 final class JoinedPlans {
   private final Plan first;
@@ -110,24 +110,8 @@ final class JoinedPlans {
     return orders;
   }
 
-  /** Those of the first plan speak of the copies by their names in the second. */
   private List<PlannedAction> actions() {
-    Map<Copy, ResourceId> names = new LinkedHashMap<>();
-    before.forEach((name, d) -> names.put(new Copy(d.base(), d.to()), name));
-    Map<Copy, ResourceId> former = new LinkedHashMap<>();
-    before.values().forEach(d -> former.put(new Copy(d.base(), d.to()), d.resource()));
-    List<PlannedAction> actions = new ArrayList<>();
-    for (PlannedAction action : first.actions()) {
-      if (action instanceof PlannedAction.Operation op) {
-        Copy copy = new Copy(op.base(), Optional.of(op.node()));
-        ResourceId from = former.getOrDefault(copy, op.base());
-        actions.add(op.because(renamed(op.reason(), from, names.getOrDefault(copy, from))));
-      } else {
-        actions.add(action);
-      }
-    }
-    actions.addAll(second.actions());
-    return actions;
+    return Stream.concat(first.actions().stream(), second.actions().stream()).toList();
   }
 
   private Decision decision(Decision then) {
@@ -142,7 +126,7 @@ final class JoinedPlans {
     List<Reason> reasons =
         earlier.reasons().stream()
             .filter(r -> !(r.meaning() instanceof NoPromotionScore))
-            .map(r -> renamed(r, earlier.resource(), then.resource()))
+            
             .toList();
     return new Decision(
         then.resource(),
@@ -156,13 +140,7 @@ final class JoinedPlans {
         earlier.to().equals(then.to()) ? earlier.nodes() : then.nodes());
   }
 
-  private static Reason renamed(Reason reason, ResourceId from, ResourceId to) {
-    if (from.equals(to) || !reason.text().contains(from.value())) {
-      return reason;
-    }
-    String text = reason.text().replace(from.value(), to.value());
-    return new Reason(reason.rule(), text, reason.definition(), reason.position(), reason.score());
-  }
+  
 
   /** What becomes of something that ran nowhere before both plans. */
   private static Decision.Kind fromNowhere(Decision.Kind kind) {

@@ -1,0 +1,263 @@
+package ha.model.plan;
+
+import ha.model.Durations;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.Score;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The problems that a plan reports about the failures and the state of a resource. */
+public interface ResourceProblems {
+  static Fix cleanup(ResourceId resource) {
+    return Fix.hactl("cleanup", resource.base());
+  }
+
+  /** The usual fix for failures, on one node or on all. */
+  static Fix cleanupAfterRepair(ResourceId resource, Optional<NodeName> node) {
+    Fix all = cleanup(resource).after("fix the cause, then run");
+    return node.map(one -> all.with("--node", one)).orElse(all);
+  }
+
+  /**
+   * A failed operation in words.
+   *
+   * @param operation empty if it is unknown
+   * @param result such as {@code timed out}
+   */
+  static String describe(ResourceId resource, NodeName node, String operation, String result) {
+    return operation.isEmpty()
+        ? resource + " failed on " + node
+        : operation + " of " + resource + " on " + node + " " + result;
+  }
+
+  /** A problem whose text quotes the result of the operation that caused it. */
+  interface AfterFailure extends ProblemKind {
+    ResourceId resource();
+
+    NodeName node();
+
+    String operation();
+
+    String result();
+
+    default String failure() {
+      return describe(resource(), node(), operation(), result());
+    }
+  }
+
+  /** The result of {@code on-fail: standby}. */
+  record StandbyAfterFailure(ResourceId resource, NodeName node, String operation, String result)
+      implements AfterFailure {
+    @Override
+    public String text() {
+      return failure() + "; the node is put on standby";
+    }
+
+    @Override
+    public String next() {
+      return "the node's resources move to other nodes";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(cleanupAfterRepair(resource, Optional.of(node)));
+    }
+
+    @Override
+    public boolean needsAction() {
+      return true;
+    }
+  }
+
+  /** The result of {@code on-fail: stay}. */
+  record LiveMigrationFailed(ResourceId resource, NodeName node, String operation, String result)
+      implements AfterFailure {
+    @Override
+    public String text() {
+      return failure() + "; " + resource + " keeps running there";
+    }
+
+    @Override
+    public String next() {
+      return "it stays on " + node + ", with its dependencies, until the failure is cleared";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          cleanupAfterRepair(resource, Optional.empty()),
+          Fix.hactl("restart", resource.base()).after("move it with a stop and a start"));
+    }
+
+    @Override
+    public boolean needsAction() {
+      return true;
+    }
+  }
+
+  /** The result of {@code on-fail: block}, or of a failed stop without fencing. */
+  record ResourceBlocked(ResourceId resource, NodeName node, String operation, String result)
+      implements AfterFailure {
+    @Override
+    public String text() {
+      return failure() + "; " + resource + " is blocked";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          cleanup(resource).after("check its state on " + node + " and fix it manually, then run"));
+    }
+  }
+
+  /** The limit that the failures of a resource on a node have reached. */
+  enum FailureLimit {
+    /** The failure required fencing the node. */
+    FENCING,
+    /** The default limit for failures shortly after a start. */
+    CRASH_LOOP,
+    MIGRATION_THRESHOLD,
+    /** One failure is enough, for example a failed start. */
+    SINGLE_FAILURE
+  }
+
+  /** The automatic retry of a resource on the node where it failed. */
+  enum Retry {
+    NONE,
+    SCHEDULED,
+    IF_NO_OTHER_NODE
+  }
+
+  /**
+   * Failures ban the resource from a node. The status reports all bans of a resource together.
+   *
+   * @param operation the operation that required fencing; otherwise empty
+   * @param failureTimeout zero if the failures do not expire
+   */
+  record ResourceBanned(
+      ResourceId resource,
+      NodeName node,
+      FailureLimit limit,
+      String operation,
+      Score failures,
+      Score threshold,
+      Retry retry,
+      Duration failureTimeout)
+      implements ProblemKind {
+    @Override
+    public String text() {
+      return resource + " " + failedOn(List.of(node));
+    }
+
+    /** The text without its subject, for all nodes on which the resource failed in this way. */
+    public String failedOn(List<NodeName> nodes) {
+      String on = "on " + Phrases.list(nodes);
+      return switch (limit) {
+        case FENCING -> "failed " + on + ", and its failed " + operation + " required fencing";
+        case CRASH_LOOP ->
+            "failed repeatedly "
+                + on
+                + " shortly after its start (default limit; migration-threshold is not set)";
+        case MIGRATION_THRESHOLD ->
+            "failed %s %s (migration-threshold is %s)"
+                .formatted(Phrases.times(failures.value()), on, threshold);
+        case SINGLE_FAILURE -> "failed " + on;
+      };
+    }
+
+    @Override
+    public String next() {
+      if (limit == FailureLimit.FENCING) {
+        return "to avoid fencing the node again, the cluster does not start it there before a"
+            + " cleanup";
+      }
+      return switch (retry) {
+        case SCHEDULED -> "the cluster retries it there";
+        case IF_NO_OTHER_NODE -> "the cluster retries it there if no other node runs it";
+        case NONE ->
+            failureTimeout.isZero()
+                ? ""
+                : "the failures expire after " + Durations.text(failureTimeout);
+      };
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(cleanupAfterRepair(resource, Optional.of(node)));
+    }
+
+    @Override
+    public boolean needsAction() {
+      return retry == Retry.NONE && failureTimeout.isZero();
+    }
+  }
+
+  /** The values of the resource option {@code multiple-active}. */
+  enum MultipleActive {
+    STOP_START,
+    STOP_ONLY,
+    STOP_UNEXPECTED,
+    BLOCK
+  }
+
+  /** The resource was found on more than one node. */
+  record ResourceMultipleActive(ResourceId resource, List<NodeName> nodes, MultipleActive policy)
+      implements ProblemKind {
+    @Override
+    public String text() {
+      return resource + " is active on " + nodes.size() + " nodes at once: " + Phrases.list(nodes);
+    }
+
+    @Override
+    public String next() {
+      return switch (policy) {
+        case STOP_START -> "the cluster stops it on all nodes and starts it on one";
+        case STOP_UNEXPECTED -> "the cluster stops it on all nodes except the expected one";
+        case STOP_ONLY -> "the cluster stops it on all nodes";
+        case BLOCK -> "";
+      };
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return policy == MultipleActive.BLOCK
+          ? List.of(cleanup(resource).after("stop it manually on all nodes but one, then run"))
+          : List.of();
+    }
+  }
+
+  /** The resource's ticket was lost, and the loss policy is {@code freeze}. */
+  record ResourceFrozen(ResourceId resource, String ticket) implements ProblemKind {
+    @Override
+    public String text() {
+      return resource + " is frozen: ticket " + ticket + " was lost";
+    }
+
+    @Override
+    public String next() {
+      return "the cluster manages it again when the ticket is granted";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.hactl("ticket", "grant", ticket)
+              .after("make sure that no other site has the ticket, then run"));
+    }
+
+    @Override
+    public boolean needsAction() {
+      return true;
+    }
+
+    @Override
+    public String subject() {
+      return ticket;
+    }
+  }
+}
