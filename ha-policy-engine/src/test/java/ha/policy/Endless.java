@@ -1,4 +1,5 @@
 package ha.policy;
+import ha.model.plan.PlacementProblems.OrderingCycle;
 
 import ha.model.plan.Plan;
 import ha.model.plan.Problem;
@@ -22,7 +23,7 @@ public final class Endless {
    */
   public static List<String> waits(Plan plan) {
     Stream<String> undone =
-        plan.problems().stream().map(Problem::text).filter(t -> t.startsWith("these wait"));
+        plan.problems().stream().filter(p -> p.kind() instanceof OrderingCycle).map(Problem::text);
     return Stream.concat(undone, circles(plan)).toList();
   }
 

@@ -14,15 +14,15 @@ final class ActionWords {
     return switch (action) {
       case PlannedAction.Operation op -> operation(op);
       case PlannedAction.CancelRecurring c ->
-          "end " + c.operation() + " of " + c.resource() + " every " + Times.precise(c.interval());
+          "cancel " + c.operation() + " of " + c.resource() + " every " + Times.precise(c.interval());
       case PlannedAction.Fence f ->
           switch (f.mode()) {
             case REBOOT -> "fence: off, then on";
             case OFF -> "fence: off";
             case ON -> "unfence";
           };
-      case PlannedAction.ReleaseNode r -> "let it leave";
-      case PlannedAction.ForgetHistory f -> "forget what was known of " + f.resource();
+      case PlannedAction.ReleaseNode r -> "release for shutdown";
+      case PlannedAction.ForgetHistory f -> "clear the history of " + f.resource();
       case PlannedAction.ClearFailures c -> "clear failures of " + c.resource();
       case PlannedAction.Milestone m -> m.resource() + " " + m.operation();
     };
@@ -33,12 +33,12 @@ final class ActionWords {
     return switch (op.operation()) {
       case "monitor" ->
           op.interval().isZero()
-              ? "look for " + resource
-              : "watch " + resource + " every " + Times.precise(op.interval());
+              ? "probe " + resource
+              : "monitor " + resource + " every " + Times.precise(op.interval());
       case "migrate_to" ->
-          "migrate " + resource + op.migrationTarget().map(n -> " away to " + n).orElse(" away");
+          "migrate " + resource + op.migrationTarget().map(n -> " to " + n).orElse("");
       case "migrate_from" ->
-          "take over " + resource + op.migrationSource().map(n -> " from " + n).orElse("");
+          "complete the migration of " + resource + op.migrationSource().map(n -> " from " + n).orElse("");
       default -> op.operation() + " " + resource;
     };
   }

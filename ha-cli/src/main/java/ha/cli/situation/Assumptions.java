@@ -34,7 +34,7 @@ final class Assumptions {
       before = facts.imagined(before, injections.stream().filter(Assumptions::saysMore).toList());
       boolean happens = !facts.imagined(before, injections).equals(before);
       before = happens ? ranWell(before, injections) : before;
-      assumed.add(happens ? "everything ran well before" : "nothing runs yet");
+      assumed.add(happens ? "all resources were running normally" : "no resource is running yet");
       ofTickets();
     }
     SituationFacts then = facts.with(facts.imagined(before, injections));
@@ -62,7 +62,7 @@ final class Assumptions {
   private void ofTickets() {
     SortedSet<String> tickets = WhatIf.tickets(facts.definitions());
     if (!tickets.isEmpty()) {
-      assumed.add("this site holds " + String.join(", ", tickets));
+      assumed.add("this site has the tickets " + String.join(", ", tickets));
       options.add("--ticket");
     }
   }
@@ -81,7 +81,7 @@ final class Assumptions {
           }
         });
     if (!promoted.isEmpty()) {
-      assumed.add(String.join(", ", promoted) + " can be promoted wherever it runs");
+      assumed.add(String.join(", ", promoted) + " can be promoted on any node");
       options.add("--score");
     }
     if (!attributes.isEmpty()) {
@@ -94,14 +94,14 @@ final class Assumptions {
     List<String> sentences = new ArrayList<>();
     if (!assumed.isEmpty()) {
       String otherwise =
-          options.isEmpty() ? "" : " (" + String.join(", ", options) + " to say otherwise)";
+          options.isEmpty() ? "" : " (override with " + String.join(", ", options) + ")";
       sentences.add("assumed: " + String.join("; ", assumed) + otherwise);
     }
     SortedSet<String> unset = UnsetAttributes.of(facts.definitions(), snapshot);
     unset.removeAll(ahead.assumed().keySet());
     if (facts.origin() == Origin.DEFINITIONS && !unset.isEmpty()) {
       sentences.add(
-          "not known, so taken as not set: " + String.join(", ", unset) + " (--attribute to set)");
+          "unknown attributes, assumed to be unset: " + String.join(", ", unset) + " (set them with --attribute)");
     }
     return sentences;
   }

@@ -85,10 +85,10 @@ final class CibBatch {
     try {
       return future.get();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a situation could not be shown", e.getCause());
+      throw new IllegalStateException("a plan could not be printed", e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new CommandFailure(Kind.INTERNAL, "interrupted", "");
+      throw new CommandFailure(Kind.INTERNAL, SimulationError.SIMULATION_INTERRUPTED, "the simulation was interrupted");
     }
   }
 

@@ -34,7 +34,7 @@ final class DotText {
     graph
         .circles()
         .forEach(
-            a -> out.append("  // waits in a circle: ").append(ActionWords.what(a)).append("\n"));
+            a -> out.append("  // in an ordering cycle: ").append(ActionWords.what(a)).append("\n"));
     byNode.forEach(this::frame);
     for (int i = 0; i < graph.actions().size(); i++) {
       for (int before : graph.before(i)) {

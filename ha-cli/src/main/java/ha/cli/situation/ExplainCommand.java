@@ -1,4 +1,7 @@
 package ha.cli.situation;
+import ha.model.message.CodeCatalog;
+import ha.api.ApiError;
+import ha.model.message.Fix;
 
 import ha.api.ApiError.Kind;
 import ha.api.Endpoints;
@@ -35,21 +38,28 @@ public final class ExplainCommand implements Callable<Integer> {
   private final PositionalParamSpec name =
       PositionalParamSpec.builder()
           .type(String.class)
-          .required(true)
+          .arity("0..1")
           .paramLabel("RESOURCE|NODE")
-          .description("A resource, group, clone, bundle or instance; or a node.")
+          .description("The resource, group, clone, bundle, instance or node to explain.")
           .build();
   private final OptionSpec on =
       OptionSpec.builder("--on")
           .type(String.class)
           .paramLabel("NODE")
-          .description("Of a resource: only what speaks for and against this node.")
+          .description("Show only the reasons for and against running the resource on this node.")
           .build();
+  private final OptionSpec code =
+      OptionSpec.builder("--code")
+          .type(String.class)
+          .paramLabel("CODE")
+          .description("Describe the code of a problem, error or event. Works without a daemon.")
+          .build();
+
   private final OptionSpec format =
       OptionSpec.builder("--format")
           .type(Format.class)
           .paramLabel("FORMAT")
-          .description("text or json.")
+          .description("Output format: text (default) or json.")
           .build();
 
   /** How it is shown. */
@@ -73,18 +83,19 @@ public final class ExplainCommand implements Callable<Integer> {
     CommandSpec spec = CommandSpec.wrapWithoutInspection(this).name("explain");
     spec.usageMessage()
         .description(
-            "Says why a resource is, or is not, where it is, or why a node is as it is;",
-            "which definition decides, and what would change it.",
-            "Without -f, --cib or --snapshot it is about the cluster at this moment.")
+            "Explain the placement of a resource, the state of a node, or a message code.",
+            "Shows the deciding reasons, their place in the configuration, and how to change them.",
+            "Without -f, --cib or --snapshot, the command uses the current state of the cluster.")
         .footer(
             "%nExamples:",
             "  hactl explain web",
             "  hactl explain web --on bob",
             "  hactl explain bob",
+            "  hactl explain --code resource-blocked",
             "  hactl explain web --node-down alice",
             "  hactl explain web -f cluster.yaml --snapshot now.json",
             "  hactl explain web --cib cib.xml");
-    spec.addPositional(name).addOption(on).addOption(format);
+    spec.addPositional(name).addOption(on).addOption(code).addOption(format);
     source.addTo(spec);
     injections.addTo(spec);
     return spec;
@@ -93,6 +104,34 @@ public final class ExplainCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String subject = name.getValue();
+    String wanted = code.getValue();
+    if (subject != null && wanted == null) {
+      explain(subject);
+    } else if (subject != null || wanted == null) {
+      throw SituationOptions.wrong("specify either a resource or node, or --code CODE", "");
+    } else if (on.getValue() != null || !source.isLive() || !injections.parsed().isEmpty()) {
+      throw SituationOptions.wrong("--code cannot be combined with options for a resource or node", "");
+    } else {
+      describe(CodeLookup.find(wanted));
+    }
+    return ExitCode.OK;
+  }
+
+  private boolean isJson() {
+    return format.getValue() == Format.JSON || context.json();
+  }
+
+  private void describe(CodeCatalog.Entry entry) {
+    if (isJson()) {
+      context.printJson(entry);
+    } else {
+      Page page = context.page();
+      CodeLookup.print(entry, page);
+      context.print(page);
+    }
+  }
+
+  private void explain(String subject) {
     Optional<NodeName> node =
         Optional.ofNullable(on.<String>getValue())
             .map(text -> valid("--on", () -> new NodeName(text)));
@@ -108,7 +147,7 @@ public final class ExplainCommand implements Callable<Integer> {
       explanation = of(subject, simulated, node);
       assumptions = simulated.assumptions();
     }
-    if (format.getValue() == Format.JSON || context.json()) {
+    if (isJson()) {
       context.printJson(explanation);
     } else {
       Page page = context.page();
@@ -119,7 +158,6 @@ public final class ExplainCommand implements Callable<Integer> {
       assumptions.forEach(a -> page.add("", "  ", Line.of(Tone.FAINT, a)));
       context.print(page);
     }
-    return ExitCode.OK;
   }
 
   private static Explanation of(String name, SimulatedPlan simulated, Optional<NodeName> node) {
@@ -135,11 +173,12 @@ public final class ExplainCommand implements Callable<Integer> {
     List<Answer> answers = why.about(name, node);
     if (answers.isEmpty()) {
       throw new CommandFailure(
-          Kind.NOT_FOUND,
-          "there is no resource or node '" + name + "'",
-          facts.name(),
-          Phrases.perhaps(name, why.names()),
-          "correct the name");
+          ApiError.of(
+                  Kind.NOT_FOUND,
+                  SimulationError.UNKNOWN_NAME_IN_SIMULATION,
+                  "there is no resource or node '" + name + "'",
+                  Fix.advice("correct the name"))
+              .at(facts.name(), Phrases.perhaps(name, why.names())));
     }
     return new Explanation(
         name, facts.at(), facts.revision(), answers, why.decisions(name), List.of());
@@ -149,7 +188,7 @@ public final class ExplainCommand implements Callable<Integer> {
     try {
       return make.get();
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(Kind.USAGE, what + ": " + e.getMessage(), "hactl explain --help");
+      throw SituationOptions.wrong(what + ": " + e.getMessage(), "");
     }
   }
 }

@@ -37,7 +37,7 @@ record ExplanationView(Explanation explanation, ZoneId zone, boolean everything)
       explanation.decisions().forEach(decision -> scores(page, decision));
     }
     if (!explanation.lately().isEmpty()) {
-      page.heading("Lately");
+      page.heading("Recent events");
       explanation
           .lately()
           .forEach(event ->
@@ -48,9 +48,8 @@ record ExplanationView(Explanation explanation, ZoneId zone, boolean everything)
     }
     if (explanation.revision() > 0) {
       String made =
-          "decided "
-              + Times.moment(explanation.at(), zone)
-              + " with revision "
+          "as of " + Times.moment(explanation.at(), zone)
+              + ", configuration revision "
               + explanation.revision();
       page.gap().remark(made);
     }

@@ -34,35 +34,35 @@ final class InjectionOptions {
   private static final List<String> TICKET_STATES = List.of("granted", "revoked", "standby");
 
   private final OptionSpec down =
-      several("--node-down", "NODE", "The node is lost without goodbye.");
-  private final OptionSpec up = several("--node-up", "NODE", "The node takes part.");
+      several("--node-down", "NODE", "Simulate a crash of this node.");
+  private final OptionSpec up = several("--node-up", "NODE", "Simulate that this node is online.");
   private final OptionSpec standby =
-      several("--standby", "NODE", "The node is not to run anything.");
+      several("--standby", "NODE", "Simulate that this node is on standby.");
   private final OptionSpec failures =
       several(
           "--fail",
           "RESOURCE:OP@NODE=RC",
-          "The operation just ended with this exit code, as in web:monitor@alice=1",
-          "(web:monitor/30s@alice=7 where there are several monitors).");
+          "Simulate an operation that exits with this code, such as web:monitor@alice=1.",
+          "To select one of several monitors, add the interval: web:monitor/30s@alice=7.");
   private final OptionSpec quorum =
       OptionSpec.builder("--quorum")
           .type(String.class)
           .paramLabel("yes|no")
-          .description("Whether the nodes have quorum.")
+          .description("Simulate that the cluster has quorum, or does not.")
           .build();
   private final OptionSpec tickets =
-      several("--ticket", "TICKET=STATE", "The ticket is granted, revoked or standby.");
+      several("--ticket", "TICKET=STATE", "Simulate the state of a ticket: granted, revoked or standby.");
 
   private final OptionSpec attributes =
       several(
           "--attribute",
           "NODE:NAME=VALUE",
-          "The node has this attribute, as in alice:connectivity=0.");
+          "Simulate a node attribute, such as alice:connectivity=0.");
   private final OptionSpec scores =
       several(
           "--score",
           "RESOURCE@NODE=N",
-          "The agent's score for promoting the resource there, as in disk@bob=-INFINITY.");
+          "Simulate the promotion score of a resource on a node, such as disk@bob=-INFINITY.");
 
   private static OptionSpec several(String name, String label, String... description) {
     return OptionSpec.builder(name)
@@ -115,7 +115,7 @@ final class InjectionOptions {
     return switch (text) {
       case "yes", "true" -> true;
       case "no", "false" -> false;
-      default -> throw SituationOptions.wrong("--quorum is '" + text + "'", "yes or no");
+      default -> throw SituationOptions.wrong("invalid value for --quorum: '" + text + "'", "yes or no");
     };
   }
 
@@ -137,7 +137,7 @@ final class InjectionOptions {
     if (equals < 1 || !TICKET_STATES.contains(state)) {
       String expected = "TICKET=granted, TICKET=revoked or TICKET=standby";
       throw SituationOptions.wrong(
-          "--ticket is '" + text + "'",
+          "invalid value for --ticket: '" + text + "'",
           Nearest.to(state, TICKET_STATES)
               .filter(near -> equals > 0)
               .map(near -> expected + "; perhaps " + text.substring(0, equals + 1) + near)
@@ -151,7 +151,7 @@ final class InjectionOptions {
     Matcher parts = ATTRIBUTE.matcher(text);
     if (!parts.matches()) {
       throw SituationOptions.wrong(
-          "--attribute is '" + text + "'", "NODE:NAME=VALUE, as in alice:connectivity=0");
+          "invalid value for --attribute: '" + text + "'", "NODE:NAME=VALUE, as in alice:connectivity=0");
     }
     return new Injection.Attribute(
         node("--attribute", parts.group("node")), parts.group("name"), parts.group("value"));
@@ -161,7 +161,7 @@ final class InjectionOptions {
     Matcher parts = SCORE.matcher(text);
     if (!parts.matches()) {
       throw SituationOptions.wrong(
-          "--score is '" + text + "'", "RESOURCE@NODE=SCORE, as in disk@bob=100");
+          "invalid value for --score: '" + text + "'", "RESOURCE@NODE=SCORE, as in disk@bob=100");
     }
     return new Injection.Suitable(
         named("--score", parts.group("resource"), ResourceId::new),
@@ -173,13 +173,13 @@ final class InjectionOptions {
     Matcher parts = FAILURE.matcher(text);
     if (!parts.matches()) {
       throw SituationOptions.wrong(
-          "--fail is '" + text + "'",
+          "invalid value for --fail: '" + text + "'",
           "RESOURCE:OPERATION@NODE=EXITCODE, as in web:monitor@alice=1");
     }
     int exitCode = Integer.parseInt(parts.group("rc"));
     if (exitCode > 255) {
       throw SituationOptions.wrong(
-          "--fail: there is no exit code " + exitCode, "0 (it went well) to 255");
+          "--fail: there is no exit code " + exitCode, "0 (success) to 255");
     }
     String operation = parts.group("op");
     if (!OPERATIONS.contains(operation)) {
@@ -199,7 +199,7 @@ final class InjectionOptions {
     return Durations.read(text)
         .orElseThrow(() ->
             SituationOptions.wrong(
-                "--fail: '" + text + "' is no interval",
+                "--fail: '" + text + "' is not a valid interval",
                 "a number and a unit, as in web:monitor/30s@alice=1"));
   }
 }

@@ -55,7 +55,7 @@ record PlanStep(int number, String node, String what, String after, PlannedActio
       PlannedAction action = graph.actions().get(first);
       String what =
           sizes[number] > 1
-              ? "look what runs already (" + sizes[number] + " probes)"
+              ? "probe the resources (" + sizes[number] + " probes)"
               : ActionWords.what(action);
       String after = words(union.of(graph.before(first), standsFor));
       steps.add(new PlanStep(number, node(action), what, after, action));

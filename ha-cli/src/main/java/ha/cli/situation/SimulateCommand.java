@@ -1,4 +1,6 @@
 package ha.cli.situation;
+import ha.api.ApiError;
+import ha.model.message.Fix;
 
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
@@ -22,15 +24,15 @@ public final class SimulateCommand implements Callable<Integer> {
       OptionSpec.builder("--format")
           .type(Format.class)
           .paramLabel("FORMAT")
-          .description("text, json (one line a situation), dot or svg.")
+          .description("Output format: text (default), json (one line for each input), dot or svg.")
           .build();
   private final OptionSpec save =
       OptionSpec.builder("--save")
           .type(Path.class)
           .paramLabel("FILE")
           .description(
-              "Also write the situation to a file, without the simulated events and without"
-                  + " secrets.")
+              "Also save the configuration and state to a file for --snapshot, without the simulated"
+                  + " events and without secrets.")
           .build();
 
   /** How a plan is shown. */
@@ -56,8 +58,8 @@ public final class SimulateCommand implements Callable<Integer> {
     CommandSpec spec = CommandSpec.wrapWithoutInspection(this).name("simulate");
     spec.usageMessage()
         .description(
-            "Shows what the cluster would do in a situation, and changes nothing.",
-            "Without -f, --cib or --snapshot the situation is that of the cluster at this moment.")
+            "Show the actions that the cluster would take. No changes are made.",
+            "Without -f, --cib or --snapshot, the command uses the current state of the cluster.")
         .footer(
             "%nExamples:",
             "  hactl simulate --node-down bob",
@@ -65,7 +67,7 @@ public final class SimulateCommand implements Callable<Integer> {
             "  hactl simulate --cib *.xml --format json",
             "  hactl simulate --save now.json; hactl simulate --snapshot now.json --standby bob",
             "  hactl simulate -f cluster.yaml --fail web:monitor@alice=1 --format svg > plan.svg",
-            "%nExits with 1 if a file could not be read; the others are done all the same.");
+            "%nThe exit status is 1 if a file cannot be read. The other files are still processed.");
     source.addTo(spec);
     spec.addOption(format).addOption(save);
     injections.addTo(spec);
@@ -103,7 +105,7 @@ public final class SimulateCommand implements Callable<Integer> {
       }
     } catch (IOException e) {
       throw new CommandFailure(
-          Kind.INTERNAL, "it cannot be written: " + e, file.toString(), "", "name another");
+          ApiError.of(Kind.INTERNAL, SimulationError.SNAPSHOT_NOT_SAVED, "cannot write the file: " + e, Fix.advice("specify a writable path")).at(file.toString(), ""));
     }
   }
 

@@ -1,4 +1,6 @@
 package ha.cli.situation;
+import ha.api.ApiError;
+import ha.model.message.Fix;
 
 import ha.api.ApiError.Kind;
 import ha.api.ClusterSituation;
@@ -80,7 +82,7 @@ public record SituationFacts(
     WhatIf.Outcome imagined = WhatIf.apply(definitions, before, at, injections);
     if (!imagined.unknown().isEmpty()) {
       UnknownName unknown = imagined.unknown().getFirst();
-      throw new CommandFailure(Kind.NOT_FOUND, sentence(unknown), name, "", "correct the name");
+      throw new CommandFailure(ApiError.of(Kind.NOT_FOUND, SimulationError.UNKNOWN_NAME_IN_SIMULATION, sentence(unknown), Fix.advice("correct the name")).at(name, ""));
     }
     return imagined.snapshot();
   }
@@ -89,7 +91,7 @@ public record SituationFacts(
 
     String hint =
         unknown.known().isEmpty()
-            ? "none is defined"
+            ? "none is configured"
             : Phrases.perhaps(
                 unknown.name(),
                 unknown.known(),

@@ -1,4 +1,6 @@
 package ha.cli.situation;
+import ha.api.ApiError;
+import ha.model.message.Fix;
 
 import ha.api.ApiError.Kind;
 import ha.api.ApiJson;
@@ -31,7 +33,7 @@ import java.util.Set;
 final class SituationFiles {
   private static final int LARGEST_MIB = 512;
   private static final String SAVED =
-      "what hactl simulate --save wrote, or a snapshot as JSON:"
+      "a file from hactl simulate --save, or a snapshot as JSON:"
           + " {\"quorate\": true, \"nodes\": {…}, \"tickets\": {}}";
 
   private final Optional<Instant> date;
@@ -67,7 +69,7 @@ final class SituationFiles {
     InputFile read =
         InputFile.read(
             file.toString(),
-            "what cibadmin --query prints",
+            "the output of cibadmin --query",
             LARGEST_MIB,
             context,
             FileFormat.CIB,
@@ -88,7 +90,7 @@ final class SituationFiles {
           List.of());
     } catch (IllegalArgumentException e) {
       String message = String.valueOf(e.getMessage());
-      throw new CommandFailure(Kind.USAGE, message, "name a file of cibadmin --query");
+      throw new CommandFailure(invalid(message, "specify a file with the output of cibadmin --query"));
     }
   }
 
@@ -116,12 +118,14 @@ final class SituationFiles {
 
   private static CommandFailure broken(String label, ReadResult read) {
     Finding first = read.error().orElseThrow();
+    Fix check = Fix.hactl("check", label).after(first.fix().isEmpty() ? "" : first.fix() + ", then run");
     return new CommandFailure(
-        Kind.INVALID,
-        first.message(),
-        first.position().toString(),
-        first.expected(),
-        (first.fix().isEmpty() ? "" : first.fix() + "; ") + "hactl check " + Shell.word(label));
+        ApiError.of(Kind.INVALID, SimulationError.INVALID_SIMULATION_FILE, first.message(), check)
+            .at(first.position().toString(), first.expected()));
+  }
+
+  private static ApiError invalid(String message, String advice) {
+    return ApiError.of(Kind.USAGE, SimulationError.INVALID_SIMULATION_FILE, message, Fix.advice(advice));
   }
 
   /**
@@ -135,11 +139,8 @@ final class SituationFiles {
             .whole()
             .orElseThrow(() ->
                 new CommandFailure(
-                    Kind.USAGE,
-                    "it holds a state, but not the definitions that this belongs to",
-                    file.toString(),
-                    "a file that hactl simulate --save wrote",
-                    "name the definitions too: -f cluster.yaml"));
+                    invalid("the file contains a cluster state but no configuration", "add the config file with -f cluster.yaml")
+                        .at(file.toString(), "a file from hactl simulate --save")));
     return SituationFacts.of(name(file), whole, date);
   }
 
@@ -159,7 +160,7 @@ final class SituationFiles {
       return new Saved(Json.read(json, Snapshot.class), Optional.empty());
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(
-          Kind.USAGE, String.valueOf(e.getMessage()), file.toString(), SAVED, "name another file");
+          invalid(String.valueOf(e.getMessage()), "specify another file").at(file.toString(), SAVED));
     }
   }
 }

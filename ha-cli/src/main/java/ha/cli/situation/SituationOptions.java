@@ -1,4 +1,6 @@
 package ha.cli.situation;
+import ha.api.ApiError;
+import ha.model.message.Fix;
 
 import ha.api.ApiError.Kind;
 import ha.api.ClusterSituation;
@@ -22,28 +24,28 @@ final class SituationOptions {
           .type(List.class)
           .auxiliaryTypes(Path.class)
           .paramLabel("FILE")
-          .description("Situations of Pacemaker: what cibadmin --query prints, or pe-input-*.bz2.")
+          .description("Read Pacemaker CIB files: the output of cibadmin --query, or pe-input-*.bz2.")
           .build();
   private final OptionSpec file =
       OptionSpec.builder("-f", "--file")
           .type(String.class)
           .paramLabel("FILE")
-          .description("A file of definitions, or - for the input.")
+          .description("Read this config file, or standard input if FILE is -.")
           .build();
   private final OptionSpec snapshot =
       OptionSpec.builder("--snapshot")
           .type(Path.class)
           .paramLabel("FILE")
           .description(
-              "The state of the cluster as JSON: what simulate --save wrote.",
-              "With -f it belongs to those definitions; without it the cluster starts, or ran well",
-              "before what is imagined. What has to be assumed is said.")
+              "Read the cluster state from a file that simulate --save wrote.",
+              "If you give -f without --snapshot, the cluster is assumed to start, or to run",
+              "normally before the simulated events. The output lists all assumptions.")
           .build();
   private final OptionSpec date =
       OptionSpec.builder("--date")
           .type(String.class)
           .paramLabel("INSTANT")
-          .description("Decide as of this moment (else what the file says, else now).")
+          .description("Plan as of this time (default: the time in the file, otherwise now).")
           .build();
 
   /** Makes these options of a command. */
@@ -70,10 +72,10 @@ final class SituationOptions {
       return List.of();
     }
     if (file.getValue() != null) {
-      throw wrong("--cib and -f do not go together", "");
+      throw wrong("--cib and -f cannot be used together", "");
     }
     if (snapshot.getValue() != null) {
-      throw wrong("--cib and --snapshot do not go together", "");
+      throw wrong("--cib and --snapshot cannot be used together", "");
     }
     return List.copyOf(named);
   }
@@ -91,7 +93,7 @@ final class SituationOptions {
   SituationFacts one(Context context) {
     List<Path> files = cibs();
     if (files.size() > 1) {
-      throw wrong("--cib names " + files.size() + " files", "one file");
+      throw wrong("--cib was given " + files.size() + " files", "one file");
     }
     if (!files.isEmpty()) {
       return files(context).ofCib(files.getFirst());
@@ -116,12 +118,12 @@ final class SituationOptions {
     }
     Optional<Instant> moment = CibDates.moment(text);
     if (moment.isEmpty()) {
-      throw wrong("'" + text + "' is no moment", "for example 2026-01-31T14:00:00Z");
+      throw wrong("'" + text + "' is not a valid time", "for example 2026-01-31T14:00:00Z");
     }
     return moment;
   }
 
   static CommandFailure wrong(String message, String expected) {
-    return new CommandFailure(Kind.USAGE, message, "", expected, "see --help");
+    return new CommandFailure(ApiError.of(Kind.USAGE, SimulationError.INVALID_SIMULATION_OPTION, message, Fix.advice("see --help")).at("", expected));
   }
 }

@@ -39,7 +39,7 @@ record SituationView(SimulatedPlan situation, boolean everything) {
     circles(page, graph);
     List<PlanStep> steps = PlanStep.of(graph, everything);
     if (steps.isEmpty() && changes.isEmpty()) {
-      page.gap().remark("Nothing would be done.");
+      page.gap().remark("No actions are needed.");
     }
     changes(page, changes);
     steps(page, steps);
@@ -61,13 +61,25 @@ record SituationView(SimulatedPlan situation, boolean everything) {
     Table table = Table.of(2);
     nodes.forEach((standing, names) ->
         table.row(
-            Line.of(tone(standing), standing.name().toLowerCase(Locale.ROOT)),
+            Line.of(tone(standing), word(standing)),
             Line.of(String.join(", ", names))));
     boolean quorate = situation.facts().snapshot().quorate();
     table.row(Line.of(quorate ? Tone.GOOD : Tone.BAD, quorate ? "quorum" : "no quorum"));
     table.onto(page, 2);
     situation.facts().notes().forEach(note -> page.add("  ", "    ", Line.of(Tone.FAINT, note)));
     situation.assumptions().forEach(a -> page.add("  ", "    ", Line.of(Tone.FAINT, a)));
+  }
+
+  private static String word(Standing standing) {
+    return switch (standing) {
+      case MEMBER -> "online";
+      case JOINING -> "joining";
+      case LEAVING -> "leaving";
+      case LEFT -> "offline";
+      case LOST -> "unreachable";
+      case FENCED -> "fenced";
+      case UNSEEN -> "never joined";
+    };
   }
 
   private static Tone tone(Standing standing) {
@@ -87,7 +99,7 @@ record SituationView(SimulatedPlan situation, boolean everything) {
       boolean error = problem.severity() == Problem.Severity.ERROR;
       Line mark = error ? Line.of(Tone.BAD, "  ✖ ") : Line.of(Tone.WARNING, "  ▲ ");
       page.add(mark, problem.text());
-      detail(page, "then: ", Line.of(problem.next()));
+      detail(page, "next: ", Line.of(problem.next()));
       detail(page, "do:   ", Line.of(Tone.COMMAND, problem.remedy()));
     }
   }
@@ -96,10 +108,10 @@ record SituationView(SimulatedPlan situation, boolean everything) {
     for (PlannedAction action : graph.circles()) {
       String where = ActionWords.node(action).map(node -> " on " + node).orElse("");
       String text =
-          "the plan waits in a circle at '"
+          "the plan has an ordering cycle at '"
               + ActionWords.what(action)
               + where
-              + "': a bug of the engine";
+              + "'; this is a bug in the policy engine";
       page.add(Line.of(Tone.BAD, "  ✖ "), text);
     }
   }
@@ -122,7 +134,7 @@ record SituationView(SimulatedPlan situation, boolean everything) {
     if (changes.isEmpty()) {
       return;
     }
-    page.heading("What changes");
+    page.heading("Changes");
     Table table = Table.of(3);
     for (Decision change : changes) {
       Optional<Reason> reason = change.reasons().stream().findFirst();
@@ -181,7 +193,7 @@ record SituationView(SimulatedPlan situation, boolean everything) {
     int watched = PlanStep.hidden(situation.plan(), everything);
     if (watched > 0) {
       page.remark(
-          "  and " + Phrases.counted(watched, "monitor") + " to begin or end; -o wide shows each");
+          "  and " + Phrases.counted(watched, "monitor") + " to schedule or cancel; -o wide lists them");
     }
   }
 
@@ -194,7 +206,7 @@ record SituationView(SimulatedPlan situation, boolean everything) {
     if (places.isEmpty()) {
       return;
     }
-    page.heading("Afterwards");
+    page.heading("Result");
     Table table = Table.of(2);
     places.forEach((resource, where) ->
         table.row(

@@ -55,7 +55,7 @@ final class SvgDrawing {
     if (graph.actions().size() > LARGEST) {
       return sentence(
           graph.actions().size()
-              + " actions are too many for a drawing; take --format text or dot");
+              + " actions are too many to draw; use --format text or dot");
     }
     SvgDrawing drawing = new SvgDrawing(situation, graph);
     drawing.draw();
@@ -87,7 +87,7 @@ final class SvgDrawing {
         "<text x=\"{}\" y=\"20\" font-weight=\"bold\">{}{}</text>",
         MARGIN,
         escaped(situation.name()),
-        graph.actions().isEmpty() ? ": nothing would be done" : "");
+        graph.actions().isEmpty() ? ": no actions are needed" : "");
     legend();
     layout.paths().forEach(this::path);
     for (int i = 0; i < graph.actions().size(); i++) {

@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import ha.model.message.Fix;
 import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError;
@@ -34,7 +35,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Answers why something is as it is, from the plan in force and the record. */
+/** Explains the state of a resource or node from the current plan and the cluster state. */
 record ExplainHandler(ApiView situation, Definitions definitions) {
   private static final int LATELY = 5;
 
@@ -93,12 +94,9 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
   private static Answer kept(Answer answer, NodeName node) {
     Cause cause =
         Cause.of(
-            "nobody watches, starts or stops it until " + node + " is back or off",
-            Remedy.act(
-                "on "
-                    + node
-                    + ": systemctl start had; if that cannot be: hactl fence now "
-                    + node));
+            "the cluster cannot monitor, start or stop it until " + node + " rejoins or is fenced",
+            Remedy.of(Fix.run("systemctl", "start", "had").after("on " + node + ", run")),
+            Remedy.of(Fix.hactl("fence", "now", node).after("if the daemon cannot be started")));
     List<Place> places =
         answer.places().stream()
             .map(p ->
@@ -108,7 +106,7 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
     return new Answer(
         answer.subject(),
         Assessment.WAITING,
-        answer.subject() + " goes on running on " + node + ", whose daemon is away",
+        answer.subject() + " keeps running on " + node + ", where the daemon is not running",
         List.of(cause),
         places);
   }
@@ -138,11 +136,16 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
     }
     Set<NodeName> awaited = situation.leading().orElseThrow().waitingFor();
     return awaited.isEmpty()
-        ? new Refusal(Kind.NOT_FOUND, "nothing was decided about '" + name + "'", "hactl status")
+        ? new Refusal(
+            Kind.NOT_FOUND,
+            ExplainError.NO_PLAN_YET,
+            "the current plan does not include '" + name + "' yet",
+            Fix.hactl("status"))
         : new Refusal(
             Kind.NOT_FOUND,
-            "nothing is decided yet: the cluster has just begun and waits for " + awaited,
-            "hactl status -w");
+            ExplainError.NO_PLAN_YET,
+            "there is no plan yet: the cluster has just started and waits for " + Phrases.list(awaited),
+            Fix.hactl("status", "-w"));
   }
 
   /** Who ordered what is in force, and why. */

@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import ha.model.message.Fix;
 import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError.Kind;
@@ -33,8 +34,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What would happen if nodes died now: one plan, from what the next real one would be made from.
- * The policy engine takes every fencing for a success; here it counts whether the devices work.
+ * Predicts the result of losing nodes now, with one plan made from the current state. The policy
+ * engine assumes that fencing succeeds; this class also considers whether the fence devices work.
  */
 final class WhatIfHandler {
   private static final Set<Decision.Kind> INTERRUPTING =
@@ -58,7 +59,7 @@ final class WhatIfHandler {
   static WhatIfAnswer answer(WhatIfRequest request, ApiView s, Decider decider) throws Refusal {
     Definitions definitions = s.whileLeading();
     if (request.lost().isEmpty()) {
-      throw new Refusal(Kind.USAGE, "'lost' names no node", "write {\"lost\": [\"NODE\"]}");
+      throw new Refusal(Kind.USAGE, ExplainError.WHAT_IF_WITHOUT_NODES, "the field 'lost' is empty", Fix.advice("send {\"lost\": [\"NODE\"]}"));
     }
     Electorate electorate = Electorate.of(definitions);
     for (NodeName node : request.lost()) {
@@ -147,7 +148,7 @@ final class WhatIfHandler {
     if (!changes && place(decision).equals(decision.from())) {
       return "";
     } else if (survivors.noQuorum().isPresent()) {
-      return "there is no quorum: " + survivors.noQuorum().get();
+      return "no quorum: " + survivors.noQuorum().get();
     } else if (changes && decision.kind() == Decision.Kind.PROMOTE) {
       return decision.to().map(node -> "promoted on " + node).orElse("");
     }
@@ -166,12 +167,12 @@ final class WhatIfHandler {
     say(with(Fate.DOWN, fates), "is down", "are down", parts);
     say(with(Fate.MOVES, fates), "moves", "move", parts);
     say(with(Fate.RESTARTS, fates), "restarts", "restart", parts);
-    say(with(Fate.FEWER, fates), "has fewer copies", "have fewer copies", parts);
+    say(with(Fate.FEWER, fates), "has fewer instances", "have fewer instances", parts);
     if (fates.stream().allMatch(fate -> fate.outcome() == Fate.STAYS)) {
-      parts.add("no resource is touched");
+      parts.add("no resource is affected");
     }
     List<NodeName> lost = request.lost().stream().distinct().toList();
-    String verb = lost.size() == 1 ? " dies: " : " die: ";
+    String verb = lost.size() == 1 ? " fails: " : " fail: ";
     return "If " + listed(lost) + verb + String.join("; ", parts) + ".";
   }
 

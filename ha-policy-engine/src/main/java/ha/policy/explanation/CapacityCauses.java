@@ -36,25 +36,25 @@ final class CapacityCauses {
       long used = takers.values().stream().mapToLong(Long::longValue).sum();
       long all = number(has.getOrDefault(kind, "0"));
       if (number(amount) > all - used) {
-        String left = Sizes.text(Math.max(0, all - used)) + " of " + Sizes.text(all) + " left";
+        String left = Sizes.text(Math.max(0, all - used)) + " of " + Sizes.text(all) + " free";
         parts.add(kind + " " + Sizes.text(number(amount)) + " needed, " + left);
-        takers.forEach((who, much) -> taking.add(who + " takes " + Sizes.text(much)));
+        takers.forEach((who, much) -> taking.add(who + " uses " + Sizes.text(much)));
       }
     });
     if (parts.isEmpty()) {
       return Cause.at(
           known.position(resource),
-          "it has no room for all that must run together with it: " + reason.text(),
-          Remedy.act("move something away, or give the node more"));
+          reason.text(),
+          Remedy.act("move another resource away, or increase the utilization of the node"));
     }
     return Cause.at(
         known.position(resource),
-        "it has no room: "
+        "not enough capacity: "
             + String.join(", ", parts)
             + (taking.isEmpty() ? "" : " (" + String.join(", ", taking) + ")"),
-        Remedy.act("move or stop something that runs there"),
+        Remedy.act("move or stop another resource on that node"),
         Remedy.edit(
-            known.position(node), "or raise the utilization of " + node + ", if it has more"));
+            known.position(node), "or increase the utilization of " + node + " if it has more capacity"));
   }
 
   private SortedMap<String, String> needs(ResourceId resource) {

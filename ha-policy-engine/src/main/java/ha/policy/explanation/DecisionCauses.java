@@ -67,18 +67,13 @@ final class DecisionCauses {
     return causes.stream().distinct().toList();
   }
 
-  /** What was told when it was found, where no reason says how to get out. */
+  /** The problem that was reported for the resource, if no reason has a remedy. */
   private static Cause problem(Problem problem) {
     List<Remedy> remedies = new ArrayList<>();
     if (!problem.next().isEmpty()) {
       remedies.add(Remedy.wait(problem.next()));
     }
-    if (!problem.remedy().isEmpty() && !problem.remedy().startsWith("hactl explain")) {
-      remedies.add(
-          problem.remedy().startsWith("hactl ")
-              ? Remedy.command(problem.remedy())
-              : Remedy.act(problem.remedy()));
-    }
+    problem.fixes().stream().filter(fix -> !fix.isHactl("explain")).map(Remedy::of).forEach(remedies::add);
     return new Cause(problem.text(), SourcePosition.NONE, remedies);
   }
 
@@ -93,22 +88,22 @@ final class DecisionCauses {
       case "quorum" -> Optional.of(quorum(reason));
       case "order" -> Optional.of(order(reason, d, seen));
       case "blocked" -> Optional.of(blocked(reason, d));
-      case "maintenance", "unmanaged" -> Optional.of(handsOff(reason, d));
+      case "maintenance", "unmanaged" -> Optional.of(unmanaged(reason, d));
       case "fencing", "joining", "offline" -> Optional.of(node(reason));
       case "multiple-active" ->
           Optional.of(
               Cause.at(
                   reason.position(),
-                  reason.text() + ", but may be on one node only",
-                  Remedy.wait("it is stopped where it must not be, then goes on as defined")));
+                  reason.text() + ", but must run on only one node",
+                  Remedy.wait("the cluster stops it and recovers it as its multiple-active option specifies")));
       case "no-fence-device" ->
           Optional.of(
               Cause.of(
-                  "nothing is started or stopped: " + reason.text(),
+                  "no resource is started or stopped: " + reason.text(),
                   Remedy.edit(
                       SourcePosition.NONE,
-                      "define a fence device for each node under fence-devices; or, where"
-                          + " nothing is shared, fencing: false under 'cluster'")));
+                      "add a fence device for each node under 'fence-devices', or set 'fencing: false'"
+                          + " under 'cluster' if the nodes share no data")));
       case "stop-all-resources" -> Optional.of(stopAll());
       case "failed", "failure", "on-fail" -> Optional.of(failed(reason, d));
       case "move" -> Optional.of(move(reason, d));
@@ -133,21 +128,21 @@ final class DecisionCauses {
     String key = OptionNames.Resource.TARGET_ROLE;
     Optional<PlanFacts.Option> found = known.option(d.base(), key);
     if (found.isEmpty()) {
-      Remedy start = Remedy.command("hactl start " + known.top(d.base()));
+      Remedy start = Remedy.hactl("start", known.top(d.base()));
       return Cause.at(reason.position(), reason.text(), start);
     }
     PlanFacts.Option option = found.get();
     ResourceId owner = option.names().getFirst();
-    Remedy start = Remedy.command("hactl start " + owner);
+    Remedy start = Remedy.hactl("start", owner);
     String role = option.value().toLowerCase(Locale.ROOT);
     if (option.ordered()) {
       String by = known.ordered(key, option) + known.ordered("restart", option);
-      return Cause.of("it is to be " + role + by, start);
+      return Cause.of("its " + key + " is " + role + by, start);
     }
     return Cause.at(
         option.position(),
-        "its " + key + " is " + role + ", as defined",
-        Remedy.edit(option.position(), "take " + key + " out of " + owner),
+        "its " + key + " is " + role + " in the configuration",
+        Remedy.edit(option.position(), "remove " + key + " from " + owner),
         start);
   }
 
@@ -162,21 +157,10 @@ final class DecisionCauses {
     known.witnesses.forEach(witness -> missing.add("the witness " + witness));
     List<Remedy> remedies = new ArrayList<>();
     if (!missing.isEmpty()) {
-      remedies.add(Remedy.act("bring back " + String.join(" or ", missing)));
+      remedies.add(Remedy.act("bring " + String.join(" or ", missing) + " back online"));
     }
-    remedies.add(Remedy.command("hactl quorum"));
-    String text = reason.meaning() instanceof NoQuorum lack ? words(lack) : reason.text();
-    return new Cause(text, SourcePosition.NONE, remedies);
-  }
-
-  private static String words(NoQuorum lack) {
-    return switch (lack) {
-      case NOTHING_STARTS ->
-          "there is no quorum: what runs goes on, but nothing is started"
-              + " (no-quorum-policy freeze)";
-      case NOTHING_RUNS, DEMOTED -> "there is " + lack.text();
-      case NOTHING_PROMOTED -> lack.text();
-    };
+    remedies.add(Remedy.hactl("quorum"));
+    return new Cause(reason.text(), SourcePosition.NONE, remedies);
   }
 
   private Cause order(Reason reason, Decision d, Set<ResourceId> seen) {
@@ -185,7 +169,7 @@ final class DecisionCauses {
       return Cause.at(reason.position(), reason.text());
     }
     ResourceId other = partner.get();
-    String waits = "it has to wait for " + other + " (" + reason.definition().orElse("order") + ")";
+    String waits = "it waits for " + other + " (" + reason.definition().orElse("order") + ")";
     seen.add(d.base());
     if (seen.size() <= DEEPEST && !seen.contains(other)) {
       for (Decision of : known.decisions(other.value())) {
@@ -202,14 +186,14 @@ final class DecisionCauses {
           String state = isDown(of) ? "which is stopped: " : "which is not ready: ";
           List<Remedy> remedies = new ArrayList<>(deeper.getFirst().remedies());
           if (remedies.isEmpty()) {
-            remedies.add(Remedy.command("hactl explain " + other));
+            remedies.add(Remedy.hactl("explain", other));
           }
           return new Cause(
               waits + ", " + state + deeper.getFirst().text(), reason.position(), remedies);
         }
       }
     }
-    return Cause.at(reason.position(), waits, Remedy.command("hactl explain " + other));
+    return Cause.at(reason.position(), waits, Remedy.hactl("explain", other));
   }
 
   static boolean isDown(Decision d) {
@@ -218,12 +202,9 @@ final class DecisionCauses {
 
   private Cause blocked(Reason reason, Decision d) {
     Optional<NodeName> node = d.from().or(() -> d.activeOn().stream().findFirst());
-    String how =
-        node.flatMap(n -> failures.lastFailure(d.base(), n))
-            .map(words -> words.startsWith("stop ") ? "stopping it failed (" + words + ")" : words)
-            .orElse(reason.text());
+    String how = node.flatMap(n -> failures.lastFailure(d.base(), n)).orElse(reason.text());
     return failures.blocked(
-        d.base(), node, how + ": whether it still runs is not certain, so nothing is done to it");
+        d.base(), node, how + "; it may still be running, so the cluster takes no action on it");
   }
 
   private Cause failed(Reason reason, Decision d) {
@@ -233,14 +214,14 @@ final class DecisionCauses {
         reason.rule().equals("failed")
             ? List.of()
             : List.of(
-                Remedy.act("find and mend the cause: hactl history " + d.base()),
-                Remedy.command("hactl cleanup " + d.base()));
+                FailureAnswers.findCause(d.base()),
+                Remedy.hactl("cleanup", d.base()));
     return new Cause(reason.text() + how, reason.position(), remedies);
   }
 
   /** Maintenance or unmanaged: of the cluster, its node or itself. */
-  private Cause handsOff(Reason reason, Decision d) {
-    String text = "nothing is started, stopped or watched";
+  private Cause unmanaged(Reason reason, Decision d) {
+    String text = "the resource is not started, stopped or monitored";
     String maintenance = OptionNames.Cluster.MAINTENANCE;
     Optional<PlanFacts.Option> cluster =
         known.clusterOption(maintenance).filter(o -> o.value().equals("true"));
@@ -249,8 +230,8 @@ final class DecisionCauses {
           "the cluster is in maintenance: " + text,
           cluster.get(),
           known.ordered(maintenance),
-          "hactl maintenance off",
-          "take maintenance: true out of 'cluster'");
+          Remedy.hactl("maintenance", "off"),
+          "remove 'maintenance: true' from 'cluster'");
     }
     for (NodeName node : d.activeOn()) {
       if (known.attributes(node).getOrDefault(NodeStates.MAINTENANCE, "false").equals("true")) {
@@ -263,13 +244,13 @@ final class DecisionCauses {
             .option(d.base(), OptionNames.Resource.MAINTENANCE)
             .filter(o -> o.value().equals("true"));
     if (own.isPresent()) {
-      return ofResource("it is in maintenance: " + text, own.get(), "maintenance: true");
+      return ofResource("it is in maintenance: the cluster does not start, stop or monitor it", own.get(), "maintenance: true");
     }
     return known
         .option(d.base(), OptionNames.Resource.MANAGED)
         .map(managed ->
             ofResource(
-                "it is not managed: nothing is started or stopped", managed, "managed: false"))
+                "it is unmanaged: the cluster does not start or stop it", managed, "managed: false"))
         .orElseGet(() -> Cause.at(reason.position(), reason.text()));
   }
 
@@ -280,21 +261,21 @@ final class DecisionCauses {
         text,
         option,
         known.ordered("unmanaged", option),
-        "hactl maintenance off " + owner,
-        "take " + written + " out of " + owner);
+        Remedy.hactl("maintenance", "off", owner),
+        "remove '" + written + "' from " + owner);
   }
 
   private static Cause switched(
-      String text, PlanFacts.Option option, String by, String command, String edit) {
+      String text, PlanFacts.Option option, String by, Remedy command, String edit) {
     return option.ordered()
-        ? Cause.of(text + by, Remedy.command(command))
+        ? Cause.of(text + by, command)
         : Cause.at(option.position(), text, Remedy.edit(option.position(), edit));
   }
 
   private Cause stopAll() {
     return Cause.of(
-        "everything is to be stopped: stop-all-resources",
-        Remedy.edit(SourcePosition.NONE, "take stop-all-resources: true out of 'cluster'"));
+        "all resources are stopped because stop-all-resources is set",
+        Remedy.edit(SourcePosition.NONE, "remove 'stop-all-resources: true' from 'cluster'"));
   }
 
   /** A reason that speaks of a node. */

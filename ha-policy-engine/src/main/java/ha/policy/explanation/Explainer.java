@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Says why resources and nodes are as they are, from one plan and what it was made from. */
+/** Explains the state of resources and nodes, using one plan and its inputs. */
 public final class Explainer {
   private final PlanFacts known;
   private final ResourceAnswers resources;
@@ -53,7 +53,7 @@ public final class Explainer {
           .toList();
     }
     if (known.witnesses.stream().anyMatch(witness -> witness.value().equals(name))) {
-      String votes = name + " is a witness: it votes, and runs nothing";
+      String votes = name + " is a witness: it votes but runs no resources";
       return List.of(new Answer(name, Answer.Assessment.FINE, votes, List.of(), List.of()));
     }
     return node(name).map(nodes::of).stream().toList();

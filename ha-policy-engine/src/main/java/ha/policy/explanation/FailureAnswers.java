@@ -1,4 +1,5 @@
 package ha.policy.explanation;
+import ha.model.message.Fix;
 
 import ha.model.Durations;
 import ha.model.NodeName;
@@ -43,37 +44,41 @@ final class FailureAnswers {
       text =
           "its "
               + fenced.get().operation()
-              + " failed there and required fencing the node, so it waits for a cleanup";
+              + " failed there and required fencing the node, so it is banned there until a cleanup";
     } else if (counts.stream().anyMatch(FailureCount::isCrashLoop) && !forGood) {
       text =
           "it failed there repeatedly shortly after its start (default limit; migration-threshold"
               + " is not set)"
               + last;
     } else if (forGood) {
-      text = "it failed there, which bars it from the node" + last;
+      text = "it failed there and is banned from the node" + last;
     } else {
       String limit =
           known
               .inForce(resource, OptionNames.Resource.MIGRATION_THRESHOLD)
-              .map(most -> ", as often as it may (migration-threshold " + most + ")")
+              .map(most -> " (migration-threshold is " + most + ")")
               .orElse("");
       text = "it failed there " + Phrases.times(sum) + limit + last;
     }
     List<Remedy> remedies = new ArrayList<>();
-    remedies.add(Remedy.act("find and mend the cause: hactl history " + resource.base()));
-    remedies.add(Remedy.command("hactl cleanup " + resource.base() + " --node " + node));
+    remedies.add(findCause(resource));
+    remedies.add(Remedy.hactl("cleanup", resource.base(), "--node", node));
     if (fenced.isPresent()) {
       return new Cause(text, known.position(resource), remedies);
     }
     counts.stream()
         .flatMap(c -> c.retryAt().stream())
         .max(Comparator.naturalOrder())
-        .map(at -> "it is tried there again at " + RuleWords.moment(at))
-        .ifPresent(when -> remedies.add(Remedy.wait(when + ", unless another node has it")));
+        .map(at -> "the cluster retries it there at " + RuleWords.moment(at))
+        .ifPresent(when -> remedies.add(Remedy.wait(when + ", unless another node runs it")));
     expiry(resource, counts)
         .map(RuleWords::moment)
-        .ifPresent(at -> remedies.add(Remedy.wait("the failures are forgotten at " + at)));
+        .ifPresent(at -> remedies.add(Remedy.wait("the failures expire at " + at)));
     return new Cause(text, known.position(resource), remedies);
+  }
+
+  static Remedy findCause(ResourceId resource) {
+    return Remedy.of(Fix.hactl("history", resource.base()).after("find and fix the cause"));
   }
 
   private Optional<Instant> expiry(ResourceId resource, List<FailureCount> counts) {
@@ -92,7 +97,7 @@ final class FailureAnswers {
         .toList();
   }
 
-  /** {@code monitor said 'port 80 does not answer'}. */
+  /** {@code monitor failed with 'port 80 does not answer'}. */
   Optional<String> lastFailure(ResourceId resource, NodeName node) {
     return known.state(node).map(NodeState::history).orElse(List.of()).stream()
         .filter(op -> op.resource().base().equals(resource.base()))
@@ -110,9 +115,9 @@ final class FailureAnswers {
   private static String words(OperationRecord op) {
     String how =
         !op.exitReason().isEmpty()
-            ? "'" + op.exitReason() + "'"
-            : op.status() == Status.TIMED_OUT ? "timed out" : "exit code " + op.exitCode();
-    return op.operation() + " said " + how;
+            ? "failed with '" + op.exitReason() + "'"
+            : op.status() == Status.TIMED_OUT ? "timed out" : "failed with exit code " + op.exitCode();
+    return op.operation() + " " + how;
   }
 
   /** A stop failed and nothing else may be done. */
@@ -123,9 +128,9 @@ final class FailureAnswers {
         Remedy.act(
             "stop "
                 + resource.base()
-                + " by hand"
+                + " manually"
                 + node.map(n -> " on " + n).orElse("")
-                + ", and make certain that it is stopped"),
-        Remedy.command("hactl cleanup " + resource.base()));
+                + " and verify that it has stopped"),
+        Remedy.hactl("cleanup", resource.base()));
   }
 }

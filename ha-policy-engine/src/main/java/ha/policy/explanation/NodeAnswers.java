@@ -62,17 +62,16 @@ final class NodeAnswers {
     if (known.fence(node).isPresent()) {
       return "is about to be fenced";
     }
-    boolean unsure = obstacle.filter(o -> o.because() == Because.MUST_BE_FENCED).isPresent();
+    boolean unsure = obstacle.filter(Unavailable::requiresFencing).isPresent();
     return switch (known.standing(node)) {
       case MEMBER ->
           unsure
-              ? "must be fenced, and cannot be"
-              : obstacle.isPresent() ? "takes part, but takes no resources" : "takes part";
-      // How they are, the cause says.
-      case JOINING -> "takes no part yet";
-      case LEAVING -> "takes no resources any more";
-      case LEFT, FENCED, UNSEEN -> "takes no part";
-      case LOST -> "is lost, and nobody knows yet whether it is off";
+              ? "must be fenced, but fencing is not possible"
+              : obstacle.isPresent() ? "is online, but cannot run resources" : "is online";
+      case JOINING -> "is not online yet";
+      case LEAVING -> "no longer accepts resources";
+      case LEFT, FENCED, UNSEEN -> "is offline";
+      case LOST -> "is unreachable and not yet confirmed off";
     };
   }
 

@@ -1,4 +1,5 @@
 package ha.policy.explanation;
+import ha.model.message.Fix;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -64,13 +65,13 @@ final class NodeObjections {
       case "health" ->
           plain(
               reason,
-              "its health is bad",
-              Remedy.act("see what " + node + " lacks: hactl history " + node));
+              "the node is unhealthy",
+              Remedy.of(Fix.hactl("history", node).after("check the health attributes of " + node)));
       case "discovery" ->
           plain(
               reason,
               reason.text(),
-              Remedy.act("see discovery at the constraints of the resource"));
+              Remedy.act("check 'discovery' in the location constraints of the resource"));
       default -> plain(reason, reason.text());
     };
   }
@@ -90,22 +91,22 @@ final class NodeObjections {
       return plain(
           reason,
           "it is being moved" + known.ordered(id),
-          Remedy.wait("the order ends when the resource has arrived"));
+          Remedy.wait("the move ends when the resource runs on its new node"));
     }
     if (id.startsWith("replica-behind/")) {
       return plain(
           reason,
-          "its replica there lacks data that another one has",
+          "its replica there is outdated; another replica has newer data",
           Remedy.wait(
-              "this ends when the replica has caught up: hactl drbd status; if the other one is"
-                  + " lost for good, hactl drbd resolve gives up what it had"));
+              "the ban ends when the replica is in sync (see hactl drbd status); if the other replica"
+                  + " is permanently lost, hactl drbd resolve discards its newer data"));
     }
     if (!(found instanceof Constraint.Location location)) {
       return plain(reason, reason.text());
     }
     String word =
         never
-            ? "it must not run there"
+            ? "it is banned from the node"
             : score < 0
                 ? "it avoids the node (" + score + ")"
                 : "it prefers the node (" + reason.score().map(Object::toString).orElse("") + ")";
@@ -125,8 +126,8 @@ final class NodeObjections {
         Remedy.edit(
             reason.position(),
             wish
-                ? "take " + node + " out of '" + name + "' of " + top
-                : "take the constraint " + id + " out, or give it a smaller score");
+                ? "remove " + node + " from '" + name + "' of " + top
+                : "remove the constraint " + id + ", or reduce its score");
     String written =
         score.isMinusInfinite()
             ? "never"
@@ -170,8 +171,8 @@ final class NodeObjections {
             : "change " + name;
     return known.transientAttribute(node, name).isPresent()
         ? Remedy.act(
-            "the attribute " + name + " is set by an agent on " + node + ": see to its cause")
-        : Remedy.edit(known.position(node), change + " at the attributes of " + node);
+            "the attribute " + name + " is set by an agent on " + node + "; check why it has this value")
+        : Remedy.edit(known.position(node), change + " in the attributes of " + node);
   }
 
   // ---- colocation ----------------------------------------------------------------------------
@@ -180,12 +181,11 @@ final class NodeObjections {
     boolean elsewhere = placeOf(copied).isPresent();
     return plain(
         reason,
-        "it must run where a copy of "
+        "it must run with an instance of "
             + copied
-            + " runs, and "
-            + (elsewhere ? "none is there: " : "there is none: ")
-            + constraint(reason),
-        Remedy.command("hactl explain " + copied + (elsewhere ? " --on " + node : "")));
+            + (elsewhere ? ", and none runs there" : ", and none is running")
+            + cited(reason),
+        elsewhere ? Remedy.hactl("explain", copied, "--on", node) : Remedy.hactl("explain", copied));
   }
 
   private Cause colocation(Reason reason, ResourceId resource, NodeName node) {
@@ -203,8 +203,8 @@ final class NodeObjections {
       case NOWHERE ->
           plain(
               reason,
-              "it must run where " + other + " runs, and that runs nowhere: " + constraint(reason),
-              Remedy.command("hactl explain " + other));
+              "it must run with " + other + ", which is not running" + cited(reason),
+              Remedy.hactl("explain", other));
       case NO_COPY_THERE, NO_COPY_TO_PAIR_WITH -> noCopy(reason, partner.get(), node);
       case THERE -> there(reason, other);
       case ELSEWHERE, NOT_IN_ROLE -> elsewhere(reason, partner.get(), node);
@@ -215,18 +215,16 @@ final class NodeObjections {
     boolean elsewhere = known.decisions(other).stream().anyMatch(known::isPromoted);
     return plain(
         reason,
-        "it must run where "
+        "it must run with the promoted instance of "
             + other
-            + " is promoted, and that is promoted "
-            + (elsewhere ? "elsewhere: " : "nowhere: ")
-            + constraint(reason),
-        Remedy.command(
-            elsewhere ? "hactl migrate " + other + " --to " + node : "hactl explain " + other));
+            + (elsewhere ? ", which is on another node" : ", but no instance is promoted")
+            + cited(reason),
+        elsewhere ? Remedy.hactl("migrate", other, "--to", node) : Remedy.hactl("explain", other));
   }
 
   private Cause there(Reason reason, String other) {
-    String where = " where " + other + " runs, and that is there: " + constraint(reason);
-    Remedy move = Remedy.command("hactl migrate " + other);
+    String where = " with " + other + ", which runs there" + cited(reason);
+    Remedy move = Remedy.hactl("migrate", other);
     return reason.score().filter(score -> !score.isMinusInfinite()).isPresent()
         ? plain(reason, "it prefers not to run" + where, move)
         : plain(
@@ -234,21 +232,16 @@ final class NodeObjections {
             "it must not run" + where,
             move,
             Remedy.edit(
-                reason.position(), "give the constraint a score, so that it is only avoided"));
+                reason.position(), "give the constraint a score to make it a preference"));
   }
 
   private Cause elsewhere(Reason reason, ResourceId other, NodeName node) {
-    String where = placeOf(other).map(n -> " on " + n).orElse(" elsewhere");
+    String where = placeOf(other).map(n -> " on " + n).orElse(" on another node");
     boolean must = PlanFacts.score(reason).isMinusInfinite();
     return plain(
         reason,
         (must ? "it must run" : "it prefers to run")
-            + " where "
-            + other
-            + " runs, and that is"
-            + where
-            + ": "
-            + constraint(reason),
+            + " with " + other + ", which is" + where + cited(reason),
         moving(other, node));
   }
 
@@ -260,8 +253,8 @@ final class NodeObjections {
       String other = together.other().value();
       return plain(
           reason,
-          "it must run where " + other + " runs, and that runs nowhere",
-          Remedy.command("hactl explain " + other));
+          "it must run with " + other + ", which is not running",
+          Remedy.hactl("explain", other));
     }
     return plain(reason, reason.text());
   }
@@ -275,10 +268,13 @@ final class NodeObjections {
                 v.node().equals(node)
                     ? !v.score().isMinusInfinite()
                     : !v.score().isInfinite() || v.score().isMinusInfinite());
-    return Remedy.command(
-        free
-            ? "hactl migrate " + resource + " --to " + node
-            : "hactl explain " + resource + " --on " + node);
+    return free
+        ? Remedy.hactl("migrate", resource, "--to", node)
+        : Remedy.hactl("explain", resource, "--on", node);
+  }
+
+  private static String cited(Reason reason) {
+    return reason.definition().map(id -> " (constraint " + id + ")").orElse("");
   }
 
   /** The constraint behind it. */
@@ -302,16 +298,15 @@ final class NodeObjections {
     String group = known.top(resource).value();
     return plain(
         reason,
-        "it runs where the members of " + group + " before it run: " + together.state(),
-        Remedy.command(
-            together.bond() == Relation.NOWHERE
-                ? "hactl explain " + group
-                : "hactl migrate " + group + " --to " + node));
+        "it must run with the earlier members of group " + group + ": " + together.state(),
+        together.bond() == Relation.NOWHERE
+            ? Remedy.hactl("explain", group)
+            : Remedy.hactl("migrate", group, "--to", node));
   }
 
   /** What depends on it has a say where it runs. */
   private Cause wish(Reason reason, ResourceId dependent, ResourceId resource, NodeName node) {
-    String start = "it runs together with ";
+    String start = "it is colocated with ";
     for (Decision d : known.decisions(dependent.value())) {
       Optional<Reason> veto =
           PlanFacts.contributions(d, node)
@@ -321,7 +316,7 @@ final class NodeObjections {
       if (veto.isPresent()) {
         Cause why = cause(veto.get(), d.base(), node);
         return new Cause(
-            start + dependent + ", of which holds: " + why.text(), why.position(), why.remedies());
+            start + dependent + ", which cannot run there: " + why.text(), why.position(), why.remedies());
       }
     }
     boolean pulls = PlanFacts.score(reason).value() > 0;
@@ -343,9 +338,9 @@ final class NodeObjections {
   // ---- others --------------------------------------------------------------------------------
 
   private Cause failedStop(ResourceId resource, NodeName node) {
-    String how = failures.lastFailure(resource, node).map(words -> ": " + words).orElse("");
+    String how = failures.lastFailure(resource, node).orElse("stop failed");
     return failures.blocked(
-        resource, Optional.of(node), "stopping it there failed" + how + ", so it may still run");
+        resource, Optional.of(node), how + ", so it may still be running there");
   }
 
   private Cause agentSays(Reason reason, ResourceId resource, NodeName node) {
@@ -355,8 +350,8 @@ final class NodeObjections {
     return plain(
         reason,
         "its agent cannot run it" + how,
-        Remedy.act("mend what the agent misses: hactl history " + base),
-        Remedy.command("hactl cleanup " + base));
+        FailureAnswers.findCause(resource),
+        Remedy.hactl("cleanup", base));
   }
 
   private Cause ticket(Reason reason) {
@@ -364,20 +359,19 @@ final class NodeObjections {
       return plain(reason, reason.text());
     }
     String ticket = missing.ticket();
-    boolean rests = missing.lack() == TicketMissing.Lack.STANDBY;
     return plain(
         reason,
-        "the ticket " + ticket + (rests ? " is on standby" : " is not held by this site"),
-        Remedy.act("see which site holds the ticket " + ticket + ", and let this one have it"),
-        Remedy.command("hactl ticket grant " + Shell.word(ticket)),
-        Remedy.edit(reason.position(), "or take the constraint " + constraint(reason) + " out"));
+        missing.text(),
+        Remedy.act("make sure that no other site has the ticket " + ticket),
+        Remedy.hactl("ticket", "grant", ticket),
+        Remedy.edit(reason.position(), "or remove the constraint " + constraint(reason)));
   }
 
   private Cause asymmetric(ResourceId resource, NodeName node) {
     String top = known.top(resource).value();
     return Cause.of(
-        "nothing allows it there, and the cluster is not symmetric",
-        Remedy.edit(known.position(resource), "write prefers: {" + node + ": 100} at " + top));
+        "no constraint allows it there, which an asymmetric cluster requires",
+        Remedy.edit(known.position(resource), "add 'prefers: {" + node + ": 100}' to " + top));
   }
 
   /**

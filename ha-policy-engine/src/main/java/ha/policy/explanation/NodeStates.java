@@ -1,4 +1,9 @@
 package ha.policy.explanation;
+import java.util.stream.Stream;
+import ha.model.plan.Problem;
+import ha.model.plan.FencingProblems.NodeCannotBeFenced;
+import ha.model.plan.FencingProblems;
+import ha.model.message.Fix;
 
 import ha.model.NodeName;
 import ha.model.definition.OptionNames;
@@ -27,28 +32,28 @@ final class NodeStates {
   Cause cause(Unavailable recorded) {
     NodeName node = recorded.node();
     boolean fenced = known.fence(node).isPresent();
-    if (fenced || recorded.because() == Because.MUST_BE_FENCED) {
+    if (fenced || recorded.requiresFencing()) {
       return fencing(recorded, fenced);
     }
-    Remedy start = Remedy.act("on " + node + ": systemctl start had");
+    Remedy start = Remedy.of(Fix.run("systemctl", "start", "had").after("on " + node + ", run"));
     return switch (known.standing(node)) {
       case LOST -> fencing(recorded, false);
-      case LEFT -> Cause.of("it has left the cluster", start);
+      case LEFT -> Cause.of("the node has left the cluster", start);
       case FENCED ->
           Cause.of(
-              "it was switched off, and has taken no part since",
+              "the node was fenced and has not rejoined",
               Remedy.act(
                   "if "
                       + node
-                      + " is off, switch it on; if it is on: systemctl start had there, and let the"
-                      + " cluster's UDP port through"));
-      case UNSEEN -> Cause.of("it was never seen in this cluster", start);
+                      + " is off, power it on; if it is on, run 'systemctl start had' there and open"
+                      + " the cluster's UDP port").onlyIfDown(node));
+      case UNSEEN -> Cause.of("the node has never joined this cluster", start);
       case JOINING ->
           Cause.of(
-              "it is joining, and was not asked yet what runs there",
+              "the node is joining, and its resources have not been probed yet",
               Remedy.wait(
-                  "it takes part as soon as it has answered; if it does not: hactl status"));
-      case LEAVING -> Cause.of("it is leaving the cluster", start);
+                  "the node comes online after the probes; if it does not, check hactl status"));
+      case LEAVING -> Cause.of("the node is leaving the cluster", start);
       case MEMBER -> member(node, recorded.because());
     };
   }
@@ -56,50 +61,52 @@ final class NodeStates {
   private Cause member(NodeName node, Because because) {
     if (because == Because.FAILED) {
       return Cause.of(
-          "it is on standby because of a failure",
-          Remedy.act("find the failure: hactl history " + node),
-          Remedy.command("hactl cleanup --node " + node));
+          "the node is on standby because of a failure",
+          Remedy.of(Fix.hactl("history", node).after("find and fix the cause")),
+          Remedy.hactl("cleanup", "--node", node));
     }
     return because == Because.MAINTENANCE
-        ? switched(node, MAINTENANCE, "it is in maintenance", "hactl maintenance off " + node)
-        : switched(node, STANDBY, "it is on standby", "hactl unstandby " + node);
+        ? switched(node, MAINTENANCE, "the node is in maintenance", Remedy.hactl("maintenance", "off", node))
+        : switched(node, STANDBY, "the node is on standby", Remedy.hactl("unstandby", node));
   }
 
   /** Something that an order switches, or an attribute in the definitions. */
-  private Cause switched(NodeName node, String attribute, String text, String command) {
+  private Cause switched(NodeName node, String attribute, String text, Remedy command) {
     if (known.transientAttribute(node, attribute).isPresent()) {
       String by = known.ordered(attribute + "/" + node);
-      return Cause.of(text + by, Remedy.command(command));
+      return Cause.of(text + by, command);
     }
     SourcePosition position = known.position(node);
     return Cause.at(
         position,
-        text + ", as defined",
-        Remedy.edit(position, "take " + attribute + " out of the attributes of " + node));
+        text + " (set in the configuration)",
+        Remedy.edit(position, "remove " + attribute + " from the attributes of " + node));
   }
 
   private Cause fencing(Unavailable recorded, boolean underWay) {
-    boolean told = recorded.because() == Because.MUST_BE_FENCED;
+    boolean told = recorded.requiresFencing();
     String why = told ? " (" + recorded.detail() + ")" : "";
-    String off = "it has to be off for certain before anything else" + why;
+    String off = "the node must be fenced first" + why;
     if (underWay) {
       return Cause.of(
           off,
-          Remedy.wait("its power is switched off and read back; hactl fence history shows how"));
+          Remedy.wait("the cluster fences the node and confirms that it is off; see hactl fence history"));
     }
     NodeName node = recorded.node();
     return Cause.of(
         off + ", but " + obstacle(node),
-        Remedy.act("look at the machine, and make certain that it is off"),
-        Remedy.command("hactl fence confirm " + node + " --reason \"…\""));
+        Remedy.act("check the node and make sure that it is powered off"),
+        Remedy.of(FencingProblems.confirm(node)).onlyIfDown(node));
   }
 
   /** Why it cannot be fenced. */
   private String obstacle(NodeName node) {
     return known.plan.problems().stream()
-        .flatMap(p -> p.unavailable().stream())
-        .filter(u -> u.node().equals(node))
-        .map(Unavailable::detail)
+        .map(Problem::kind)
+        .flatMap(kind ->
+            kind instanceof NodeCannotBeFenced p && p.node().equals(node)
+                ? Stream.of(p.obstacle().text())
+                : Stream.empty())
         .findFirst()
         .orElse("it cannot be fenced");
   }

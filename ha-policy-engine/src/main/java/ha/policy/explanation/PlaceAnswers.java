@@ -1,4 +1,5 @@
 package ha.policy.explanation;
+import ha.model.message.Fix;
 
 import ha.model.NodeName;
 import ha.model.Phrases;
@@ -94,7 +95,7 @@ final class PlaceAnswers {
     }
     String where = Phrases.all(d.activeOn());
     return new Place(
-        node.value(), Verdict.NO, List.of(Cause.of("not while it may still run on " + where)));
+        node.value(), Verdict.NO, List.of(Cause.of("it may still be running on " + where)));
   }
 
   /** What keeps it there; of what can be promoted, first whether it is. */
@@ -114,8 +115,8 @@ final class PlaceAnswers {
     Optional<Reason> reason = d.reasons().stream().findFirst();
     if (reason.filter(r -> r.meaning() instanceof NoPromotionScore).isPresent()) {
       return Cause.of(
-          "not promoted: its agent says nothing there that would allow it (no promotion score)",
-          Remedy.act("see on " + node + " what the agent misses: hactl history " + d.base()));
+          "not promoted: its agent has not set a promotion score there",
+          Remedy.of(Fix.hactl("history", d.base()).after("check the state of the resource on " + node)));
     }
     return Cause.at(
         reason.map(Reason::position).orElse(SourcePosition.NONE),
@@ -152,10 +153,10 @@ final class PlaceAnswers {
               .option(d.base(), OptionNames.Resource.STICKINESS)
               .map(PlanFacts.Option::position)
               .orElse(SourcePosition.NONE),
-          "it is there already: stickiness " + score);
+          "it already runs there: stickiness " + score);
     }
     if (reason.rule().equals("promotion")) {
-      return Cause.of("its agent rates it there: promotion score " + score);
+      return Cause.of("its agent reports a promotion score of " + score);
     }
     Cause cause = objections.cause(reason, d.base(), node);
     return Cause.at(cause.position(), cause.text());
@@ -163,7 +164,7 @@ final class PlaceAnswers {
 
   private List<Cause> unwanted(Decision d, NodeVerdict verdict) {
     List<Cause> causes = new ArrayList<>();
-    causes.add(Cause.of("all in all it is not wanted there (" + verdict.score() + ")"));
+    causes.add(Cause.of("its total score there is negative (" + verdict.score() + ")"));
     verdict.contributions().stream()
         .filter(c -> PlanFacts.score(c).value() < 0)
         .map(c -> objections.cause(c, d.base(), verdict.node()))
@@ -182,14 +183,14 @@ final class PlaceAnswers {
     String top = known.top(d.base()).value();
     List<Remedy> remedies = new ArrayList<>();
     if (!d.activeOn().isEmpty()) {
-      remedies.add(Remedy.command("hactl migrate " + top + " --to " + verdict.node()));
+      remedies.add(Remedy.hactl("migrate", top, "--to", verdict.node()));
     }
     Optional<String> order =
         winner.get().contributions().stream()
             .flatMap(c -> c.definition().filter(Move::isKey).stream())
             .findFirst();
     if (order.isPresent()) {
-      String text = "it is to be on " + chosen.get() + known.ordered(order.get());
+      String text = "a move assigns it to " + chosen.get() + known.ordered(order.get());
       return List.of(new Cause(text, SourcePosition.NONE, remedies));
     }
     Score here = verdict.score();
@@ -197,24 +198,24 @@ final class PlaceAnswers {
     boolean same = here.equals(there);
     String text =
         same
-            ? "as good as " + chosen.get() + ", which was chosen"
+            ? "same score as " + chosen.get() + ", which was chosen"
             : chosen.get()
-                + " counts more: "
+                + " has a higher score: "
                 + there
                 + detail(d, winner.get())
-                + " against "
+                + " versus "
                 + here
                 + detail(d, verdict);
     remedies.add(
         Remedy.edit(
             known.position(d.base()),
             there.isInfinite()
-                ? "take the preference for " + chosen.get() + " out of " + top
-                : "for good: prefers: {"
+                ? "remove the preference for " + chosen.get() + " from " + top
+                : "to make it permanent, add 'prefers: {"
                     + verdict.node()
                     + ": "
                     + needed(verdict, there)
-                    + "} at "
+                    + "}' to "
                     + top));
     return List.of(new Cause(text, SourcePosition.NONE, remedies));
   }

@@ -269,10 +269,10 @@ final class PlanFacts {
         .findFirst();
   }
 
-  /** {@code ", ordered by root@alice: new disk"}, or nothing where no such order is known. */
+  /** {@code ", requested by root@alice: new disk"}, or nothing where no such order is known. */
   String ordered(String key) {
     String by = orders.get(key);
-    return by == null ? "" : ", ordered by " + by;
+    return by == null ? "" : ", requested by " + by;
   }
 
   /** The same of the order of this kind that made the option what it is. */

@@ -70,10 +70,10 @@ final class ResourceAnswers {
     if (nowhere && isSpare(d)) {
       return text
           + (isShort(d)
-              ? ": no node is left for it"
-              : ": each node has as many copies as it may have");
+              ? ": no node is available for this instance"
+              : ": every node already has the maximum number of instances");
     }
-    return nowhere ? text + ": no node may run it" : text;
+    return nowhere ? text + ": it cannot run on any node" : text;
   }
 
   private String state(Decision d) {
@@ -83,7 +83,7 @@ final class ResourceAnswers {
     boolean can = !d.blocked() || PlaceAnswers.isJoining(d);
     return switch (d.kind()) {
       case STAY -> stays(d, here);
-      case REMAIN_STOPPED -> can ? "is stopped" : "is stopped, and nothing is done to it";
+      case REMAIN_STOPPED -> can ? "is stopped" : "is stopped and blocked";
       case START -> about(can, "start", "on " + here);
       case STOP -> from.isEmpty() ? "is stopped" : about(can, "stop", "on " + from);
       case RESTART -> about(can, "restart", "on " + here);
@@ -97,7 +97,7 @@ final class ResourceAnswers {
       case PROMOTE -> about(can, "be promoted", "on " + here);
       case DEMOTE -> about(can, "be demoted", "on " + from);
       case RE_PROMOTE -> "is about to be demoted and promoted again on " + here;
-      case RELOAD -> "is about to take over changed parameters on " + here;
+      case RELOAD -> "is about to reload its changed parameters on " + here;
     };
   }
 
@@ -148,13 +148,14 @@ final class ResourceAnswers {
     }
     List<Decision> changing =
         all.stream().filter(d -> nodes.isEmpty() || d.blocked() || isChanging(d)).toList();
-    String where = nodes.isEmpty() ? "no node" : String.join(", ", nodes);
+    
     boolean blocked = all.stream().anyMatch(Decision::blocked);
     String name = all.getFirst().base() + (top.equals(all.getFirst().base()) ? "" : " of " + top);
+    boolean changes = changing.stream().anyMatch(ResourceAnswers::isChanging);
     String headline =
-        changing.stream().noneMatch(ResourceAnswers::isChanging)
-            ? name + " runs on " + where
-            : name + " is to run on " + where;
+        nodes.isEmpty()
+            ? name + (changes ? " is about to stop on all nodes" : " is not running on any node")
+            : name + (changes ? " will run on " : " runs on ") + String.join(", ", nodes);
     List<Cause> causes =
         changing.stream().flatMap(d -> causes(d).stream()).distinct().limit(MOST_CAUSES).toList();
     Assessment assessment =

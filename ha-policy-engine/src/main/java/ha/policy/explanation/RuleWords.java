@@ -56,14 +56,12 @@ final class RuleWords {
       case Expression.Nested nested -> text(nested.rule());
       case Expression.Attribute attribute -> text(attribute);
       case Expression.DateRange range ->
-          "it is "
-              + range.start().map(s -> "after " + moment(s)).orElse("")
+          "the time is " + range.start().map(s -> "after " + moment(s)).orElse("")
               + (range.start().isPresent() && range.end().isPresent() ? " and " : "")
               + range.end().map(e -> "before " + moment(e)).orElse("");
-      case Expression.DateDuration d -> "it is soon after " + moment(d.start());
+      case Expression.DateDuration d -> "the time is in the period that starts at " + moment(d.start());
       case Expression.DateSpec spec ->
-          "it is "
-              + moment(context.now())
+          "the time is " + moment(context.now())
               + " ("
               + spec.fields().entrySet().stream()
                   .map(e -> e.getKey() + " " + e.getValue())
@@ -71,7 +69,7 @@ final class RuleWords {
               + spec.zone().map(zone -> ", " + zone).orElse("")
               + ")";
       case Expression.Window window ->
-          "it is within "
+          "the time is within "
               + Durations.text(window.length())
               + " after '"
               + window.cron()

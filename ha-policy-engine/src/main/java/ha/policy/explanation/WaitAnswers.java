@@ -43,8 +43,8 @@ final class WaitAnswers {
     }
     return Optional.of(
         Cause.of(
-            "first " + Phrases.few(words, MOST, ", "),
-            Remedy.wait("it goes on by itself; hactl status -w shows how far it is")));
+            "before that: " + Phrases.few(words, MOST, ", "),
+            Remedy.wait("the cluster continues automatically; follow it with hactl status -w")));
   }
 
   /** The last thing that the decision amounts to. */
@@ -98,10 +98,10 @@ final class WaitAnswers {
     Set<NodeName> asked = new TreeSet<>();
     for (PlannedAction action : actions) {
       switch (action) {
-        case PlannedAction.Fence f -> words.add(f.node() + " is made certain to be off");
+        case PlannedAction.Fence f -> words.add(f.node() + " is fenced");
         case Operation op when op.operation().equals("monitor") -> asked.add(op.node());
         case Operation op -> words.add(verb(op) + " on " + op.node());
-        case PlannedAction.ReleaseNode r -> words.add(r.node() + " leaves");
+        case PlannedAction.ReleaseNode r -> words.add(r.node() + " leaves the cluster");
         case PlannedAction.CancelRecurring ignored -> {}
         case PlannedAction.ClearFailures ignored -> {}
         case PlannedAction.ForgetHistory ignored -> {}
@@ -110,7 +110,7 @@ final class WaitAnswers {
     }
     if (!asked.isEmpty()) {
       words.addFirst(
-          Phrases.all(asked) + (asked.size() == 1 ? " is" : " are") + " asked what runs there");
+          "resources are probed on " + Phrases.all(asked));
     }
     return words.stream().distinct().toList();
   }

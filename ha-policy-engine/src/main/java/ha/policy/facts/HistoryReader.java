@@ -1,5 +1,5 @@
 package ha.policy.facts;
-import ha.model.key.Spelling;
+import java.util.Locale;
 import ha.model.NodeName;
 import ha.model.plan.ResourceProblems.ResourceMultipleActive;
 import ha.model.plan.FencingProblems.FencingNotConfigured;
@@ -173,7 +173,7 @@ public final class HistoryReader {
       if (limits && r.next.map(next -> target.compareTo(next.role()) < 0).orElse(true)) {
         r.setNextRole(
             target,
-            Reason.of("target-role", "the target-role of " + r.base() + " is " + Spelling.of(target)));
+            Reason.of("target-role", "the target-role of " + r.base() + " is " + target.name().toLowerCase(Locale.ROOT)));
       }
     });
     if (saved.compareTo(r.role) > 0) {

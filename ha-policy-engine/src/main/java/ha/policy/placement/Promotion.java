@@ -1,5 +1,5 @@
 package ha.policy.placement;
-import ha.model.key.Spelling;
+import java.util.Locale;
 
 import ha.model.Role;
 import ha.model.Score;
@@ -121,7 +121,7 @@ final class Promotion {
     if (wanted.isPresent()
         && (wanted.get() == Role.STOPPED || wanted.get() == Role.UNPROMOTED)
         && instance.primitives().stream().allMatch(p -> p.managed)) {
-      String text = "its target-role is " + Spelling.of(wanted.get());
+      String text = "its target-role is " + wanted.get().name().toLowerCase(Locale.ROOT);
       place.promote(-Scores.INFINITY, Reason.of("target-role", text));
       return;
     }

@@ -1,172 +1,144 @@
 package ha.daemon.api.status;
 
 import ha.api.StatusProblem;
+import ha.daemon.api.status.FailureProblems.Ban;
+import ha.daemon.api.status.FailureProblems.Bans;
+import ha.daemon.api.status.FailureProblems.ResourceDownAfterFailures;
+import ha.daemon.api.status.FailureProblems.ResourceFailed;
+import ha.daemon.api.status.FailureProblems.ResourceKeepsFailing;
 import ha.daemon.controller.leader.LossCause;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.FailureFact;
+import ha.model.message.ProblemKind;
+import ha.model.plan.FencingProblems.FenceRequired;
+import ha.model.plan.PlacementProblems.Exclusion;
+import ha.model.plan.PlacementProblems.NoEligibleNode;
 import ha.model.plan.Plan;
 import ha.model.plan.Problem;
 import ha.model.plan.Problem.Severity;
+import ha.model.plan.ResourceProblems.AfterFailure;
+import ha.model.plan.ResourceProblems.ResourceBanned;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * What the plan finds wrong. Of a resource that failed it has one problem a node, and another one
- * if no node is left; here these are one, with what the agent said.
+ * The problems of a plan as the status shows them. The plan has one problem for each node on which
+ * a resource failed, and another if no node is left. The status combines these into one problem and
+ * adds the reason that the agent reported.
  */
 public record PlanProblems(Plan plan, ClusterRecord record, Instant at) {
-  private static final String NODE = "@"; // In no node's name.
+  /** A resource "keeps failing" if it has this many failures and the last one is recent. */
+  private static final Score MANY_FAILURES = Score.of(3);
 
-  /** So often within so long a resource does not fail by chance. */
-  private static final Score OFTEN = Score.of(3);
-
-  private static final Duration LATELY = Duration.ofMinutes(1);
+  private static final Duration RECENT = Duration.ofMinutes(1);
 
   public List<StatusProblem> all() {
-    Map<String, List<Problem>> failures =
-        plan.problems().stream()
-            .filter(PlanProblems::isFailure)
-            .collect(Collectors.groupingBy(PlanProblems::name));
-    Set<String> told = new HashSet<>();
+    Map<String, List<Problem>> byResource =
+        plan.problems().stream().collect(Collectors.groupingBy(PlanProblems::name));
+    Set<String> combined = new HashSet<>();
     List<StatusProblem> found = new ArrayList<>();
     for (Problem p : plan.problems()) {
-      List<Problem> failed = failures.getOrDefault(name(p), List.of());
-      if (failed.isEmpty() || !(isFailure(p) || isNowhere(p))) {
-        found.add(asItIs(p));
-      } else if (told.add(name(p)) && !isTold(failed)) {
-        found.add(together(name(p), failed));
+      List<Problem> related = byResource.getOrDefault(name(p), List.of());
+      boolean combines = p.kind() instanceof ResourceBanned || p.kind() instanceof NoEligibleNode;
+      if (!combines || kinds(related, ResourceBanned.class).findAny().isEmpty()) {
+        found.add(single(p));
+      } else if (combined.add(name(p)) && !isAlreadyReported(related)) {
+        found.add(combine(related));
       }
     }
     record.failures().stream()
-        .filter(f -> f.count().compareTo(OFTEN) >= 0 && !f.count().isInfinite())
-        .filter(f -> Duration.between(f.last(), at).abs().compareTo(LATELY) < 0)
-        .filter(f -> plan.problems().stream().noneMatch(p -> name(p).equals(f.resource().base())))
-        .forEach(f -> found.add(again(f)));
+        .filter(f -> f.count().compareTo(MANY_FAILURES) >= 0 && !f.count().isInfinite())
+        .filter(f -> Duration.between(f.last(), at).abs().compareTo(RECENT) < 0)
+        .filter(f -> !byResource.containsKey(f.resource().base()))
+        .forEach(f -> found.add(keepsFailing(f)));
     return found;
   }
 
-  /** It is started again each time, which the plan finds in order. */
-  private static StatusProblem again(FailureFact f) {
-    String name = f.resource().base();
-    return new StatusProblem(
-        Severity.WARNING,
-        Optional.of(f.resource()),
-        Optional.of(f.node()),
-        name + " fails again and again on " + f.node() + ", " + f.count() + " times: " + said(f),
-        Optional.of(f.last()),
-        "it is restarted there; set a lower migration-threshold to have it moved",
-        Optional.empty(),
-        "mend the cause, then: hactl cleanup " + name);
+  private static StatusProblem keepsFailing(FailureFact f) {
+    ResourceId base = new ResourceId(f.resource().base());
+    ProblemKind kind = new ResourceKeepsFailing(base, f.node(), f.count(), reason(f));
+    return StatusProblem.of(Severity.WARNING, Optional.of(f.resource()), Optional.of(f.node()), kind)
+        .withTimes(Optional.of(f.last()), Optional.empty());
   }
 
   private static String name(Problem p) {
     return p.resource().map(ResourceId::base).orElse("");
   }
 
-  private static boolean isFailure(Problem p) {
-    return p.node().isPresent() && p.text().startsWith(name(p) + " failed ");
+  private static <K extends ProblemKind> Stream<K> kinds(List<Problem> problems, Class<K> type) {
+    return problems.stream().map(Problem::kind).filter(type::isInstance).map(type::cast);
   }
 
-  /** Whether another problem of the resource holds the cause already. */
-  private boolean isTold(List<Problem> failed) {
-    return failed.stream()
-        .allMatch(f -> {
-          String cause = cause(name(f), f.node().orElseThrow());
-          return plan.problems().stream()
-              .filter(p -> name(p).equals(name(f)) && !isFailure(p) && !isNowhere(p))
-              .anyMatch(p -> !cause.isEmpty() && p.text().contains(cause.substring(2)));
-        });
+  /** True if other problems of the resource already quote the failure behind each ban. */
+  private boolean isAlreadyReported(List<Problem> related) {
+    return kinds(related, ResourceBanned.class)
+        .map(this::lastFailure)
+        .allMatch(last -> last.filter(f -> isQuoted(f, related)).isPresent());
   }
 
-  private static boolean isNowhere(Problem p) {
-    return p.resource().filter(r -> p.text().startsWith(nowhere(r))).isPresent();
+  private static boolean isQuoted(FailureFact failure, List<Problem> related) {
+    return kinds(related, AfterFailure.class)
+        .anyMatch(p -> p.node().equals(failure.node()) && p.operation().equals(failure.operation()));
   }
 
-  private static String nowhere(ResourceId resource) {
-    return "no node may run " + resource + ": ";
+  private StatusProblem single(Problem p) {
+    ProblemKind kind =
+        p.kind() instanceof FenceRequired fence && fence.lost()
+            ? LossCause.why(fence.node(), record, at).map(fence::withCause).orElse(fence)
+            : p.kind();
+    return StatusProblem.of(p.severity(), p.resource(), p.node(), kind)
+        .withTimes(Optional.empty(), p.nextAt());
   }
 
-  private StatusProblem asItIs(Problem p) {
-    return new StatusProblem(
-        p.severity(),
-        p.resource(),
-        p.node(),
-        p.node().map(n -> LossCause.explained(p.text(), n, record, at)).orElse(p.text()),
-        Optional.empty(),
-        p.next(),
-        p.nextAt(),
-        p.remedy());
+  private StatusProblem combine(List<Problem> related) {
+    List<Problem> failed =
+        related.stream()
+            .filter(p -> p.kind() instanceof ResourceBanned)
+            .sorted(Comparator.comparing((Problem p) -> p.nextAt().orElse(Instant.MAX)))
+            .toList();
+    List<Ban> bans =
+        kinds(failed, ResourceBanned.class)
+            .distinct()
+            .map(ban -> new Ban(ban, lastFailure(ban).map(PlanProblems::reason).orElse("")))
+            .toList();
+    Problem first = failed.getFirst();
+    ResourceId resource = new ResourceId(name(first));
+    Optional<NoEligibleNode> down = kinds(related, NoEligibleNode.class).findFirst();
+    Bans kind =
+        down.isPresent()
+            ? new ResourceDownAfterFailures(resource, bans, otherNodes(down.get(), bans))
+            : new ResourceFailed(resource, bans);
+    Severity severity = down.isPresent() ? Severity.ERROR : Severity.WARNING;
+    return StatusProblem.of(severity, first.resource(), kind.node(), kind)
+        .withTimes(Optional.empty(), first.nextAt());
   }
 
-  private StatusProblem together(String name, List<Problem> failed) {
-    Optional<Problem> nowhere =
-        plan.problems().stream().filter(p -> name(p).equals(name) && isNowhere(p)).findFirst();
-    String how = how(failed);
-    String text =
-        nowhere
-            .map(p -> name + " does not run: it" + how.substring(name.length()) + others(p, failed))
-            .orElse(how);
-    Problem first =
-        failed.stream()
-            .min(Comparator.comparing((Problem p) -> p.nextAt().orElse(Instant.MAX)))
-            .orElseThrow();
-    Optional<NodeName> node = failed.size() == 1 ? first.node() : Optional.empty();
-    return new StatusProblem(
-        nowhere.isPresent() ? Severity.ERROR : Severity.WARNING,
-        first.resource(),
-        node,
-        text,
-        Optional.empty(),
-        first.next(),
-        first.nextAt(),
-        "mend the cause, then: hactl cleanup " + name + node.map(n -> " --node " + n).orElse(""));
+  private static List<Exclusion> otherNodes(NoEligibleNode down, List<Ban> bans) {
+    Set<NodeName> failed = bans.stream().map(b -> b.banned().node()).collect(Collectors.toSet());
+    return down.exclusions().stream()
+        .filter(e -> !failed.contains(e.node()) || !e.reason().rule().equals("failures"))
+        .toList();
   }
 
-  /** {@code web failed on alice, bob: port 80 is taken}. */
-  private String how(List<Problem> failed) {
-    Map<String, Set<String>> nodes = new LinkedHashMap<>();
-    for (Problem p : failed) {
-      NodeName node = p.node().orElseThrow();
-      String sentence = p.text().replace(" on " + node, " on " + NODE) + cause(name(p), node);
-      nodes.computeIfAbsent(sentence, s -> new LinkedHashSet<>()).add(node.value());
-    }
-    return nodes.entrySet().stream()
-        .map(e -> e.getKey().replaceFirst(NODE, String.join(", ", e.getValue())))
-        .collect(Collectors.joining("; "));
-  }
-
-  private String cause(String name, NodeName node) {
+  private Optional<FailureFact> lastFailure(ResourceBanned ban) {
     return record.failures().stream()
-        .filter(f -> f.node().equals(node) && f.resource().base().equals(name))
-        .max(Comparator.comparing(FailureFact::last))
-        .map(f -> ": " + said(f))
-        .orElse("");
+        .filter(f -> f.node().equals(ban.node()) && f.resource().base().equals(ban.resource().base()))
+        .max(Comparator.comparing(FailureFact::last));
   }
 
-  private static String said(FailureFact f) {
+  private static String reason(FailureFact f) {
     return f.exitReason().isEmpty() ? "exit code " + f.exitCode() : f.exitReason();
-  }
-
-  /** What keeps it from the nodes on which it did not fail. */
-  private static String others(Problem nowhere, List<Problem> failed) {
-    String reasons = nowhere.text().substring(nowhere(nowhere.resource().orElseThrow()).length());
-    for (Problem p : failed) {
-      String told = p.node().orElseThrow() + ": " + p.text();
-      reasons = reasons.replace(told + "; ", "").replace("; " + told, "").replace(told, "");
-    }
-    return reasons.isEmpty() ? "" : "; " + reasons;
   }
 }
