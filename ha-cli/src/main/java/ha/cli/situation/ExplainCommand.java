@@ -1,4 +1,5 @@
 package ha.cli.situation;
+import ha.api.RequestError;
 import ha.model.message.CodeCatalog;
 import ha.api.ApiError;
 import ha.model.message.Fix;
@@ -175,7 +176,7 @@ public final class ExplainCommand implements Callable<Integer> {
       throw new CommandFailure(
           ApiError.of(
                   Kind.NOT_FOUND,
-                  SimulationError.UNKNOWN_NAME_IN_SIMULATION,
+                  RequestError.NO_SUCH_NAME,
                   "there is no resource or node '" + name + "'",
                   Fix.advice("correct the name"))
               .at(facts.name(), Phrases.perhaps(name, why.names())));

@@ -1,4 +1,5 @@
 package ha.cli.situation;
+import ha.api.RequestError;
 import ha.api.ApiError;
 import ha.model.message.Fix;
 
@@ -105,7 +106,7 @@ public final class SimulateCommand implements Callable<Integer> {
       }
     } catch (IOException e) {
       throw new CommandFailure(
-          ApiError.of(Kind.INTERNAL, SimulationError.SNAPSHOT_NOT_SAVED, "cannot write the file: " + e, Fix.advice("specify a writable path")).at(file.toString(), ""));
+          ApiError.of(Kind.INTERNAL, RequestError.FILE_NOT_WRITABLE, "cannot write the file: " + e, Fix.advice("specify a writable path")).at(file.toString(), ""));
     }
   }
 

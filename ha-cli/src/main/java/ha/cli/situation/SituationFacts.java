@@ -1,4 +1,5 @@
 package ha.cli.situation;
+import ha.api.RequestError;
 import ha.api.ApiError;
 import ha.model.message.Fix;
 
@@ -82,7 +83,7 @@ public record SituationFacts(
     WhatIf.Outcome imagined = WhatIf.apply(definitions, before, at, injections);
     if (!imagined.unknown().isEmpty()) {
       UnknownName unknown = imagined.unknown().getFirst();
-      throw new CommandFailure(ApiError.of(Kind.NOT_FOUND, SimulationError.UNKNOWN_NAME_IN_SIMULATION, sentence(unknown), Fix.advice("correct the name")).at(name, ""));
+      throw new CommandFailure(ApiError.of(Kind.NOT_FOUND, RequestError.NO_SUCH_NAME, sentence(unknown), Fix.advice("correct the name")).at(name, ""));
     }
     return imagined.snapshot();
   }

@@ -1,4 +1,5 @@
 package ha.cli.situation;
+import ha.api.RequestError;
 import ha.api.ApiError;
 import ha.model.message.Fix;
 
@@ -124,6 +125,6 @@ final class SituationOptions {
   }
 
   static CommandFailure wrong(String message, String expected) {
-    return new CommandFailure(ApiError.of(Kind.USAGE, SimulationError.INVALID_SIMULATION_OPTION, message, Fix.advice("see --help")).at("", expected));
+    return new CommandFailure(ApiError.of(Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.advice("see --help")).at("", expected));
   }
 }

@@ -2,8 +2,7 @@ package ha.daemon.api;
 
 import ha.model.message.Coded;
 
-/** The errors of the explain and what-if requests. */
+/** The errors of the explain request. */
 enum ExplainError implements Coded {
-  NO_PLAN_YET,
-  WHAT_IF_WITHOUT_NODES
+  NO_PLAN_YET
 }

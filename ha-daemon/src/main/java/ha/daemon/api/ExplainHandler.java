@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import ha.api.RequestError;
 import ha.model.message.Fix;
 import ha.daemon.api.view.ApiView;
 
@@ -132,7 +133,7 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
     if (!known.contains(name)) {
       String unknown = "there is no resource or node '" + name + "'";
       return new Refusal(
-          new ApiError(Kind.NOT_FOUND, unknown, "", Phrases.perhaps(name, known), "hactl status"));
+          ApiError.of(Kind.NOT_FOUND, RequestError.NO_SUCH_NAME, unknown, Fix.hactl("status")).at("", Phrases.perhaps(name, known)));
     }
     Set<NodeName> awaited = situation.leading().orElseThrow().waitingFor();
     return awaited.isEmpty()

@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import ha.api.RequestError;
 import ha.model.message.Fix;
 import ha.daemon.api.view.ApiView;
 
@@ -59,7 +60,7 @@ final class WhatIfHandler {
   static WhatIfAnswer answer(WhatIfRequest request, ApiView s, Decider decider) throws Refusal {
     Definitions definitions = s.whileLeading();
     if (request.lost().isEmpty()) {
-      throw new Refusal(Kind.USAGE, ExplainError.WHAT_IF_WITHOUT_NODES, "the field 'lost' is empty", Fix.advice("send {\"lost\": [\"NODE\"]}"));
+      throw new Refusal(Kind.USAGE, RequestError.INVALID_ARGUMENT, "the field 'lost' is empty", Fix.advice("send {\"lost\": [\"NODE\"]}"));
     }
     Electorate electorate = Electorate.of(definitions);
     for (NodeName node : request.lost()) {

@@ -86,7 +86,7 @@ class ExplainerTest {
     assertThat(web.places()).hasSize(1);
     Cause cause = web.places().getFirst().causes().getFirst();
     assertThat(cause.text()).isEqualTo("it is on standby, ordered by root@alice: new disk");
-    assertThat(cause.remedies()).containsExactly(Remedy.command("hactl unstandby bob"));
+    assertThat(cause.remedies()).containsExactly(Remedy.hactl("unstandby", "bob"));
   }
 
   @Test
