@@ -1,4 +1,6 @@
 package ha.cli;
+import ha.model.message.CodeCatalog;
+import ha.model.message.Code;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -134,6 +136,35 @@ class ExplainTest {
             .hactl("explain", "web", "--on", "bob", "-f", file.toString(), "--snapshot", state);
 
     assertThat(run.out()).as(run.err()).contains("avoids: {bob: never}  " + file + ":7:32\n");
+  }
+
+  @Test
+  void describesACodeWithoutADaemon() {
+    Run text = run(directory, "explain --code resource-blocked");
+    Run json = run(directory, "explain --code RESOURCE_BLOCKED --format json");
+
+    assertThat(text.code()).as(text.err()).isEqualTo(ExitCode.OK);
+    assertThat(text.out()).startsWith("resource-blocked\n\n  An operation failed");
+    assertThat(Json.read(json.out(), CodeCatalog.Entry.class))
+        .isEqualTo(CodeCatalog.find(new Code("resource-blocked")).orElseThrow());
+  }
+
+  @Test
+  void unknownCodeListsTheNearest() {
+    Run typo = run(directory, "explain --code resource-blokced");
+
+    assertThat(typo.code()).isEqualTo(ExitCode.USAGE);
+    assertThat(typo.err())
+        .contains("there is no code 'resource-blokced'", "hactl explain --code resource-blocked");
+    assertThat(run(directory, "explain --code cycle").err()).contains("ordering-cycle");
+    assertThat(run(directory, "explain --code qqqq").err()).contains("check the spelling");
+  }
+
+  @Test
+  void codeExcludesTheOtherArguments() {
+    assertThat(run(directory, "explain web --code resource-blocked").code()).isEqualTo(ExitCode.USAGE);
+    assertThat(run(directory, "explain --on bob --code resource-blocked").err())
+        .contains("--code cannot be combined");
   }
 
   /** Not only where it is forgotten: {@code --cib} takes all that follows it for files. */

@@ -77,7 +77,7 @@ final class ForecastTest {
   private static SortedMap<String, String> end(String forecast) {
     return forecast
         .lines()
-        .dropWhile(line -> !line.equals("Afterwards"))
+        .dropWhile(line -> !line.equals("Result"))
         .skip(1)
         .filter(line -> !line.isBlank())
         .map(line -> line.strip().split("\\s+", 2))

@@ -44,7 +44,7 @@ class SimulateTest {
   void theExampleIsAtRestUntilSomethingHappens() {
     String example = "../config-examples/pacemaker-cib.xml";
 
-    assertThat(simulate("--cib", example).out()).contains("Nothing would be done.");
+    assertThat(simulate("--cib", example).out()).contains("No actions are needed.");
     assertThat(simulate("--cib", example, "--node-down", "alice").out())
         .contains("start web-ip")
         .doesNotContain("the definition has changed");
@@ -62,7 +62,7 @@ class SimulateTest {
   void aLostNodeIsFencedFirst() throws IOException {
     Run run = simulate("-f", yaml(), "--node-down", "alice");
 
-    assertThat(run.out()).contains("alice  fence").contains("What changes").contains("Problems");
+    assertThat(run.out()).contains("alice  fence").contains("Changes").contains("Problems");
   }
 
   @Test
@@ -154,9 +154,9 @@ class SimulateTest {
             .toString();
 
     assertThat(simulate("-f", file).out().replaceAll("\\s+", " "))
-        .contains("assumed: nothing runs yet; this site holds site; store can be promoted")
+        .contains("assumed: no resource is running yet; this site has the tickets site; store can be promoted")
         .contains("agents set connectivity=1")
-        .contains("not known, so taken as not set: rack");
+        .contains("unknown attributes, assumed to be unset: rack");
     assertThat(simulate("-f", file).out())
         .containsPattern("web +alice\n")
         .containsPattern("far +(alice|bob)\n");
@@ -169,10 +169,10 @@ class SimulateTest {
         .doesNotContain("not known")
         .containsPattern("far +bob\n");
     assertThat(simulate("-f", file, "--ticket", "site=revoked").out())
-        .contains("everything ran well before")
+        .contains("all resources were running normally")
         .containsPattern("far +stops on");
     assertThat(simulate("-f", file, "--format", "json").out())
-        .contains("\"assumptions\": [\"assumed: nothing runs yet");
+        .contains("\"assumptions\": [\"assumed: no resource is running yet");
   }
 
   @Test
@@ -211,7 +211,7 @@ class SimulateTest {
     assertThat(simulate("-f", yaml(), "--attribute", "rack=b").err()).contains("NODE:NAME=VALUE");
     assertThat(simulate("-f", yaml(), "--attribute", "bbo:rack=b").err()).contains("perhaps bob");
     assertThat(simulate("-f", yaml(), "--date", "soon").err()).contains("is no moment");
-    assertThat(simulate("-f", yaml(), "--cib", cib(1)).err()).contains("do not go together");
+    assertThat(simulate("-f", yaml(), "--cib", cib(1)).err()).contains("cannot be used together");
     assertThat(simulate().err()).contains("there is no daemon here");
     assertThat(simulate("-f", yaml(), "--node-down", "carol").code()).isNotEqualTo(ExitCode.OK);
   }

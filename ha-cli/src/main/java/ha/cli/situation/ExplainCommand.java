@@ -109,7 +109,7 @@ public final class ExplainCommand implements Callable<Integer> {
     if (subject != null && wanted == null) {
       explain(subject);
     } else if (subject != null || wanted == null) {
-      throw SituationOptions.wrong("specify either a resource or node, or --code CODE", "");
+      throw SituationOptions.wrong("specify either RESOURCE|NODE or --code CODE", "");
     } else if (on.getValue() != null || !source.isLive() || !injections.parsed().isEmpty()) {
       throw SituationOptions.wrong("--code cannot be combined with options for a resource or node", "");
     } else {

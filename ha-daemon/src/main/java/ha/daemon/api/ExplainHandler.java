@@ -42,6 +42,9 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
 
   Explanation answer(Queries.OfResource query, List<ProgressEvent> lately, Decider decider)
       throws Refusal {
+    if (situation.leading().isEmpty()) {
+      throw situation.noLeader();
+    }
     PlanInputs inputs = situation.planInputs(definitions);
     Explainer why =
         new Explainer(

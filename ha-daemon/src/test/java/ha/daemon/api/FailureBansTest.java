@@ -1,7 +1,10 @@
 package ha.daemon.api;
+import ha.model.message.Code;
+import ha.api.StatusProblem;
 import ha.daemon.api.status.PlanProblems;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 
 import ha.api.Endpoints;
 import ha.model.Incarnation;
@@ -43,10 +46,28 @@ final class FailureBansTest extends HandlerScene {
         .singleElement()
         .asString()
         .startsWith(
-            "web does not run: it failed on alice, bob, and its failed stop required fencing:"
+            "web is not running: it failed on alice, bob, and its failed stop required fencing:"
                 + " storage is away")
         .endsWith("hactl cleanup web");
     assertThat(explanation()).contains("required fencing the node", "hactl cleanup web --node bob");
+  }
+  @Test
+  void combinedProblemHasCodeFieldsAndFix() {
+    fencedBecauseOfWeb(ALICE);
+    fencedBecauseOfWeb(BOB);
+    var _ = problems();
+
+    StatusProblem problem = new PlanProblems(plan, record, AT).all().getFirst();
+
+    assertThat(problem.code()).contains(new Code("resource-down-after-failures"));
+    assertThat(problem.fields())
+        .containsOnly(
+            entry("resource", "web"),
+            entry("nodes", "alice,bob"),
+            entry("reason", "storage is away"),
+            entry("exclusions", "carol=node"));
+    assertThat(problem.fixes().getFirst().command()).containsExactly("hactl", "cleanup", "web");
+    assertThat(problem.needsAction()).contains(true);
   }
 
   @Test

@@ -86,7 +86,7 @@ final class WhatIfTest {
             "cache FEWER [alice, bob, carol][alice, carol]",
             "spare STAYS [][]");
     assertThat(answer.summary())
-        .isEqualTo("If bob dies: bob is fenced; web moves; cache has fewer copies.");
+        .isEqualTo("If bob fails: bob is fenced; web moves; cache has fewer instances.");
     assertThat(bus.fenced).as("it is only imagined").isEmpty();
   }
 

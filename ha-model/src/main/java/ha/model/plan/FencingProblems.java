@@ -10,7 +10,7 @@ import java.util.List;
 public interface FencingProblems {
   /** The command with which an administrator confirms that a node is off. */
   static Fix confirm(NodeName node) {
-    return Fix.hactl("fence", "confirm", node, "--reason", "TEXT");
+    return Fix.hactl("fence", "confirm", node, "--reason", "REASON");
   }
 
   /** A problem of a node that must be fenced. */

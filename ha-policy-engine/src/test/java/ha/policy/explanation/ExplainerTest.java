@@ -85,7 +85,7 @@ class ExplainerTest {
 
     assertThat(web.places()).hasSize(1);
     Cause cause = web.places().getFirst().causes().getFirst();
-    assertThat(cause.text()).isEqualTo("it is on standby, ordered by root@alice: new disk");
+    assertThat(cause.text()).isEqualTo("the node is on standby, requested by root@alice: new disk");
     assertThat(cause.remedies()).containsExactly(Remedy.hactl("unstandby", "bob"));
   }
 
@@ -106,9 +106,9 @@ class ExplainerTest {
 
     Cause cause = web.places().getFirst().causes().getFirst();
     assertThat(cause.text())
-        .isEqualTo("it failed there 2 times, as often as it may (migration-threshold 2)");
+        .isEqualTo("it failed there 2 times (migration-threshold is 2)");
     assertThat(cause.remedies())
-        .contains(Remedy.wait("the failures are forgotten at 2026-06-01 13:00 UTC"));
+        .contains(Remedy.wait("the failures expire at 2026-06-01 13:00 UTC"));
   }
 
   @Test
@@ -142,6 +142,6 @@ class ExplainerTest {
     Answer disk = why(scenario, Map.of()).about("disk", Optional.empty()).getFirst();
 
     assertThat(disk.causes().getFirst().text())
-        .isEqualTo("it has to wait for sites (o), which is stopped: it has to wait for web (site)");
+        .isEqualTo("it waits for sites (o), which is stopped: it waits for web (site)");
   }
 }
