@@ -210,7 +210,7 @@ class SimulateTest {
     assertThat(simulate("-f", yaml(), "--score", "web=5").err()).contains("disk@bob=100");
     assertThat(simulate("-f", yaml(), "--attribute", "rack=b").err()).contains("NODE:NAME=VALUE");
     assertThat(simulate("-f", yaml(), "--attribute", "bbo:rack=b").err()).contains("perhaps bob");
-    assertThat(simulate("-f", yaml(), "--date", "soon").err()).contains("is no moment");
+    assertThat(simulate("-f", yaml(), "--date", "soon").err()).contains("is not a valid time");
     assertThat(simulate("-f", yaml(), "--cib", cib(1)).err()).contains("cannot be used together");
     assertThat(simulate().err()).contains("there is no daemon here");
     assertThat(simulate("-f", yaml(), "--node-down", "carol").code()).isNotEqualTo(ExitCode.OK);

@@ -143,10 +143,10 @@ record ExplanationView(Explanation explanation, ZoneId zone, boolean everything)
 
   private static String word(Verdict verdict) {
     return switch (verdict) {
-      case HERE -> "here  ";
-      case NEXT -> "next  ";
-      case POSSIBLE -> "could ";
-      case NO -> "no    ";
+      case HERE -> "here     ";
+      case NEXT -> "next     ";
+      case POSSIBLE -> "allowed  ";
+      case NO -> "no       ";
     };
   }
 

@@ -124,7 +124,7 @@ public sealed interface Meaning {
   record NothingKnown(ResourceId resource, NodeName node) implements Meaning {
     @Override
     public String text() {
-      return "the state of " + resource + " on " + node + " is not known yet";
+      return resource + " has not been probed on " + node;
     }
   }
 

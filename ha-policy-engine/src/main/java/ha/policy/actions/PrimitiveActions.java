@@ -69,7 +69,7 @@ public final class PrimitiveActions {
     if (r.countsAsActive().size() > 1 && !migrating) {
       expected =
           r.multipleActive == MultipleActive.STOP_UNEXPECTED && r.active.contains(chosen);
-      need(Reason.of("multiple-active", r.base() + " is active on " + Phrases.list(r.active)));
+      need(Reason.of("multiple-active", r.label() + " is active on " + Phrases.list(r.active)));
     }
     if (current != null && chosen != null && next.isActive() && !r.active.contains(chosen)) {
       String better =

@@ -54,7 +54,7 @@ final class CapacityCauses {
             + (taking.isEmpty() ? "" : " (" + String.join(", ", taking) + ")"),
         Remedy.act("move or stop another resource on that node"),
         Remedy.edit(
-            known.position(node), "or increase the utilization of " + node + " if it has more capacity"));
+            known.position(node), "or increase the utilization of " + node + " if possible"));
   }
 
   private SortedMap<String, String> needs(ResourceId resource) {

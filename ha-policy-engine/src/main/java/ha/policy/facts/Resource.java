@@ -286,6 +286,11 @@ public final class Resource {
     return clone.isPresent() && !unique ? plainId : id;
   }
 
+  /** The name for reasons. It has no instance number, because numbers change between plans. */
+  public String label() {
+    return base().equals(id) ? id.value() : "this instance of " + base();
+  }
+
   /** Whether a rule decides on what its agent is given, so that it differs between nodes. */
   public boolean hasRuledParameters() {
     for (Resource level = this; level != null; level = level.parent) {

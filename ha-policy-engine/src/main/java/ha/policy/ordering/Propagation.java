@@ -202,7 +202,7 @@ public final class Propagation {
     } else if (!start.runnable && r.managed) {
       if (!stop.required) {
         Reason why = start.obstacle;
-        stop.require(why == null ? Reason.of("unrunnable", r.base() + " can no longer run") : why);
+        stop.require(why == null ? Reason.of("unrunnable", r.label() + " can no longer run") : why);
         enqueue(stop);
       }
       if (stop.migratable) {

@@ -220,7 +220,7 @@ final class Promotion {
     Node node = places.placeOf(instance);
     boolean incomplete = instance.primitives().stream().anyMatch(p -> places.assigned(p) == null);
     if (node == null || incomplete) {
-      return Optional.of(Reason.of("no-node", instance.base() + " is not running"));
+      return Optional.of(Reason.of("no-node", instance.label() + " is not running"));
     }
     if (instance.primitives().stream().anyMatch(p -> !p.managed)) {
       return instance.currentRole() == Role.PROMOTED
@@ -233,7 +233,7 @@ final class Promotion {
     if (places.of(instance).promotionPriority < 0) {
       return Optional.ofNullable(places.of(instance).promotionReason)
           .or(() ->
-              Optional.of(Reason.of("promotion", instance.base() + " has a negative promotion score")));
+              Optional.of(Reason.of("promotion", instance.label() + " has a negative promotion score")));
     }
     if (!node.available()) {
       return node.unavailability().map(meaning -> Reason.of("node", meaning));
@@ -334,7 +334,7 @@ final class Promotion {
     return reason(
         ordered
             ? "an administrator requested a move of the promoted role"
-            : "this instance of " + instance.base() + " has the best promotion score",
+            : instance.label() + " has the best promotion score",
         place.promotionPriority);
   }
 
