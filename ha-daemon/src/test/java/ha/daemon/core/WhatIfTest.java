@@ -159,6 +159,6 @@ final class WhatIfTest {
   void namesAreChecked() {
     Bus bus = running("alice", "bob");
     assertThat(ask(bus, "zoe").body()).contains("NOT_FOUND", "no node 'zoe'");
-    assertThat(ask(bus).body()).contains("USAGE", "names no node");
+    assertThat(ask(bus).body()).contains("USAGE", "the field 'lost' is empty");
   }
 }
