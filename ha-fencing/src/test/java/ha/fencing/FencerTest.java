@@ -96,7 +96,7 @@ class FencerTest {
     assertThat(Duration.ofNanos(System.nanoTime() - from)).isLessThan(Duration.ofSeconds(5));
     assertThat(end.ending()).isEqualTo(Ending.BROKEN_OFF);
     assertThat(end.summary()).contains("ann says that bob is off");
-    assertThat(end.attempts().getLast().result().detail()).contains("broken off");
+    assertThat(end.attempts().getLast().result().detail()).contains("interrupted");
     first.power.powerOff();
     assertThat(story.off).isNotDone();
     // The BMC is free for others at once, and the next life of the node can be fenced.

@@ -151,14 +151,14 @@ class ConversationTest {
   void aReplacementIsCalledSoBeforeTheQuestionAndWhatIsNotTriedIsSaid() throws Exception {
     prepare();
     bobJoins();
-    assertThat(atAlice.heard).noneMatch(s -> s.contains("former") || s.contains("not tried"));
+    assertThat(atAlice.heard).noneMatch(s -> s.contains("former") || s.contains("not tested"));
     atAlice.heard.clear();
     bobIsAway = true;
     keys.put(new NodeName("alice"), alice.key().text());
 
     bobJoins();
 
-    assertThat(atAlice.heard.getFirst()).contains("place of the former bob", "its new key");
+    assertThat(atAlice.heard.getFirst()).contains("replaces the previous bob", "the previous server's key");
     assertThat(atAlice.heard.get(1)).contains("to join?");
     String untried =
         "UNSEEN: the links were not tested, because had is using their port on alice";
@@ -312,12 +312,12 @@ class ConversationTest {
     assertThat(presses.asked)
         .containsExactly(
             "Name of the cluster [web]: ",
-            "This server's addresses for the cluster, one in each network"
+            "This server's addresses for the cluster, one for each network"
                 + " [10.0.0.1, 192.168.9.1]: ",
             "Address of this server's BMC [10.0.9.1]: ",
             "Account on that BMC; privilege operator is enough [ha]: ",
             "Password of ha [as before] (input is hidden): ",
-            "Address that moves to where the service runs (-: none) [10.0.0.100]: ",
+            "Virtual IP address that moves with the service (-: none) [10.0.0.100]: ",
             "Systemd units to keep running, separated by commas (-: none)"
                 + " [nginx, postgresql@15-main]: ");
     assertThat(definitionsText()).isEqualTo(before);
@@ -350,7 +350,7 @@ class ConversationTest {
   /** Bob receives the BMC password of alice, and then fails to log in with it. */
   private void bobFailsHalfway(JoinListener door) throws Exception {
     bob.rightPassword = "other";
-    atAlice.answers("Look again?", "n");
+    atAlice.answers("Run the check again?", "n");
     bobIsAway = true;
     CompletableFuture<Void> broken = comes(door.code());
     JoinRequest applicant = door.next().orElseThrow();

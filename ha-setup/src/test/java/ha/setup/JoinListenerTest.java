@@ -39,7 +39,7 @@ class JoinListenerTest {
     try (JoinListener door = open(Duration.ofMinutes(5))) {
       String forged = with(door.code(), "00".repeat(16), "");
       assertThatThrownBy(() -> JoinClient.knock(forged, BOB))
-          .hasMessageContaining("did not make this code");
+          .hasMessageContaining("did not create this code");
       assertThat(door.guessed()).isFalse();
     }
   }
@@ -54,7 +54,7 @@ class JoinListenerTest {
       assertThat(door.next()).isEmpty();
       assertThat(door.guessed()).isTrue();
       assertThatThrownBy(() -> JoinClient.knock(door.code(), BOB))
-          .hasMessageContaining("nobody opens");
+          .hasMessageContaining("cannot connect to");
     }
   }
 
@@ -146,7 +146,7 @@ class JoinListenerTest {
     try (JoinListener door = open(Duration.ofMillis(10))) {
       assertThat(door.next()).isEmpty();
       assertThatThrownBy(() -> JoinClient.knock(door.code(), BOB))
-          .hasMessageContaining("nobody opens");
+          .hasMessageContaining("cannot connect to");
     }
   }
 
@@ -158,7 +158,7 @@ class JoinListenerTest {
       assertThat(JoinCode.parse(code.toUpperCase(java.util.Locale.ROOT)).text()).isEqualTo(code);
       char last = code.charAt(code.length() - 1);
       String wrong = code.substring(0, code.length() - 1) + (last == '1' ? '2' : '1');
-      assertThatThrownBy(() -> JoinCode.parse(wrong)).hasMessageContaining("not whole");
+      assertThatThrownBy(() -> JoinCode.parse(wrong)).hasMessageContaining("incomplete");
       assertThatThrownBy(() -> JoinCode.parse("")).hasMessageContaining("letters and digits");
     }
   }

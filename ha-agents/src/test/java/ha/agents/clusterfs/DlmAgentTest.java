@@ -118,7 +118,7 @@ class DlmAgentTest extends AgentContract {
     assertThat(perform(Operation.START))
         .isInstanceOfSatisfying(
             Failed.class,
-            f -> assertThat(f.reason()).contains("cpg_initialize", "does Corosync run?"));
+            f -> assertThat(f.reason()).contains("cpg_initialize", "is Corosync running?"));
   }
 
   @Test
@@ -185,7 +185,7 @@ class DlmAgentTest extends AgentContract {
     Path space = Files.createDirectories(system().resolve("sys/kernel/dlm/images"));
     assertThat(perform(Operation.MONITOR))
         .isInstanceOfSatisfying(
-            Failed.class, f -> assertThat(f.reason()).contains("nobody controls"));
+            Failed.class, f -> assertThat(f.reason()).contains("left these lockspaces uncontrolled"));
     Files.delete(space);
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.NOT_RUNNING);
   }

@@ -174,7 +174,7 @@ final class ExecutorTest extends ExecutorFixture {
     await().until(() -> finished().size() == 2);
     assertThat(finished().get(0).result()).isInstanceOf(TimedOut.class);
     if (java.nio.file.Files.isReadable(Path.of("/proc/pressure/cpu"))) {
-      assertThat(finished().get(0).result().reason()).contains("something here waited for cpu ");
+      assertThat(finished().get(0).result().reason()).contains("were waiting for cpu ");
     }
     assertThat(finished().get(0).took()).isGreaterThanOrEqualTo(timeout);
     assertThat(finished().get(1).result()).isEqualTo(AgentResult.OK);
@@ -204,7 +204,7 @@ final class ExecutorTest extends ExecutorFixture {
     executor.run(request("stop", "a", Duration.ZERO, brief, 1));
     await().until(() -> finished().size() == 2);
     assertThat(finished()).allMatch(f -> f.result() instanceof TimedOut);
-    assertThat(finished().get(1).result().reason()).contains("still hangs in an earlier 'start'");
+    assertThat(finished().get(1).result().reason()).contains("still hanging in an earlier 'start'");
     assertThat(agent.log).containsExactly("start a");
     gate.countDown();
     executor.run(request("stop", "a"));

@@ -53,7 +53,7 @@ final class ForcedStopTest extends ExecutorFixture {
     executor(4).run(request("stop", "disk"));
     await().until(() -> !finished().isEmpty());
     assertThat(finished().getFirst().result()).isEqualTo(AgentResult.OK);
-    assertThat(finished().getFirst().remark()).contains("nothing of it is left");
+    assertThat(finished().getFirst().remark()).contains("the resource is no longer running");
     assertThat(agent.count("stop disk")).isEqualTo(1);
   }
 

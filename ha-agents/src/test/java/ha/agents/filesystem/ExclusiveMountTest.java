@@ -64,7 +64,7 @@ class ExclusiveMountTest extends MountContract {
   void whatMayYetBeMountedIsNotStopped() throws Exception {
     machine.stuck = true;
     assertThat(perform(Operation.START)).isInstanceOf(TimedOut.class);
-    String late = "may yet be mounted";
+    String late = "may still mount it";
     assertFailedSoon(Operation.STOP, late);
     assertFailedSoon(Operation.MONITOR, late);
     agent = agents().find(calls.of(Operation.MONITOR).agent()).orElseThrow();

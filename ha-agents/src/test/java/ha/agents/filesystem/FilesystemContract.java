@@ -243,7 +243,7 @@ abstract class FilesystemContract extends AgentContract {
     given("directory", directory.resolve("other").toString());
     assertThat(perform(Operation.START))
         .isInstanceOfSatisfying(
-            Failed.class, f -> assertThat(f.reason()).contains("mounted already"));
+            Failed.class, f -> assertThat(f.reason()).contains("already mounted"));
     assertThat(perform(Operation.MONITOR)).isInstanceOf(NotRunning.class);
   }
 
@@ -259,7 +259,7 @@ abstract class FilesystemContract extends AgentContract {
   void whatTheKernelMadeReadOnlyIsAFailure() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     LoopDevice.run("mount", "-o", "remount,ro", point().toString());
-    assertThat(perform(Operation.MONITOR).reason()).contains("can only be read");
+    assertThat(perform(Operation.MONITOR).reason()).contains("is read-only");
     given("options", "ro");
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
   }
@@ -283,7 +283,7 @@ abstract class FilesystemContract extends AgentContract {
     LoopDevice.run("mount", "--bind", point().toString(), copy.toString());
     assertThat(agent.perform(calls.of(Operation.STOP, A_FEW_LOOKS)))
         .isInstanceOfSatisfying(
-            Failed.class, f -> assertThat(f.reason()).contains("still there").contains("copy"));
+            Failed.class, f -> assertThat(f.reason()).contains("still mounted").contains("copy"));
     assertThat(perform(Operation.FORCE_STOP)).isEqualTo(AgentResult.OK);
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     Process container =

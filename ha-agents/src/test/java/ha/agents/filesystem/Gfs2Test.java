@@ -34,7 +34,7 @@ class Gfs2Test extends MountContract {
   void missingLockManagerIsNamed() throws Exception {
     machine.remove("proc/2000000012/stat");
     machine.remove("proc/2000000012");
-    assertFailed(Operation.START, "dlm_controld does not run", "agent dlm", "before this one");
+    assertFailed(Operation.START, "dlm_controld is not running", "agent dlm", "before this one");
     assertThat(mountWasAsked()).isFalse();
     calls.with(parameters("noatime,lockproto=lock_nolock"));
     assertThat(perform(Operation.START)).as("for one machine").isEqualTo(AgentResult.OK);
@@ -50,7 +50,7 @@ class Gfs2Test extends MountContract {
   @Test
   void anotherClusterThanTheDisksIsNamed() throws Exception {
     machine.locks("other");
-    assertFailed(Operation.START, "for the cluster 'lab'", "Corosync's is 'other'");
+    assertFailed(Operation.START, "for the cluster 'lab'", "Corosync's cluster name is 'other'");
     calls.with(parameters("locktable=other:g0"));
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
   }

@@ -143,8 +143,8 @@ class NfsTest extends MountContract {
     assertThat(within(Operation.STOP, SHORT))
         .isInstanceOfSatisfying(
             Failed.class,
-            f -> assertThat(f.reason()).contains("detached by force", "may write to the server"));
-    assertFailed(Operation.MONITOR, "the kernel still holds it");
+            f -> assertThat(f.reason()).contains("detached by force", "may still write to the server"));
+    assertFailed(Operation.MONITOR, "the kernel may still write");
     assertThat(within(Operation.STOP, Duration.ofMillis(300))).isInstanceOf(Failed.class);
     machine.reset();
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);

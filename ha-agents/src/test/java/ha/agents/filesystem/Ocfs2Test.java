@@ -48,9 +48,9 @@ class Ocfs2Test extends MountContract {
     calls.with(parameters("ocfs2-pcmk.txt", OF_4096));
     assertFailed(Operation.START, "stack 'pcmk'", "uses 'o2cb'");
     machine.write("sys/fs/ocfs2/cluster_stack", "pcmk\n");
-    assertFailed(Operation.START, "dlm_controld does not run");
+    assertFailed(Operation.START, "dlm_controld is not running");
     machine.locks("other");
-    assertFailed(Operation.START, "made for the cluster 'lab'", "'other'");
+    assertFailed(Operation.START, "created for the cluster 'lab'", "'other'");
     machine.locks("lab");
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
   }
@@ -65,16 +65,16 @@ class Ocfs2Test extends MountContract {
     machine.remove("sys/kernel/config/cluster/ocfs2/node");
     machine.remove("sys/kernel/config/cluster/ocfs2/heartbeat");
     machine.remove("sys/kernel/config/cluster/ocfs2");
-    assertFailed(Operation.START, "no cluster of O2CB is online", "wants 'ocfs2'", "agent o2cb");
+    assertFailed(Operation.START, "no O2CB cluster is online", "needs 'ocfs2'", "agent o2cb");
     machine.online("vm", "alice");
-    assertFailed(Operation.START, "for the cluster 'ocfs2'", "online is 'vm'", "tunefs.ocfs2");
+    assertFailed(Operation.START, "for the cluster 'ocfs2'", "online cluster is 'vm'", "tunefs.ocfs2");
   }
 
   @Test
   void nodeOutsideOfTheClusterIsNamed() throws Exception {
     machine.remove("sys/kernel/config/cluster/ocfs2/node/alice/num");
     machine.remove("sys/kernel/config/cluster/ocfs2/node/alice");
-    assertFailed(Operation.START, "does not have this node, 'alice'");
+    assertFailed(Operation.START, "does not include this node, 'alice'");
   }
 
   @Test
@@ -104,12 +104,12 @@ class Ocfs2Test extends MountContract {
             Ok.class,
             ok -> {
               assertThat(ok.degraded()).isTrue();
-              assertThat(ok.reason()).contains("did not answer", "silent for");
+              assertThat(ok.reason()).contains("did not respond", "unresponsive for");
             });
     given("recovery-time", "0s");
     assertThat(perform(Operation.MONITOR))
         .isInstanceOfSatisfying(
-            Failed.class, f -> assertThat(f.reason()).contains("did not answer"));
+            Failed.class, f -> assertThat(f.reason()).contains("did not respond"));
     machine.silent = false;
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
   }
@@ -135,10 +135,10 @@ class Ocfs2Test extends MountContract {
   void besideAProbeThatCannotBeKilledThereIsNoOther() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     machine.stuck = true;
-    assertThat(perform(Operation.MONITOR).reason()).contains("did not answer");
+    assertThat(perform(Operation.MONITOR).reason()).contains("did not respond");
     int asked = machine.asked.size();
     assertThat(perform(Operation.MONITOR).reason())
-        .contains("still is not responding", " stat (D)", "silent for");
+        .contains("still is not responding", " stat (D)", "unresponsive for");
     assertThat(machine.asked).hasSize(asked);
     machine.goOn();
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);

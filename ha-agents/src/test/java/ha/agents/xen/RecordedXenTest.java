@@ -31,6 +31,6 @@ class RecordedXenTest {
                         + (d.isHalf() ? ", half of a migration" : "")
                         + (d.mayRun() ? ", may write" : ""))
                 .collect(Collectors.joining("; ")))
-        .orElse("no whole list");
+        .orElse("incomplete list");
   }
 }

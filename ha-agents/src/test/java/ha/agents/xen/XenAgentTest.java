@@ -250,7 +250,7 @@ class XenAgentTest extends AgentContract {
     started();
     AgentResult refused = within(Operation.MIGRATE_TO, Duration.ofMinutes(10));
 
-    assertFailed(refused, "untouched", "(it took: xl list -v on bob 0.", "that is ssh: try");
+    assertFailed(refused, "untouched", "(it took: xl list -v on bob 0.", "this is an ssh error");
     assertThat(xen.asked).anyMatch(a -> a.matches("ssh .*ConnectTimeout=60 -- bob xl list.*"));
     within(Operation.MIGRATE_TO, Duration.ofSeconds(10));
     assertThat(xen.asked).anyMatch(a -> a.matches("ssh .*ConnectTimeout=5 -- bob xl list.*"));
@@ -275,7 +275,7 @@ class XenAgentTest extends AgentContract {
     xen.add(xen.there, "copy", XenDouble.UUID);
     assertFailed(
         perform(Operation.MIGRATE_TO),
-        "goes on here untouched",
+        "was not started, and the domain keeps running",
         "bob has 100 MiB of memory free, and the domain needs 512 MiB",
         "older",
         "disk /srv/xen/web.img is not on bob",
@@ -289,7 +289,7 @@ class XenAgentTest extends AgentContract {
   void unreachableTargetLeavesTheSourceUntouched() throws Exception {
     started();
     xen.reachable = false;
-    assertFailed(perform(Operation.MIGRATE_TO), "untouched", "bob cannot be asked", "No route");
+    assertFailed(perform(Operation.MIGRATE_TO), "untouched", "bob cannot be queried", "No route");
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
   }
 
@@ -297,7 +297,7 @@ class XenAgentTest extends AgentContract {
   void failedMigrationGoesOnHereAndSaysSo() throws Exception {
     started();
     xen.fate = Fate.TARGET_FAILS;
-    assertFailed(perform(Operation.MIGRATE_TO), "goes on here", "Domain creation failed");
+    assertFailed(perform(Operation.MIGRATE_TO), "keeps running on this node", "Domain creation failed");
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
   }
 
@@ -305,7 +305,7 @@ class XenAgentTest extends AgentContract {
   void brokenHandshakeResumesHereOnlyWithNothingThere() throws Exception {
     Guest guest = started();
     xen.fate = Fate.HANDSHAKE_BREAKS;
-    assertFailed(perform(Operation.MIGRATE_TO), "resumed here");
+    assertFailed(perform(Operation.MIGRATE_TO), "resumed on this node");
     assertThat(guest.name).isEqualTo("web");
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
   }
@@ -328,7 +328,7 @@ class XenAgentTest extends AgentContract {
     xen.fate = Fate.RUNS_TWICE;
     assertThat(perform(Operation.MIGRATE_TO))
         .isInstanceOfSatisfying(
-            Unknown.class, u -> assertThat(u.reason()).contains("ran here and on bob"));
+            Unknown.class, u -> assertThat(u.reason()).contains("running on this node and on bob"));
     assertThat(guest.marks).isEqualTo("--p---");
   }
 
@@ -351,7 +351,7 @@ class XenAgentTest extends AgentContract {
   void suspendedHalfwayIsResumedOnceTheHalfThereIsCleared() throws Exception {
     started();
     xen.fate = Fate.HANGS_SUSPENDED;
-    assertFailed(perform(Operation.MIGRATE_TO), "resumed here");
+    assertFailed(perform(Operation.MIGRATE_TO), "resumed on this node");
     assertThat(xen.there).isEmpty();
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
   }
@@ -374,7 +374,7 @@ class XenAgentTest extends AgentContract {
     xen.fate = Fate.HANGS_SUSPENDED;
     xen.knowsResume = false;
     assertThat(perform(Operation.MIGRATE_TO).reason())
-        .contains("started afresh", "command not implemented");
+        .contains("must be restarted", "command not implemented");
     assertFailed(within(Operation.MONITOR, Duration.ofSeconds(1)), "suspend");
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     assertThat(xen.here).hasSize(1);
@@ -416,7 +416,7 @@ class XenAgentTest extends AgentContract {
   @Test
   void nameOfTheConfigurationMustBeOurs() throws Exception {
     calls.with(Map.of("definition", "name='mail'"));
-    assertFailed(perform(Operation.START), "'mail'", "looks for 'web'", "'name'");
+    assertFailed(perform(Operation.START), "'mail'", "expects 'web'", "'name'");
     calls.with(Map.of("definition", "name='mail'", "name", "mail"));
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
   }

@@ -198,7 +198,7 @@ class KeyChangeTest {
   @Test
   void whoIsAwayIsNamedAndMayBeLeftOut() throws Exception {
     wires.standings.put(CAROL, Standing.FENCED);
-    assertThat(renew(ALICE).body()).contains("carol does not take part", "--without carol");
+    assertThat(renew(ALICE).body()).contains("carol is offline", "--without carol");
     nodes.remove(CAROL);
     KeyRenewed renewed = done(renew(ALICE, CAROL));
     assertThat(renewed.without()).containsExactly(CAROL);
@@ -231,7 +231,7 @@ class KeyChangeTest {
     wires.afterwards = () -> {};
     Files.delete(key(BOB));
     KeyFile.create(key(BOB));
-    assertThat(renew(ALICE).body()).contains("bob: the key file was changed by hand");
+    assertThat(renew(ALICE).body()).contains("bob: the key file was changed after had started");
     assertThat(node(ALICE).seals()).isEqualTo(old);
   }
 

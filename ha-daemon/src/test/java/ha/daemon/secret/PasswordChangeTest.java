@@ -218,7 +218,7 @@ class PasswordChangeTest {
 
   @Test
   void aPasswordThatNoFileCanHoldIsRefused() throws IOException {
-    assertThat(change("ends with a space ", true).body()).contains("white space at its end");
+    assertThat(change("ends with a space ", true).body()).contains("trailing white space");
     assertThat(change("two\nlines", true).body()).contains("one line");
     allHaveOnly(FORMER);
     assertThat(change("longer than twenty bytes", true).body()).contains("at most 20 bytes");
@@ -228,7 +228,7 @@ class PasswordChangeTest {
   @Test
   void aFileForSeveralDevicesIsNotChangedAtOneOfThem() throws IOException {
     definitions = definitions("bob-bmc", "bob-pdu");
-    assertThat(change(NEXT, true).body()).contains("have their password in one file");
+    assertThat(change(NEXT, true).body()).contains("share one password file");
     allHaveOnly(FORMER);
   }
 

@@ -335,7 +335,7 @@ class AgentDeviceTest {
     assertThat(scripted("exit 0\n", Map.of()).id().value()).isEqualTo("bob-pdu");
     Path file = directory.resolve("fence_test");
     Files.writeString(file, Files.readString(file).replace("<action name=\"off\"/>", ""));
-    assertThat(problems(build("fence_test", Map.of())).toString()).contains("cannot switch off");
+    assertThat(problems(build("fence_test", Map.of())).toString()).contains("cannot power off");
   }
 
   /** A node whose kernel dumps its memory boots when it has done so. */

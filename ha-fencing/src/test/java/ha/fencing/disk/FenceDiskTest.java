@@ -75,7 +75,7 @@ final class FenceDiskTest {
       assertThat(early.cause().mayHaveActed()).as("bob obeys all the same").isTrue();
       assertThat(early.detail()).contains("to go");
       await().atMost(LOSS).until(() -> bob.order().isPresent());
-      assertThat(bob.order().orElseThrow()).contains("alice wrote so");
+      assertThat(bob.order().orElseThrow()).contains("alice wrote a fence message");
 
       FenceResult off = device.off(TARGET, Deadline.after(LONG));
 
@@ -215,7 +215,7 @@ final class FenceDiskTest {
   void whatWasNotPreparedIsRefused() throws IOException {
     Path other = directory.resolve("other");
     Files.write(other, new byte[1 << 16]);
-    assertThatThrownBy(() -> FenceDisk.open(other)).hasMessageContaining("was not prepared");
+    assertThatThrownBy(() -> FenceDisk.open(other)).hasMessageContaining("is not initialized");
     assertThatThrownBy(() -> FenceDisk.open(directory.resolve("none")))
         .hasMessageContaining("does not exist");
     assertThat(FenceDisk.isPrepared(other)).isFalse();

@@ -47,7 +47,7 @@ class BmcQuirksTest {
     FenceResult result = rig.off();
     assertThat(result.cause()).isEqualTo(Cause.UNREACHABLE);
     assertThat(result.cause().mayHaveActed()).isFalse();
-    assertThat(result.detail()).contains("nothing was switched", "0xff");
+    assertThat(result.detail()).contains("no power command was sent", "0xff");
     assertThat(rig.bmc.powerCommands()).isZero();
   }
 

@@ -166,7 +166,7 @@ class InteropTest {
       // It keeps 16 bytes of whatever it is given, and the rest of what it had.
       FenceResult cut = former.changePassword(rig.secret("long", "twenty-bytes-exactly"), soon());
       assertThat(cut.cause()).isEqualTo(Cause.BAD_PASSWORD);
-      assertThat(cut.detail()).contains("16 bytes or fewer", "has the former one again");
+      assertThat(cut.detail()).contains("16 bytes or fewer", "the previous password was restored");
       assertThat(former.monitor(Rig.TARGET, soon()).cause()).isEqualTo(Cause.ON_CONFIRMED);
     }
   }

@@ -104,7 +104,7 @@ class KernelCountdownTest {
     Driver driver = new Driver("iamt_wdt", SET_TIMEOUT | KEEP_ALIVE_PING | ALARM_ONLY, 120, 0);
     assertThatThrownBy(() -> driver.begin(false))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("/dev/watchdog7: it raises an alarm and resets nothing");
+        .hasMessageContaining("/dev/watchdog7: this watchdog only raises an alarm");
     assertThat(driver.running).isFalse();
   }
 
@@ -124,6 +124,6 @@ class KernelCountdownTest {
   @Test
   void timeThatTheDriverDoesNotTakeIsTold() {
     assertThatThrownBy(() -> new Driver("slow", USUAL, 120, 0).begin(false))
-        .hasMessageContaining("its time cannot be set to 10 s");
+        .hasMessageContaining("the timeout cannot be set to 10 s");
   }
 }

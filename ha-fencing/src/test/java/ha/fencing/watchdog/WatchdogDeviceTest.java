@@ -46,7 +46,7 @@ final class WatchdogDeviceTest {
   void attemptThatEndsEarlyProvesNothingAndTheNextGoesOnWhereItEnded() {
     FenceResult early = device.off(LIFE, Deadline.after(Duration.ofMillis(50)));
     assertThat(early.off()).isFalse();
-    assertThat(early.detail()).contains("to go");
+    assertThat(early.detail()).contains("remaining");
     assertThat(device.status(LIFE, Deadline.after(COUNTDOWN)).off()).isFalse();
 
     assertThat(device.off(LIFE, Deadline.after(Duration.ofSeconds(30))).off()).isTrue();
@@ -58,7 +58,7 @@ final class WatchdogDeviceTest {
 
     assertThat(result.off()).isFalse();
     assertThat(result.cause().lasting()).isTrue();
-    assertThat(result.detail()).contains("not on record that bob/8 has a watchdog");
+    assertThat(result.detail()).contains("no record that bob/8 has a watchdog");
   }
 
   private static DeviceBuild build(Map<String, String> parameters) {

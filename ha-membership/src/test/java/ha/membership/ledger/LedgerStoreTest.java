@@ -170,10 +170,10 @@ final class LedgerStoreTest {
       String name = disk.list().get(random.nextInt(disk.list().size()));
       disk.flipBit(name, random.nextInt(disk.read(name).length * 8));
       try (LedgerStore again = LedgerStore.open(disk, WALL)) {
-        assertThat(again.notes()).anyMatch(note -> note.contains("Cut the last"));
+        assertThat(again.notes()).anyMatch(note -> note.contains("Discarded the last"));
         assertThat(content(again.durable())).doesNotContain("e5 of 2").contains("e4 of 1");
       } catch (CorruptLedgerException e) {
-        assertThat(e).hasMessageContaining("must not take part").hasMessageContaining(name);
+        assertThat(e).hasMessageContaining("cannot join").hasMessageContaining(name);
       }
     }
   }

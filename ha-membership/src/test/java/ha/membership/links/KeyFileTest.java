@@ -51,7 +51,7 @@ class KeyFileTest {
     byte[] before = Files.readAllBytes(file);
     assertThatThrownBy(() -> KeyFile.create(file))
         .isInstanceOf(LinksException.class)
-        .hasMessageContaining("is there already");
+        .hasMessageContaining("already exists");
     assertThat(Files.readAllBytes(file)).isEqualTo(before);
   }
 

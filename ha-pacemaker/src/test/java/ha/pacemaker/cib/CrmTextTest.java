@@ -223,7 +223,7 @@ class CrmTextTest {
     "group g nobody, f:2:9: there is no resource 'nobody'",
     "location l a 100:, 'f:2:14: the command ends here, where a node is expected'",
     "primitive a Dummy nonsense, 'f:2:19: ''nonsense'', where the end of primitive is expected'",
-    "monitor a 10s, f:2:1: 'monitor' is no word of crm configure"
+    "monitor a 10s, f:2:1: 'monitor' is not a supported crm configure command"
   })
   void mistakesAreShownInTheirPlace(String line, String message) {
     assertThatThrownBy(() -> imported("property a=b\n" + line + "\n"))

@@ -183,7 +183,7 @@ class XmlReaderTest {
           depth++;
         }
         case XMLStreamConstants.END_ELEMENT -> depth--;
-        case XMLStreamConstants.DTD -> throw new XMLStreamException("a document type");
+        case XMLStreamConstants.DTD -> throw new XMLStreamException("a DOCTYPE declaration");
         default -> {}
       }
     }

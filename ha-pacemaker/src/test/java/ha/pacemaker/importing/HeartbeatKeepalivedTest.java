@@ -131,7 +131,7 @@ class HeartbeatKeepalivedTest {
     assertThat(imported.notes().toString())
         .contains("ucast in ha.cf names 10.0.0.1 (eth1), 10.0.0.2 (eth1)")
         .contains("deadtime 500ms: detection is 1s", "agent: fence_apc", "interface=lanplus")
-        .doesNotContain("geheim", "nothing says what switches");
+        .doesNotContain("geheim", "these nodes have no fence device");
   }
 
   @Test

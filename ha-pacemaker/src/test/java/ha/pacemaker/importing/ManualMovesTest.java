@@ -56,7 +56,7 @@ class ManualMovesTest {
         .anyMatch(n ->
             n.kind() == ImportNote.Kind.LEFT_OUT
                 && n.text().contains("cli-prefer-web")
-                && n.text().contains("ended at 2026-03-01T12:00:00Z"));
+                && n.text().contains("expired at 2026-03-01T12:00:00Z"));
   }
 
   private static Imported imported(String now) {

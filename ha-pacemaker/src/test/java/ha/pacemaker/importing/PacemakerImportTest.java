@@ -153,9 +153,9 @@ class PacemakerImportTest {
         .anyMatch(n -> n.contains("the secret passwd of fence device pdu is not imported"))
         .anyMatch(n -> n.contains("resource-stickines=5"))
         .anyMatch(n -> n.contains("constraint lost: there is no resource nothing"))
-        .anyMatch(n -> n.contains("constraint dev: fence devices run nowhere"))
+        .anyMatch(n -> n.contains("constraint dev: fence devices are not resources"))
         .anyMatch(n -> n.contains("device gone in a fencing level: the device does not exist"))
-        .anyMatch(n -> n.contains("dates and hours of a rule that name no time zone"))
+        .anyMatch(n -> n.contains("dates and hours in rules without a time zone"))
         .anyMatch(n -> n.contains("alert agents still run as hacluster"))
         .anyMatch(n -> n.contains("corosync.conf:5:3: totem.token: 3000"))
         .noneMatch(n -> n.contains("hunter2") || n.contains("10.0.0.2"));

@@ -75,7 +75,7 @@ class BmcTrialTest {
           .singleElement()
           .satisfies(c -> {
             assertThat(c.gravity()).isEqualTo(Severity.REFUSES);
-            assertThat(c.cause()).endsWith("is that of alice: fencing bob would power off alice");
+            assertThat(c.cause()).endsWith("belongs to alice: fencing bob would power off alice");
           });
     }
   }

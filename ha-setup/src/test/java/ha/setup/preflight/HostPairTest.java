@@ -74,7 +74,7 @@ class HostPairTest {
     assertThat(
             HostPair.compare(Machines.inCluster(ALICE, "alice"), Machines.inCluster(bob, "bob")))
         .singleElement()
-        .satisfies(c -> assertThat(c.cause()).endsWith("have a cluster of their own each"));
+        .satisfies(c -> assertThat(c.cause()).endsWith("each already belong to a cluster"));
     assertThat(
             HostPair.compare(
                 Machines.inCluster(ALICE, "alice"), Machines.inCluster(bob, "alice", "bob")))

@@ -121,7 +121,7 @@ class HostPreflightTest {
 
     assertThat(look().concerns())
         .singleElement()
-        .satisfies(c -> assertThat(c.cause()).endsWith("go through the one port eno1"));
+        .satisfies(c -> assertThat(c.cause()).endsWith("use the same physical port, eno1"));
   }
 
   @Test
@@ -131,7 +131,7 @@ class HostPreflightTest {
 
     assertThat(look().concerns())
         .singleElement()
-        .satisfies(c -> assertThat(c.cause()).startsWith("192.168.9.1 on eth1 is lent by DHCP"));
+        .satisfies(c -> assertThat(c.cause()).startsWith("192.168.9.1 on eth1 is assigned by DHCP"));
   }
 
   @Test
@@ -191,7 +191,7 @@ class HostPreflightTest {
 
     assertThat(look().concerns())
         .singleElement()
-        .satisfies(c -> assertThat(c.cause()).contains("copied here or left behind"));
+        .satisfies(c -> assertThat(c.cause()).contains("copied to this server or left behind"));
   }
 
   @Test

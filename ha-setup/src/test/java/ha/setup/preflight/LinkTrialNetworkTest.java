@@ -126,7 +126,7 @@ class LinkTrialNetworkTest {
         .isNotEmpty()
         .allSatisfy(c -> {
           assertThat(c.gravity()).isEqualTo(PreflightIssue.Severity.WARNS);
-          assertThat(c.cause()).contains("short packets arrive").contains("MTU");
+          assertThat(c.cause()).contains("small packets arrive").contains("MTU");
         });
   }
 

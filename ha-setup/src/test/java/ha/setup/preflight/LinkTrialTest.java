@@ -81,6 +81,6 @@ class LinkTrialTest {
   void machinesThatDoNotSeeEachOtherHaveNoCable() {
     assertThat(LinkVerdict.of(heard("alice", 0, false), heard("bob", 0, false)))
         .singleElement()
-        .satisfies(c -> assertThat(c.remedy()).startsWith("check cable"));
+        .satisfies(c -> assertThat(c.remedy()).startsWith("check the cable"));
   }
 }

@@ -191,7 +191,7 @@ class OtherManagersTest {
     machine.says("drbdadm dump r0 --verbose", common + "resource r0 {\n auto-promote yes;\n}");
     assertThat(found(RESOURCES))
         .singleElement()
-        .satisfies(c -> assertThat(c.cause()).contains("for whoever opens it"));
+        .satisfies(c -> assertThat(c.cause()).contains("when any program opens it"));
   }
 
   @Test
