@@ -81,7 +81,7 @@ final class CorosyncSettings {
         "the vote of the quorum device" + at + " is not imported; ha uses a witness, a third server, for this",
         "install had on that server and add it under nodes, with an address on each cluster network: NAME: {links: ["
             + String.join(", ", Collections.nCopies(links, "ADDRESS"))
-            + "], kind: witness}; see docs/FENCING.md");
+            + "], kind: witness}; see docs/WITNESS.md");
   }
 
   private Optional<String> detection() {

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param from situations to change; none: situations are drawn
  * @param keep where differences are written
  * @param most how many of one kind of difference are shown
+ * @param corpus where to write a scheduler corpus for {@code from}, instead of comparing plans
  */
 record Arguments(
     long first,
@@ -20,16 +21,19 @@ record Arguments(
     Optional<Path> keep,
     boolean shrink,
     boolean asIs,
-    int most) {
+    int most,
+    Optional<Path> corpus) {
   static final String USAGE =
       """
       Usage: fuzz-scheduler [--seeds A..B] [--from FILE...] [--as-is] [--threads N] [--keep DIR]
                             [--most N] [--no-shrink]
+             fuzz-scheduler --write-corpus DIR --from FILE...
         --seeds A..B  one situation for each (default 1..200)
         --from FILE   changes one of these CIBs in one to three places instead of drawing a new one
         --as-is       decides the files unchanged, without seeds
         --keep DIR    writes each difference there: SEED.xml, SEED.txt
         --most N      shrinks and shows so many of each kind (default 3)
+        --write-corpus DIR  saves the files and the plans of crm_simulate for ConformanceTest
       """;
 
   /**
@@ -46,6 +50,7 @@ record Arguments(
     boolean shrink = true;
     boolean asIs = false;
     int most = 3;
+    Optional<Path> corpus = Optional.empty();
     for (int i = 0; i < args.length; i++) {
       switch (args[i]) {
         case "--seeds" -> {
@@ -61,16 +66,20 @@ record Arguments(
         case "--threads" -> threads = Math.clamp(number(value(args, ++i)), 1, 64);
         case "--keep" -> keep = Optional.of(Path.of(value(args, ++i)));
         case "--most" -> most = Math.clamp(number(value(args, ++i)), 0, 10_000);
+        case "--write-corpus" -> corpus = Optional.of(Path.of(value(args, ++i)));
         case "--no-shrink" -> shrink = false;
         case "--as-is" -> asIs = true;
         default -> throw new IllegalArgumentException("unknown argument " + args[i]);
       }
     }
+    if (corpus.isPresent() && from.isEmpty()) {
+      throw new IllegalArgumentException("--write-corpus needs --from FILE...");
+    }
     if (asIs) {
       first = 0;
       last = from.size() - 1L;
     }
-    return new Arguments(first, last, from, threads, keep, shrink, asIs, most);
+    return new Arguments(first, last, from, threads, keep, shrink, asIs, most, corpus);
   }
 
   private static String value(String[] args, int index) {

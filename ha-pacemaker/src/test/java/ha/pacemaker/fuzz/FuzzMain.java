@@ -17,6 +17,9 @@ public final class FuzzMain {
       System.exit(2);
       return;
     }
-    System.exit(new Campaign(arguments, System.out).run());
+    System.exit(
+        arguments.corpus().isPresent()
+            ? CorpusWriter.write(arguments.from(), arguments.corpus().get(), System.out)
+            : new Campaign(arguments, System.out).run());
   }
 }

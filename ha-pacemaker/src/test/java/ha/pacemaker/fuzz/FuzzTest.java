@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** The fuzzer itself: seeds repeat, and it notices what differs. */
@@ -65,6 +67,21 @@ final class FuzzTest {
       agree += verdict.agrees() || verdict.refused() ? 1 : 0;
     }
     assertThat(agree).isGreaterThan(10);
+  }
+
+  @Test
+  void writesTheInputAndPacemakersPlanAsACorpus() throws IOException {
+    assumeTrue(Peer.present(), "no crm_simulate (Debian package pacemaker-cli-utils)");
+    Path cib = Path.of("../config-examples/pacemaker-cib.xml");
+
+    int status = CorpusWriter.write(List.of(cib), folder, System.out);
+
+    assertThat(status).isZero();
+    assertThat(folder.resolve("xml/pacemaker-cib.xml")).hasSameBinaryContentAs(cib);
+    JsonNode expected = new ObjectMapper().readTree(folder.resolve("expected/pacemaker-cib.json"));
+    assertThat(expected.get("test").asString()).isEqualTo("pacemaker-cib");
+    assertThat(expected.at("/date/source").asString()).isEqualTo("execution-date");
+    assertThat(Comparison.between(expected, Ours.decide(Xml.read(cib)))).isEmpty();
   }
 
   @Test

@@ -1,0 +1,121 @@
+"""Runs the commands of docs/TUTORIAL-DRBD-XEN.md on two freshly installed hosts."""
+
+import time
+from typing import Protocol
+
+import tutorial
+
+from stack import layout, records, volume
+from stack.lab import DOMAIN, EMULATION, Lab
+from stack.machine import LabError
+from stack.scenarios import is_up_again, scenario, writes
+
+PAGE = layout.PROJECT / "docs/TUTORIAL-DRBD-XEN.md"
+VM = "web"
+TIMEOUT = 700  # seconds for one command
+
+# The lab's hosts differ from the reader's: another disk and installation directory, less space and memory, an emulated
+# CPU, and a guest that boots directly from a kernel.
+GUEST_BOOT = ("kernel", "ramdisk", "extra", "tsc_mode", "cpuid")
+SUBSTITUTIONS = {
+    "/dev/vg0/r0": "/dev/vdb",
+    "/usr/share/ha/": "/opt/ha/",
+    "mkfs.ocfs2 ": "mkfs.ocfs2 -b 4K -C 4K -J size=4M ",
+    "  name: xen-ha\n": "  name: xen-ha\n" + "".join(f"  {line}\n" for line in EMULATION),
+    "memory = 2048": "memory = 96",
+    'kernel = "/usr/lib/grub-xen/grub-i386-xen_pvh.bin"': "\n".join(
+        line for line in DOMAIN.format(name=VM).splitlines() if line.startswith(GUEST_BOOT)
+    ),
+}
+
+
+class Run(Protocol):
+    """The part of lab/run's scenario context that this module uses."""
+
+    lab: Lab
+
+    def say(self, text: str) -> None: ...
+
+    def act(self, text: str) -> None: ...
+
+
+def read_steps() -> list[tutorial.Command | tutorial.Action]:
+    """Parses the page and adapts its commands to the lab."""
+    steps = tutorial.parse(PAGE.read_text(encoding="utf-8"))
+    commands = [step for step in steps if isinstance(step, tutorial.Command)]
+    for old, new in SUBSTITUTIONS.items():
+        if not any(old in command.text for command in commands):
+            raise LabError(f"no command in {PAGE.name} contains {old!r}; update SUBSTITUTIONS")
+        for command in commands:
+            command.text = command.text.replace(old, new)
+    return steps
+
+
+def boot_fresh_hosts(lab: Lab) -> None:
+    lab.end()
+    lab.variant = None  # The checks for the example configurations expect three VMs.
+    lab.prepared()  # Makes sure that the image has its start-up caches.
+    layout.RECORDS.write_text("")
+    lab.start_wire()
+    for node in lab.each():
+        node.fresh_disks()
+        (node.directory / "journal").unlink(missing_ok=True)
+        node.start_bmc()
+    lab.boot()
+
+
+def execute(lab: Lab, command: tutorial.Command) -> None:
+    node = lab.nodes[command.host]
+    deadline = time.monotonic() + command.retry
+    while True:
+        # Lab.ask avoids a slow JVM start on the emulated CPU, but it cannot read the host's files.
+        if command.text.startswith("hactl ") and "/etc/had/" not in command.text:
+            status, output = lab.ask(node, command.text.removeprefix("hactl "), TIMEOUT)
+        else:
+            status, output = node.run(command.text, TIMEOUT)
+        try:
+            if status != command.status:
+                raise tutorial.TutorialError(f"exit status {status}, expected {command.status}")
+            tutorial.compare(command.expected, output)
+            return
+        except tutorial.TutorialError as error:
+            if time.monotonic() >= deadline:
+                raise LabError(f"{PAGE.name}:{command.line}: {error}: {output.strip()[-600:]}") from None
+        time.sleep(5)
+
+
+def perform(run: Run, action: tutorial.Action) -> None:
+    lab = run.lab
+    match action.words:
+        case ["create-image"]:
+            lab.alice.must(f"truncate -s 8M /srv/xen/{VM}.img")
+        case ["wait-for-vm", host]:
+            lab.wait(f"{VM} writes on {host}", lambda: writes(VM, host), 420)
+        case ["power-off", host]:
+            run.act(f"{host} loses its power")
+            lab.nodes[host].lose_power()
+        case ["wait-for-node", host]:
+            is_up_again(run, host)
+        case _:
+            raise LabError(f"{PAGE.name}:{action.line}: unknown action {action.words}")
+
+
+def xen_tutorial(run: Run) -> None:
+    """The commands of the DRBD and Xen tutorial: setup, live migration and power loss."""
+    steps = read_steps()
+    boot_fresh_hosts(run.lab)
+    for step in steps:
+        if isinstance(step, tutorial.Action):
+            perform(run, step)
+        else:
+            run.say(f"{step.host}# {step.text.splitlines()[0]}")
+            execute(run.lab, step)
+    boots = {record.boot for record in records.told(VM)}
+    if len(boots) != 2:
+        raise LabError(f"{VM} booted {len(boots)} times; expected its first start and one restart after the power loss")
+    records.check(run.lab, [VM])
+    volume.check(run.lab, "ocfs2")
+
+
+# Not a decorator, because an untyped decorator would hide the function from mypy.
+scenario("tutorial")(xen_tutorial)
