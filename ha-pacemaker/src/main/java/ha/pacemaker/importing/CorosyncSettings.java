@@ -78,8 +78,11 @@ final class CorosyncSettings {
     String at = first(ADDRESS).map(setting -> " at " + setting.value()).orElse("");
     notes.toDo(
         device.position(),
-        "the vote of the quorum device" + at + " is not imported; ha uses a witness, a third server, for this",
-        "install had on that server and add it under nodes, with an address on each cluster network: NAME: {links: ["
+        "the vote of the quorum device"
+            + at
+            + " is not imported; ha uses a witness, a third server, for this",
+        "install had on that server and add it under nodes, with an address on each cluster"
+            + " network: NAME: {links: ["
             + String.join(", ", Collections.nCopies(links, "ADDRESS"))
             + "], kind: witness}; see docs/WITNESS.md");
   }
