@@ -10,18 +10,19 @@ final class Rules {
 
   static final Map<String, Rule> ALL =
       Collections.unmodifiableMap(
-          new TreeMap<>(
-              Map.of(
-                  "formatted", new FormattedRule(),
-                  "java-lengths", new JavaLengthsRule(),
-                  "package-info", new PackageInfoRule(),
-                  "unfinished", WordRules.UNFINISHED,
-                  "glossary", WordRules.GLOSSARY,
-                  "machine-paths", WordRules.MACHINE_PATHS,
-                  "links", new LinksRule(),
-                  "file-size", new FileSizeRule(),
-                  "last-newline", new LastNewlineRule(),
-                  "yaml", new YamlRule())));
+          new TreeMap<String, Rule>(
+              Map.ofEntries(
+ Map.entry("text-match", new TextMatchRule()),
+                  Map.entry("formatted", new FormattedRule()),
+                  Map.entry("java-lengths", new JavaLengthsRule()),
+                  Map.entry("package-info", new PackageInfoRule()),
+                  Map.entry("unfinished", WordRules.UNFINISHED),
+                  Map.entry("glossary", WordRules.GLOSSARY),
+                  Map.entry("machine-paths", WordRules.MACHINE_PATHS),
+                  Map.entry("links", new LinksRule()),
+                  Map.entry("file-size", new FileSizeRule()),
+                  Map.entry("last-newline", new LastNewlineRule()),
+                  Map.entry("yaml", new YamlRule()))));
 
   static Rule named(String name) {
     Rule rule = ALL.get(name);
