@@ -23,7 +23,7 @@ run_maven() {
     fi
   fi
   grep -E '^\[ERROR\]' "$rm_log" | head -n 20 >&2
-  echo "Maven failed; all it said is in $rm_log" >&2
+  echo "Maven failed; its output is in $rm_log" >&2
   return 1
 }
 
