@@ -167,3 +167,20 @@ tests:
           - {labels: 'ALERTS{alertstate="firing",alertname="HaVersionsDiffer",severity="warning",job="ha"}', value: 1}
           - {labels: 'ALERTS{alertstate="firing",alertname="HaMetricsMissing",severity="warning",job="ha",instance="b:9664"}', value: 1}
           - {labels: 'ALERTS{alertstate="firing",alertname="HaRecipientFails",severity="warning",job="ha",alert="pager"}', value: 1}
+
+  # The survivor of two nodes cannot fence its peer. In the second cluster, another node has quorum.
+  - interval: 15s
+    input_series:
+      - series: 'ha_cluster_corosync_quorate{job="two",instance="b"}'
+        values: '0+0x10'
+      - series: 'had_service_down{job="two",instance="b",service="web"}'
+        values: '1+0x10'
+      - series: 'ha_cluster_corosync_quorate{job="three",instance="a"}'
+        values: '1+0x10'
+      - series: 'had_service_down{job="three",instance="c",service="web"}'
+        values: '1+0x10'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing",alertname="HaServiceDownWithoutQuorum"}
+        eval_time: 2m
+        exp_samples:
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaServiceDownWithoutQuorum",severity="critical",job="two",service="web"}', value: 1}

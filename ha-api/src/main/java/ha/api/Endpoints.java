@@ -20,10 +20,10 @@ public final class Endpoints {
   private static final List<Endpoint<?, ?>> DECLARED = new ArrayList<>();
 
   public static final Endpoint<Queries.All, Here> HERE =
-      get("/v1/here", Here.class, VIEWER, "which node is asked; any daemon knows");
+      get("/v1/here", Here.class, VIEWER, "the name of the node that answers");
 
   public static final Endpoint<Queries.All, ClusterStatus> STATUS =
-      get("/v1/status", ClusterStatus.class, VIEWER, "the cluster at this moment");
+      get("/v1/status", ClusterStatus.class, VIEWER, "the current status of the cluster");
 
   public static final Endpoint<Queries.OfProgress, ProgressPage> PROGRESS =
       get(
@@ -31,7 +31,7 @@ public final class Endpoints {
           Queries.OfProgress.class,
           ProgressPage.class,
           VIEWER,
-          "what happened since a cursor; waits for news");
+          "the progress events after a cursor; can wait for new ones");
 
   public static final Endpoint<Queries.OfResource, Explanation> EXPLAIN =
       get(
@@ -39,14 +39,14 @@ public final class Endpoints {
           Queries.OfResource.class,
           Explanation.class,
           VIEWER,
-          "why a resource is, or is not, where it is, or a node as it is");
+          "the reasons for the state and placement of a resource or node");
 
   public static final Endpoint<Queries.All, SituationAnswer> SITUATION =
       get(
           "/v1/situation",
           SituationAnswer.class,
           OPERATOR,
-          "what decisions are made from: definitions, orders in force, facts");
+          "the scheduler's input: configuration, active overrides and resource states");
 
   public static final Endpoint<Queries.OfHistory, HistoryPage> HISTORY =
       get(
@@ -54,10 +54,12 @@ public final class Endpoints {
           Queries.OfHistory.class,
           HistoryPage.class,
           VIEWER,
-          "what was done, when, by whom and why");
+          "the history events");
 
+  public static final Endpoint<Queries.OfOutages, OutageReport> OUTAGES =
+      get("/v1/outages", Queries.OfOutages.class, OutageReport.class, VIEWER, "the outages and the availability of each service");
   public static final Endpoint<Queries.All, FenceHistory> FENCE_HISTORY =
-      get("/v1/fence-history", FenceHistory.class, VIEWER, "every attempt to fence a node");
+      get("/v1/fence-history", FenceHistory.class, VIEWER, "the fence history");
 
   public static final Endpoint<Queries.OfNode, FenceChecks> FENCE_CHECKS =
       get(
@@ -65,7 +67,7 @@ public final class Endpoints {
           Queries.OfNode.class,
           FenceChecks.class,
           VIEWER,
-          "whether a node could be fenced, as every other member found last");
+          "each member's latest check of a node's fence devices");
 
   public static final Endpoint<Queries.OfNode, LastEnd> WHY_REBOOTED =
       get(
@@ -73,7 +75,7 @@ public final class Endpoints {
           Queries.OfNode.class,
           LastEnd.class,
           VIEWER,
-          "why a node, or its daemon, ended last");
+          "why a node last rebooted or its daemon last stopped");
 
   public static final Endpoint<Queries.OfNode, NodeFacts> NODE_FACTS =
       get(
@@ -81,7 +83,7 @@ public final class Endpoints {
           Queries.OfNode.class,
           NodeFacts.class,
           OPERATOR,
-          "what only a node itself knows: its program, machine, newest log lines and black box");
+          "a node's version, host details, latest log lines and black box");
 
   /**
    * The node is named in the URL, {@code ?node=bob}. Requires the admin role, because agents run as
@@ -94,7 +96,7 @@ public final class Endpoints {
           NodeLacks.class,
           ADMIN,
           SOCKET_ONLY,
-          "what a node itself lacks of what resources need there, such as a program or a user");
+          "check a node for missing prerequisites of resources, such as a program or a user");
 
   /** The node stands in the URL, {@code ?node=bob}. */
   public static final Endpoint<Queries.OfNode, Here> RESTART_DAEMON =
@@ -104,7 +106,7 @@ public final class Endpoints {
           Here.class,
           ADMIN,
           ANY_DOOR,
-          "has systemd restart a node's daemon, under what runs there; only in maintenance");
+          "restart a node's daemon while its resources keep running; requires maintenance mode");
 
   /** The node stands in the URL, {@code ?node=bob}. */
   public static final Endpoint<SecretRequest, NodeSecrets> NODE_SECRETS =
@@ -114,7 +116,7 @@ public final class Endpoints {
           NodeSecrets.class,
           ADMIN,
           SOCKET_ONLY,
-          "one node's step in the change of a secret; asked by the node that changes it for all");
+          "run one step of a key or password change on a node; used between daemons");
 
   public static final Endpoint<KeyRenewal, KeyRenewed> RENEW_KEY =
       post(
@@ -123,14 +125,14 @@ public final class Endpoints {
           KeyRenewed.class,
           ADMIN,
           SOCKET_ONLY,
-          "another key of the cluster for all nodes; answered once all have it");
+          "rotate the cluster key; returns when all nodes have the new key");
 
   public static final Endpoint<Queries.All, NodeKeyList> NODE_KEYS =
       get(
           "/v1/node-keys",
           NodeKeyList.class,
           VIEWER,
-          "the public halves of the nodes' own keys, as the asked node knows them");
+          "the public keys of the nodes, as known to the node that answers");
 
   public static final Endpoint<KeyAcceptance, NodeKeyList> ACCEPT_KEY =
       post(
@@ -139,7 +141,7 @@ public final class Endpoints {
           NodeKeyList.class,
           ADMIN,
           SOCKET_ONLY,
-          "another key of a node that was set up anew; the asked node tells the others");
+          "accept the new key of a reinstalled node on all nodes");
 
   public static final Endpoint<FencePasswordChange, FencePasswordChanged> FENCE_PASSWORD =
       post(
@@ -148,7 +150,7 @@ public final class Endpoints {
           FencePasswordChanged.class,
           ADMIN,
           SOCKET_ONLY,
-          "another password of a fence device for all nodes, which try it first");
+          "test a new password of a fence device and store it on all nodes");
 
   public static final Endpoint<Queries.OfNode, NodeAlerts> NODE_ALERTS =
       get(
@@ -156,7 +158,7 @@ public final class Endpoints {
           Queries.OfNode.class,
           NodeAlerts.class,
           VIEWER,
-          "who is told of what happens, what waits on a node, and how its last attempts ended");
+          "a node's alert recipients, queued alerts and latest delivery results");
 
   /** The node stands in the URL, {@code ?node=bob}. */
   public static final Endpoint<AlertTest, NodeAlerts> TEST_ALERTS =
@@ -166,7 +168,7 @@ public final class Endpoints {
           NodeAlerts.class,
           OPERATOR,
           ANY_DOOR,
-          "has a node send a test to one recipient or all; answered once they took it, or did not");
+          "send a test alert from a node; returns the delivery results");
 
   /** The node stands in the URL, {@code ?node=bob}. */
   public static final Endpoint<Mailboxes, Mailboxes> SHARE_ALERTS =
@@ -176,7 +178,7 @@ public final class Endpoints {
           Mailboxes.class,
           ADMIN,
           SOCKET_ONLY,
-          "what was told and what is still to be; asked by the node that sends for all");
+          "exchange sent and queued alerts; used between daemons");
 
   /** The node stands in the URL, {@code ?node=bob}. */
   public static final Endpoint<AlertRelay, Here> RELAY_ALERTS =
@@ -186,31 +188,31 @@ public final class Endpoints {
           Here.class,
           ADMIN,
           SOCKET_ONLY,
-          "has a node deliver a message; asked by the node that sends for all, where it fails");
+          "deliver an alert for a node that cannot reach the recipient; used between daemons");
 
   public static final Endpoint<Queries.All, MetricFacts> METRIC_FACTS =
       get(
           "/v1/metric-facts",
           MetricFacts.class,
           VIEWER,
-          "what metrics tell beside the status, as the asked node knows it");
+          "the data for metrics that the status does not contain");
 
   public static final Endpoint<Queries.All, NodeAttributes> ATTRIBUTES =
       get(
           "/v1/attributes",
           NodeAttributes.class,
           VIEWER,
-          "what agents say of their nodes: replicas, connectivity, health");
+          "the node attributes, such as replica state, connectivity and health");
 
   public static final Endpoint<Queries.All, ReplicatedVolumes> VOLUMES =
       get(
           "/v1/volumes",
           ReplicatedVolumes.class,
           VIEWER,
-          "which members have all the data of each replicated volume");
+          "the members that have an up-to-date replica of each volume");
 
   public static final Endpoint<Queries.All, Dependencies> DEPENDENCIES =
-      get("/v1/dependencies", Dependencies.class, VIEWER, "what stands on what, pair by pair");
+      get("/v1/dependencies", Dependencies.class, VIEWER, "the dependencies between resources");
 
   public static final Endpoint<Queries.OfRevision, Revision> CONFIG =
       get(
@@ -218,14 +220,14 @@ public final class Endpoints {
           Queries.OfRevision.class,
           Revision.class,
           OPERATOR,
-          "the definitions as they were applied");
+          "the text of a configuration revision");
 
   public static final Endpoint<Queries.All, ConfigRevisions> CONFIG_REVISIONS =
       get(
           "/v1/config/revisions",
           ConfigRevisions.class,
           VIEWER,
-          "who applied which revision, when and why");
+          "the configuration revisions, with author, time and reason");
 
   public static final Endpoint<ApplyRequest, ApplyAnswer> APPLY =
       post(
@@ -234,7 +236,7 @@ public final class Endpoints {
           ApplyAnswer.class,
           OPERATOR,
           ANY_DOOR,
-          "new definitions: checked, compared, planned and, unless dry, committed");
+          "check a configuration, return the diff and the plan, and apply it unless this is a dry run");
 
   public static final Endpoint<OrderRequest, PlanSummary> PREVIEW =
       post(
@@ -243,7 +245,7 @@ public final class Endpoints {
           PlanSummary.class,
           OPERATOR,
           ANY_DOOR,
-          "what an order would cause; changes nothing");
+          "the actions that a request would cause; changes nothing");
 
   public static final Endpoint<OrderRequest, OrderAccepted> ORDER =
       post(
@@ -252,7 +254,7 @@ public final class Endpoints {
           OrderAccepted.class,
           OPERATOR,
           ANY_DOOR,
-          "an operator's order; answered once it is recorded");
+          "submit a request, such as a move or a standby; returns when it is recorded");
 
   public static final Endpoint<FencePeerRequest, FencePeerAnswer> FENCE_PEER =
       post(
@@ -261,7 +263,7 @@ public final class Endpoints {
           FencePeerAnswer.class,
           ADMIN,
           SOCKET_ONLY,
-          "asked by a replicating device or a lock manager that lost its peer: may it go on?");
+          "ask whether DRBD or a lock manager may continue without its lost peer");
 
   public static final Endpoint<WhatIfRequest, WhatIfAnswer> WHAT_IF =
       post(
@@ -270,7 +272,7 @@ public final class Endpoints {
           WhatIfAnswer.class,
           VIEWER,
           ANY_DOOR,
-          "what would happen if these nodes died now; changes nothing");
+          "simulate the failure of nodes; changes nothing");
 
   public static final Endpoint<Queries.OfAudit, AuditPage> AUDIT =
       get(
@@ -278,7 +280,7 @@ public final class Endpoints {
           Queries.OfAudit.class,
           AuditPage.class,
           ADMIN,
-          "who changed something through a node's doors, and who was refused there");
+          "a node's audit log: changes and denied requests");
 
   /** Not through the console, or a session would never end. */
   public static final Endpoint<ConsoleRequest, ConsoleLink> CONSOLE =
@@ -288,7 +290,7 @@ public final class Endpoints {
           ConsoleLink.class,
           VIEWER,
           SOCKET_ONLY,
-          "opens the asked node's console; a link into it, for the caller");
+          "open the node's web console and return a login link for the caller");
 
   public static final Endpoint<Queries.All, ConsoleClosed> CLOSE_CONSOLE =
       post(
@@ -297,7 +299,7 @@ public final class Endpoints {
           ConsoleClosed.class,
           OPERATOR,
           SOCKET_ONLY,
-          "ends all links and sessions of the asked node's console, and closes it");
+          "close the node's web console, and end all its login links and sessions");
 
   /** All of them, in the order of the documentation. Stands last: it copies what is above. */
   public static final List<Endpoint<?, ?>> ALL = List.copyOf(DECLARED);

@@ -1,4 +1,5 @@
 package ha.api;
+import com.fasterxml.jackson.annotation.JsonInclude;
 
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -6,22 +7,22 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Fencings, newest first. */
+/** The fence history, newest first. */
 public record FenceHistory(List<FenceRecord> fencings) {
   public FenceHistory {
     fencings = List.copyOf(fencings);
   }
 
   /**
-   * One fencing of one life of a node.
+   * The fencing of one incarnation of a node.
    *
-   * @param ended absent while under way
-   * @param by device that did it or was tried last, {@code person} for a confirmation by hand,
-   *     empty before the first attempt
-   * @param author who ordered it, {@code cluster} or {@code user@node}
-   * @param reason why it was ordered
+   * @param ended when the node was confirmed off
+   * @param by the device that confirmed it or was tried last, or the person who confirmed it; empty
+   *     before the first attempt
+   * @param author who requested it, {@code cluster} or {@code user@node}
    * @param detail how it was confirmed, or why it failed
-   * @param attempts how often a device was asked
+   * @param outcomeUnknown true if the fence was interrupted or canceled before a device reported a
+   *     result; the outcome is {@code FAILED} then, because older clients know no other value
    */
   public record FenceRecord(
       NodeName node,
@@ -33,14 +34,21 @@ public record FenceHistory(List<FenceRecord> fencings) {
       String author,
       String reason,
       String detail,
-      int attempts) {}
+      int attempts,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> outcomeUnknown) {
+    public FenceRecord(
+        NodeName node, Incarnation incarnation, Instant ordered, Optional<Instant> ended, Outcome outcome,
+        String by, String author, String reason, String detail, int attempts) {
+      this(node, incarnation, ordered, ended, outcome, by, author, reason, detail, attempts, Optional.empty());
+    }
+  }
 
-  /** How it stands. */
+  /** The state of a fence. */
   public enum Outcome {
     UNDER_WAY,
-    /** Certainly off. */
+    /** The node is confirmed off. */
     CONFIRMED,
-    /** Given up, or every device failed; the node may still run. */
+    /** The last attempt failed or was interrupted; the node may still run. */
     FAILED
   }
 }

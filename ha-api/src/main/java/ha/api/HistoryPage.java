@@ -7,10 +7,10 @@ import java.util.List;
  * A part of the history.
  *
  * @param events oldest first
- * @param more older ones matched, but were too many
+ * @param more true if older events matched too, but exceeded the limit
  */
 public record HistoryPage(List<HistoryEvent> events, boolean more) {
-  /** So many where no limit is asked for. */
+  /** The default limit. */
   public static final int USUAL_LIMIT = 500;
 
   public HistoryPage {

@@ -23,7 +23,9 @@ public record LastEnd(
    *
    * @param source {@code black box} of the node, or {@code ledger} of the cluster
    */
-  public record Known(Instant at, String source, String text) {}
+  public record Known(Instant at, String source, String text) {
+    public static final String CLUSTER_LOG = "ledger";
+  }
 
   /** Why it ended. */
   public enum Cause {

@@ -1,4 +1,5 @@
 package ha.api;
+import ha.model.outage.Availability;
 
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.NodeStatus.LinkStatus;
@@ -31,6 +32,7 @@ import java.util.TreeMap;
  * @param fenceChecks whether each node could be fenced, as every other member found last
  * @param fenceDisks paths of the shared disks over which nodes are fenced
  * @param alerts of each recipient the nodes whose last attempt to reach it failed
+ * @param availability of each service over the last 30 days
  */
 public record MetricFacts(
     NodeName node,
@@ -48,7 +50,8 @@ public record MetricFacts(
     SortedMap<DeviceId, String> fenceDisks,
     List<RunTime> runTimes,
     Counts counts,
-    SortedMap<String, List<NodeName>> alerts) {
+    SortedMap<String, List<NodeName>> alerts,
+    List<Availability> availability) {
   public MetricFacts {
     votes = FixedMap.copyOf(votes);
     addresses = List.copyOf(addresses);
@@ -60,6 +63,7 @@ public record MetricFacts(
     fenceDisks = FixedMap.copyOf(fenceDisks);
     runTimes = List.copyOf(runTimes);
     alerts = FixedMap.copyOf(alerts);
+    availability = List.copyOf(availability);
   }
 
   /**

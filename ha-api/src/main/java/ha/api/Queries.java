@@ -53,6 +53,14 @@ public final class Queries {
   }
 
   /**
+   * Asks for outages and availability.
+   *
+   * @param service a resource, group or clone; absent: all
+   * @param since the start of the period (UTC); absent: 30 days ago
+   */
+  public record OfOutages(Optional<ResourceId> service, Optional<Instant> since) {}
+
+  /**
    * Asks for a part of one node's audit.
    *
    * @param since not older (UTC)

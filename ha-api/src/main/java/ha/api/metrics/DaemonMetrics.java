@@ -18,13 +18,13 @@ final class DaemonMetrics {
     links(facts, families);
     alerts(facts, families);
     MetricFacts.Counts counts = facts.counts();
-    families.counter("had_decisions_total", "Plans made here.").add(counts.decisions());
+    families.counter("had_decisions_total", "Number of plans that this node has computed.").add(counts.decisions());
     families
-        .counter("had_decision_seconds_total", "How long it took to make them.")
+        .counter("had_decision_seconds_total", "Total time that this node has spent computing plans.")
         .add(MetricFamilies.seconds(counts.deciding()));
     MetricFamily runTimes =
         families.gauge(
-            "had_operation_seconds", "How long the newest run of an operation took on this node.");
+            "had_operation_seconds", "Duration of the latest run of the operation on this node.");
     facts
         .runTimes()
         .forEach(run ->
@@ -36,7 +36,7 @@ final class DaemonMetrics {
                 run.operation()));
     MetricFamily history =
         families.counter(
-            "had_history_entries_total", "Lines of the history since this daemon began, by kind.");
+            "had_history_entries_total", "Number of log entries since this daemon started, by kind.");
     counts.history().forEach((kind, count) -> history.add(count, "kind", kind));
   }
 
@@ -44,7 +44,7 @@ final class DaemonMetrics {
     MetricFamily failing =
         families.gauge(
             "had_alert_failing_nodes",
-            "Nodes whose last attempt to reach a recipient of alerts failed.");
+            "Number of nodes whose last attempt to reach the alert recipient failed.");
     facts.alerts().forEach((name, nodes) -> failing.add(nodes.size(), "alert", name));
   }
 
@@ -52,11 +52,11 @@ final class DaemonMetrics {
     MetricFamily success =
         families.gauge(
             "had_fence_check_success",
-            "Whether the device would fence the node, asked by a member.");
+            "1 if the member's latest check of the node's fence device succeeded.");
     MetricFamily times =
         families.gauge(
             "had_fence_check_timestamp_seconds",
-            "When the device was asked last, in Unix seconds.");
+            "Time of the latest check of the fence device, in Unix seconds.");
     for (FenceChecks node : facts.fenceChecks()) {
       for (FenceChecks.Check check : node.checks()) {
         String[] labels = {
@@ -70,9 +70,9 @@ final class DaemonMetrics {
 
   private static void links(MetricFacts facts, MetricFamilies families) {
     MetricFamily up =
-        families.gauge("had_link_up", "Whether the link to the node works, both ways.");
+        families.gauge("had_link_up", "1 if the link to the peer works in both directions.");
     MetricFamily lost =
-        families.gauge("had_link_lost_ratio", "Share of what is sent to the node that gets lost.");
+        families.gauge("had_link_lost_ratio", "Share of the packets to the peer that are lost.");
     facts
         .links()
         .forEach((node, links) -> {

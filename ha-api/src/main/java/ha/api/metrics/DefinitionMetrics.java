@@ -15,10 +15,10 @@ final class DefinitionMetrics {
 
   static void add(MetricFacts facts, MetricFamilies families) {
     families
-        .gauge("ha_cluster_pacemaker_stonith_enabled", "Whether lost nodes are fenced.")
+        .gauge("ha_cluster_pacemaker_stonith_enabled", "1 if fencing is enabled.")
         .add(facts.fencing());
     MetricFamily attributes =
-        families.gauge("ha_cluster_pacemaker_node_attributes", "An attribute of a node; always 1.");
+        families.gauge("ha_cluster_pacemaker_node_attributes", "A node attribute; the value is always 1.");
     facts
         .attributes()
         .forEach((node, values) ->
@@ -27,11 +27,11 @@ final class DefinitionMetrics {
     MetricFamily preferences =
         families.gauge(
             "ha_cluster_pacemaker_location_constraints",
-            "How much the resource wants the node, as a score.");
+            "Score of the location constraint.");
     facts.preferences().forEach(preference -> preference(preference, preferences));
     MetricFamily disks =
         families.gauge(
-            "ha_cluster_sbd_devices", "A shared disk over which nodes are fenced; always 1.");
+            "ha_cluster_sbd_devices", "A shared disk that is used for fencing; the value is always 1.");
     facts
         .fenceDisks()
         .forEach((device, path) ->

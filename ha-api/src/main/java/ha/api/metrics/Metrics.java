@@ -32,15 +32,16 @@ public final class Metrics {
     status.ifPresent(known -> StatusMetrics.add(known, families));
     status.flatMap(ClusterStatus::detection).ifPresent(d -> DetectionMetrics.add(d, families));
     DaemonMetrics.add(facts, families);
+    OutageMetrics.add(facts, families);
     return families.text();
   }
 
   private static void scrape(boolean known, Duration took, MetricFamilies families) {
     MetricFamily success =
         families.gauge(
-            "ha_cluster_scrape_success", "Whether the metrics of that part are complete.");
+            "ha_cluster_scrape_success", "1 if the metrics of the collector are complete.");
     MetricFamily duration =
-        families.gauge("ha_cluster_scrape_duration_seconds", "How long the answers took.");
+        families.gauge("ha_cluster_scrape_duration_seconds", "Time that was needed to collect the metrics.");
     for (String part : List.of("pacemaker", "corosync", "drbd")) {
       success.add(known || !part.equals("pacemaker"), "collector", part);
       duration.add(MetricFamilies.seconds(took), "collector", part);

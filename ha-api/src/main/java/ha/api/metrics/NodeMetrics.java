@@ -12,17 +12,17 @@ final class NodeMetrics {
   static void add(ClusterStatus status, MetricFamilies families) {
     MetricFamily nodes =
         families.gauge(
-            "ha_cluster_pacemaker_nodes", "Whether the node is in that status: 1 yes, 0 no.");
+            "ha_cluster_pacemaker_nodes", "1 if the node has this status.");
     status.nodes().forEach(node -> node(node, status, nodes));
     families
         .gauge(
             "ha_cluster_pacemaker_maintenance_mode_enabled",
-            "Whether the whole cluster is in maintenance.")
+            "1 if the whole cluster is in maintenance mode.")
         .add(status.maintenance());
     MetricFamily change =
         families.gauge(
             "ha_cluster_pacemaker_config_last_change",
-            "When the definitions were changed last, in Unix seconds.");
+            "Time of the last configuration change, in Unix seconds.");
     status.lastChange().ifPresent(last -> change.add(last.at().getEpochSecond()));
   }
 

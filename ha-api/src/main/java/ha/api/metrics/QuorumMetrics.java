@@ -11,17 +11,17 @@ final class QuorumMetrics {
   static void add(MetricFacts facts, MetricFamilies families) {
     QuorumStatus quorum = facts.quorum();
     families
-        .gauge("ha_cluster_corosync_quorate", "Whether this node has quorum.")
+        .gauge("ha_cluster_corosync_quorate", "1 if this node has quorum.")
         .add(quorum.held());
     MetricFamily votes =
-        families.gauge("ha_cluster_corosync_quorum_votes", "Votes, as this node sees it.");
+        families.gauge("ha_cluster_corosync_quorum_votes", "Vote counts, as seen by this node.");
     votes.add(quorum.total(), "type", "expected_votes");
     votes.add(quorum.total(), "type", "highest_expected");
     votes.add(quorum.votes(), "type", "total_votes");
     votes.add(quorum.needed(), "type", "quorum");
     MetricFamily members =
         families.gauge(
-            "ha_cluster_corosync_member_votes", "Votes of the nodes that agree with this one.");
+            "ha_cluster_corosync_member_votes", "Votes of each member of this node's partition.");
     facts
         .votes()
         .forEach((node, count) -> {
@@ -34,7 +34,7 @@ final class QuorumMetrics {
   private static void links(MetricFacts facts, MetricFamilies families) {
     MetricFamily rings =
         families.gauge(
-            "ha_cluster_corosync_rings", "Whether the link reaches all nodes that are not off.");
+            "ha_cluster_corosync_rings", "1 if the link reaches all nodes that are not powered off.");
     int faulty = 0;
     for (int number = 0; number < facts.addresses().size(); number++) {
       boolean healthy = isHealthy(number, facts);
@@ -51,7 +51,7 @@ final class QuorumMetrics {
           facts.addresses().get(number));
     }
     families
-        .gauge("ha_cluster_corosync_ring_errors", "How many links of this node are faulty.")
+        .gauge("ha_cluster_corosync_ring_errors", "Number of faulty links of this node.")
         .add(faulty);
   }
 

@@ -14,13 +14,13 @@ final class ReplicaMetrics {
 
   static void add(MetricFacts facts, MetricFamilies families) {
     MetricFamily resources =
-        families.gauge("ha_cluster_drbd_resources", "A replica here; always 1.");
+        families.gauge("ha_cluster_drbd_resources", "A DRBD replica on this node; the value is always 1.");
     MetricFamily connections =
-        families.gauge("ha_cluster_drbd_connections", "The way to another replica; always 1.");
+        families.gauge("ha_cluster_drbd_connections", "A DRBD connection to a peer; the value is always 1.");
     MetricFamily splitBrain =
         families.gauge(
             "ha_cluster_drbd_split_brain",
-            "Replicas that were written apart from each other; 1, or absent.");
+            "1 if the DRBD resource has a split brain; absent otherwise.");
     Replica.all(new NodeAttributes(facts.attributes()))
         .values()
         .forEach(sides -> {

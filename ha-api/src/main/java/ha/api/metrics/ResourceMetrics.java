@@ -35,14 +35,14 @@ final class ResourceMetrics {
     resources =
         families.gauge(
             "ha_cluster_pacemaker_resources",
-            "Whether the resource is in that status there: 1 yes, 0 no.");
+            "1 if the resource has this status on the node.");
     failCounts =
         families.gauge(
-            "ha_cluster_pacemaker_fail_count", "How often the resource failed on the node.");
+            "ha_cluster_pacemaker_fail_count", "Number of failures of the resource on the node.");
     thresholds =
         families.gauge(
             "ha_cluster_pacemaker_migration_threshold",
-            "After how many failures the resource leaves a node; 1000000 is never.");
+            "Number of failures after which the resource moves to another node; 1000000 means never.");
   }
 
   void add() {

@@ -16,10 +16,10 @@ final class StatusMetrics {
     families
         .gauge(
             "had_view_of_leader",
-            "Whether this is the cluster as its leader sees it; 0: as this node alone does.")
+            "1 if the metrics show the leader's view; 0 if this node has no leader.")
         .add(status.leader().isPresent());
     MetricFamily versions =
-        families.gauge("had_build_info", "Version of a node's daemon; always 1.");
+        families.gauge("had_build_info", "Version of the node's daemon; the value is always 1.");
     status
         .nodes()
         .forEach(node ->
@@ -27,12 +27,12 @@ final class StatusMetrics {
                 .filter(version -> !version.isEmpty())
                 .ifPresent(v -> versions.add(1, "node", node.name().value(), "version", v)));
     families
-        .gauge("had_settled", "Whether nothing is under way and nothing remains to be done.")
+        .gauge("had_settled", "1 if no action is planned or in progress.")
         .add(status.settled());
     families
-        .gauge("had_actions_pending", "Operations and fencings under way.")
+        .gauge("had_actions_pending", "Number of operations and fences in progress.")
         .add(pending(status));
-    MetricFamily problems = families.gauge("had_problems", "Problems that hactl status shows.");
+    MetricFamily problems = families.gauge("had_problems", "Number of problems that hactl status shows.");
     for (Severity severity : Severity.values()) {
       problems.add(
           status.problems().stream().map(StatusProblem::severity).filter(severity::equals).count(),
@@ -40,14 +40,14 @@ final class StatusMetrics {
           severity.name().toLowerCase(Locale.ROOT));
     }
     MetricFamily down =
-        families.gauge("had_resource_down", "Whether the resource is to run, and runs nowhere.");
+        families.gauge("had_resource_down", "1 if the resource should run but is not known to run on any node.");
     status.allResources().stream()
         .filter(resource -> !resource.instances().isEmpty())
         .forEach(resource -> down.add(isDown(resource), "resource", name(resource)));
     MetricFamily overrides =
         families.gauge(
             "had_override_set_timestamp_seconds",
-            "Since when an order beyond the definitions is in force, in Unix seconds.");
+            "Time at which the active override was set, in Unix seconds.");
     status.overrides().forEach(fact -> override(fact, overrides));
   }
 

@@ -1,4 +1,5 @@
 package ha.cli.command;
+import ha.cli.command.inspect.OutagesCommand;
 import ha.cli.command.inspect.WhyRebootedCommand;
 import ha.cli.command.upgrade.UpgradeCommand;
 import ha.cli.command.control.TicketCommands;
@@ -48,6 +49,7 @@ public final class BuiltInCommands implements CommandCatalog {
           "status",
           "explain",
           "history",
+          "outages",
           "audit",
           "why-rebooted",
           "console",
@@ -98,6 +100,7 @@ public final class BuiltInCommands implements CommandCatalog {
       case "status" -> new StatusCommand(context).spec();
       case "explain" -> new ExplainCommand(context).spec();
       case "history" -> new HistoryCommand(context);
+      case "outages" -> new OutagesCommand(context);
       case "why-rebooted" -> new WhyRebootedCommand(context);
       case "audit" -> new AuditCommand(context);
       case "console" -> new ConsoleCommand(context);
@@ -128,14 +131,14 @@ public final class BuiltInCommands implements CommandCatalog {
       case "agent" ->
           CommandGroup.of(
               "agent",
-              "Runs the agent of one resource by hand.",
-              "say run RESOURCE OPERATION",
+              "Run the agent of a resource manually.",
+              "use run RESOURCE OPERATION",
               new AgentRunCommand(context));
       case "drbd" ->
           CommandGroup.of(
               "drbd",
-              "Replicated volumes: both sides of each, and what to do.",
-              "say status, resolve or fence-peer",
+              "Show and repair DRBD volumes.",
+              "use status, resolve or fence-peer",
               new DrbdStatusCommand(context),
               new DrbdResolveCommand(context),
               new DrbdFencePeerCommand(context));

@@ -1,4 +1,6 @@
 package ha.daemon.api;
+import ha.daemon.api.status.HistoryHandler;
+import ha.daemon.api.status.FenceHistoryBuilder;
 import ha.daemon.api.config.MissingPrerequisites;
 import ha.daemon.api.status.StatusBuilder;
 import ha.daemon.api.config.ResourcePrerequisites;
@@ -59,8 +61,8 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * What is to be said to a call, and what it would have recorded: a function of the call and the
- * situation, which may take long and changes nothing. Thread-safe.
+ * Computes the answer to an API request, and the log entries that it causes, from the request and
+ * an {@link ApiView}. It changes nothing and may take long. Thread-safe.
  */
 final class RequestDispatcher {
 
@@ -142,9 +144,11 @@ final class RequestDispatcher {
       PlanInputs inputs = s.planInputs(s.whileLeading());
       return new ClusterSituation(s.at(), s.revision(), inputs.definitions(), inputs.snapshot());
     } else if (endpoint.equals(Endpoints.HISTORY)) {
-      return history(QueryString.read(query, Queries.OfHistory.class), s);
+      return new HistoryHandler(s).history(QueryString.read(query, Queries.OfHistory.class));
+    } else if (endpoint.equals(Endpoints.OUTAGES)) {
+      return new HistoryHandler(s).outages(QueryString.read(query, Queries.OfOutages.class));
     } else if (endpoint.equals(Endpoints.FENCE_HISTORY)) {
-      return FenceView.history(s.record());
+      return new FenceHistoryBuilder(s).build();
     } else if (endpoint.equals(Endpoints.FENCE_CHECKS)) {
       NodeName node = ApiHandler.nodeNamed(endpoint, query);
       return new FenceView(s, naming(node, s).orElseThrow(() -> noNode(node))).checks(node);
@@ -185,32 +189,6 @@ final class RequestDispatcher {
     return new LastEndHandler(s, node).answer();
   }
 
-  private static HistoryPage history(Queries.OfHistory query, ApiView s) {
-    Set<String> names = query.resource().map(wanted -> names(wanted, s)).orElse(Set.of());
-    List<HistoryEvent> matching =
-        s.record().history().stream()
-            .filter(e ->
-                query.resource().isEmpty()
-                    || e.resource()
-                        .filter(r -> names.contains(r.value()) || names.contains(r.base()))
-                        .isPresent())
-            .filter(e -> query.node().isEmpty() || e.node().equals(query.node()))
-            .filter(e -> query.since().map(t -> !e.at().isBefore(t)).orElse(true))
-            .toList();
-    return HistoryPage.newest(matching, query.limit().orElse(HistoryPage.USUAL_LIMIT));
-  }
-
-  /** A resource's history is also that of its parts: a clone's copies, a group's members. */
-  private static Set<String> names(ResourceId wanted, ApiView s) {
-    Set<String> names = new HashSet<>(Set.of(wanted.value()));
-    s.definitions().stream()
-        .flatMap(d -> d.resources().values().stream())
-        .flatMap(top -> top.withParts().stream())
-        .filter(resource -> resource.id().equals(wanted))
-        .flatMap(resource -> resource.withParts().stream())
-        .forEach(part -> names.add(part.id().value()));
-    return names;
-  }
 
   private static Revision config(Optional<Long> number, ApiView s) throws Refusal {
     long wanted = number.orElse(s.revision());

@@ -154,7 +154,7 @@ public final class BlackBox implements Recorder, AutoCloseable {
         written.get(BEFORE_POWER_OFF.toMillis(), TimeUnit.MILLISECONDS);
       }
     } catch (ExecutionException | TimeoutException e) {
-      LOG.debug("the power-off is sent before the black box has it: {}", device);
+      LOG.debug("sending the power-off before the black box has recorded it: {}", device);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -175,7 +175,7 @@ public final class BlackBox implements Recorder, AutoCloseable {
     try {
       return CompletableFuture.runAsync(() -> write(note), writer);
     } catch (RejectedExecutionException e) {
-      LOG.debug("the black box is not written fast enough; lost: {}", line);
+      LOG.debug("the black box is written too slowly; dropped: {}", line);
       return CompletableFuture.failedFuture(e);
     }
   }
@@ -186,7 +186,7 @@ public final class BlackBox implements Recorder, AutoCloseable {
       failing = false;
     } catch (IOException e) {
       if (!failing) {
-        LOG.warn("the black box cannot be written: {}", e.getMessage());
+        LOG.warn("cannot write the black box: {}", e.getMessage());
       }
       failing = true;
     }
@@ -202,7 +202,7 @@ public final class BlackBox implements Recorder, AutoCloseable {
       }
       file.close();
     } catch (IOException e) {
-      LOG.warn("the black box does not close: {}", e.getMessage());
+      LOG.warn("cannot close the black box: {}", e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -51,8 +51,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's controller: folds the ledger into the record, does a member's duty always and the
- * leader's while this node leads. Deterministic; one thread calls {@link #step}.
+ * The controller of one node. It applies committed log entries to the cluster state, always does
+ * the work of a member, and does the leader's work while this node leads. It is deterministic; one
+ * thread calls {@link #step}.
  */
 public final class Controller {
   private final NodeName self;
@@ -280,7 +281,7 @@ public final class Controller {
     local.tick(step);
     claim.changed(local, view.indexed()).ifPresent(step::add);
     if (leadership != null) {
-      leadership.tick(step);
+      leadership.tick(view, step);
     }
   }
 
@@ -352,8 +353,8 @@ public final class Controller {
           hold.saw(e.members().keySet());
         }
       }
-      case LedgerEntry.Noted ignored -> {
-        // For people; no decision follows from it.
+      case LedgerEntry.Noted _, LedgerEntry.ServicesChanged _ -> {
+        // Only for reports; no decision depends on these.
         return;
       }
       case LedgerEntry.FenceConfirmed e -> {

@@ -1,4 +1,6 @@
 package ha.daemon.core;
+import ha.daemon.api.AccessControl;
+import ha.model.definition.Definitions;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -47,8 +49,16 @@ final class Calls {
       return from.isEmpty();
     }
 
+    /** Why the call is refused before anybody looks at its content; empty if it is not. */
+    Optional<ApiError> refusal(ApiCall call, NodeName cameIn, boolean witness, Optional<Definitions> definitions) {
+      return call.sizeError()
+          .or(() -> falsehood(call))
+          .or(() -> witness ? WitnessRights.refusal(call, cameIn, isHere()) : Optional.empty())
+          .or(() -> AccessControl.refusal(call, definitions));
+    }
+
     /** A call is passed on once, so its author is somebody on the node that it comes from. */
-    Optional<ApiError> falsehood(ApiCall call) {
+    private Optional<ApiError> falsehood(ApiCall call) {
       return from.filter(node -> !call.author().endsWith("@" + node))
           .map(node ->
               ApiError.of(

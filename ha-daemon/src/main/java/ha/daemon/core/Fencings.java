@@ -104,7 +104,7 @@ final class Fencings {
       if (returns
           && (unrecorded.contains(fenced.node()) || StaysOff.byAdministrator(record, fenced.node()))
           && keptOff.add(request)) {
-        out.add(new CoreEffect.BreakOffFence(request, "an administrator wants it to stay off"));
+        out.add(new CoreEffect.BreakOffFence(request, "an administrator requested that it stays off"));
       }
     });
   }
@@ -140,7 +140,7 @@ final class Fencings {
     open.replaceAll((request, old) -> {
       boolean same = !isOfLeader(request) && old.wanted() && old.node().equals(e.node());
       if (same) {
-        out.add(new CoreEffect.CancelFence(request, Incarnation.UNKNOWN, "asked anew"));
+        out.add(new CoreEffect.CancelFence(request, Incarnation.UNKNOWN, "replaced by a new attempt"));
       }
       return same ? old.unwanted() : old;
     });
@@ -160,7 +160,7 @@ final class Fencings {
     if (later || rules.withPending(e.pending()).staysOff(e.node())) {
       return Optional.of(new AgreementEvent.PowerRestored(e.node(), later));
     }
-    String reason = "this node may have switched it off before it ended itself";
+    String reason = "this node may have powered it off before its own restart";
     start(
         CoreEffect.Fence.now(- ++requests, e.node(), e.incarnation(), FenceMode.ON, reason),
         rules,
@@ -275,7 +275,7 @@ final class Fencings {
   Optional<String> isFulfilling(CoreEffect.Fence e) {
     return e.mode() == FenceMode.ON
             && open.values().stream().anyMatch(f -> f.off() && f.node().equals(e.node()))
-        ? Optional.of(e.node() + " is being switched on already")
+        ? Optional.of(e.node() + " is already being powered on")
         : Optional.empty();
   }
 

@@ -1,4 +1,7 @@
 package ha.daemon.core;
+import ha.model.message.Described;
+import ha.model.event.NodeEvents;
+import ha.model.ledger.NodeLoss;
 
 import ha.daemon.blackbox.FormerEnd;
 import ha.daemon.blackbox.Note;
@@ -16,11 +19,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Finds the nodes that were switched off while they stood still. Where the fence is quicker than
- * the pause nobody hears such a life again; but it had power, its port was not closed, and its
- * black box says that it never noticed anything, as one that is cut off would.
+ * Finds nodes that were fenced while they were frozen. Such a node never resumes, so the length of
+ * its pause cannot be measured. It is recognized because it had power, its port was not closed, and
+ * its black box shows no loss of contact, which a disconnected node would have recorded.
  */
 final class Hangs {
+  /** Events that say nothing about why a node is fenced. */
+  private static final List<Class<? extends Described>> UNRELATED =
+      List.of(
+          NodeEvents.FenceStarted.class, NodeEvents.FenceFailed.class, NodeEvents.FenceConfirmed.class,
+          NodeEvents.NodeJoined.class, NodeEvents.NodePoweredOn.class, NodeEvents.NodeNotPoweredOn.class,
+          NodeEvents.LinkFailed.class, NodeEvents.LinkRestored.class);
+
   /** What each node has said of its former daemon; each is judged once. */
   private final Map<NodeName, String> judged = new TreeMap<>();
 
@@ -64,17 +74,14 @@ final class Hangs {
 
   /** Whether it was lost before the first order, and did not fall silent because of that. */
   private static boolean wasForSilence(FenceFact fence, Instant first, ClusterRecord record) {
-    String lost = fence.node() + " lost: ";
-    String ordered = "fencing " + fence.node();
-    String off = fence.node() + " is off: ";
-    return record.history().reversed().stream()
+    return record.typedHistory().reversed().stream()
         .filter(event -> !event.at().isAfter(first))
         .filter(event -> event.node().equals(Optional.of(fence.node())))
         .filter(event -> event.resource().isEmpty())
-        .map(event -> event.text())
-        .filter(text -> !text.startsWith(ordered) && !text.startsWith(off))
+        .filter(event -> UNRELATED.stream().noneMatch(event::is))
         .findFirst()
-        .filter(text -> text.startsWith(lost) && text.contains(LedgerEntry.NodeLost.UNHEARD))
+        .filter(event -> event.is(NodeEvents.NodeLost.class))
+        .filter(event -> event.field("cause").equals(NodeLoss.Cause.NO_HEARTBEAT.name()))
         .isPresent();
   }
 }

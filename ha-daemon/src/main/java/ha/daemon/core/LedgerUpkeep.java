@@ -1,4 +1,8 @@
 package ha.daemon.core;
+import ha.daemon.controller.event.CoreEvent;
+import ha.model.json.Json;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.call.Lane;
 
 import ha.membership.agreement.AgreementEvent;
 import ha.model.ledger.ClusterRecord;
@@ -39,6 +43,13 @@ final class LedgerUpkeep {
     this.seenRevision = snapshotRevision;
   }
 
+  /** The work of writing a snapshot, which takes too long for the core's thread. */
+  static CoreEffect snapshot(ClusterRecord record) {
+    Position at = record.position();
+    return new CoreEffect.Elsewhere(
+        Lane.SHORT, () -> new CoreEvent.ForAgreement(new AgreementEvent.RecordWritten(at.index(), at.term(), Json.text(record))));
+  }
+
   private static long revision(ClusterRecord record) {
     return record.revision().map(Revision::number).orElse(0L);
   }
@@ -58,7 +69,7 @@ final class LedgerUpkeep {
             SEED_TOKEN,
             List.of(
                 new LedgerEntry.DefinitionsApplied(
-                    wall, seed.yaml(), seed.author(), "first definitions"))));
+                    wall, seed.yaml(), seed.author(), "initial configuration"))));
   }
 
   /** Whether the append that ended was the one of the first definitions. */

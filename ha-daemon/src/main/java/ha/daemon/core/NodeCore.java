@@ -48,7 +48,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** One node's whole state machine. One thread calls {@link #step}. */
+/**
+ * The state machine of one node: it connects the agreement, the controller and the API handler. It
+ * does no I/O; one thread calls {@link #step} with an event and carries out the returned effects.
+ */
 public final class NodeCore {
   private final NodeName self;
   private Incarnation life;
@@ -64,6 +67,7 @@ public final class NodeCore {
   private final LedgerUpkeep ledgerUpkeep;
   private final DetectionReview detectionReview = new DetectionReview();
   private final RecordWatch recordWatch;
+  private final LinkWatch linkWatch;
   private final MetricCounters counters;
   private final MonoTime began;
   private final Optional<LedgerOnDisk> onDisk;
@@ -96,6 +100,7 @@ public final class NodeCore {
     this.self = config.self();
     this.life = incarnation;
     this.recordWatch = new RecordWatch(self);
+    this.linkWatch = new LinkWatch(self);
     this.handover = new FenceHandover(self);
     this.decider = decider;
     this.handler = handler;
@@ -177,6 +182,7 @@ public final class NodeCore {
         agreement(new AgreementEvent.Tick());
         controller(e);
         calls.tick(now, out);
+        linkWatch.tick(controller.isLeading(), wall).ifPresent(this::agreement);
         detectionReview.tick(controller, agreement.format(), now, wall).ifPresent(this::agreement);
       }
       case CoreEvent.ForAgreement e -> agreement(e.event());
@@ -197,7 +203,10 @@ public final class NodeCore {
       case CoreEvent.FactsGathered e -> calls.answer(e.number(), e.reply(), out);
       case CoreEvent.CallForwarded e -> called(Calls.Origin.of(e.from(), e.number()), e.call());
       case CoreEvent.CallAnswered e -> calls.answered(e, out);
-      case CoreEvent.LinksSeen e -> links = e.links();
+      case CoreEvent.LinksSeen e -> {
+ links = e.links();
+ linkWatch.seen(links, wall);
+}
     }
   }
 
@@ -248,7 +257,7 @@ public final class NodeCore {
       case AgreementEffect.Following e -> following(e);
       case AgreementEffect.Suspended e -> suspended(e);
       case AgreementEffect.Reborn e -> {
-        say("this daemon goes on as incarnation " + e.incarnation() + ": " + e.reason());
+        say("this daemon continues as incarnation " + e.incarnation() + ": " + e.reason());
         life = e.incarnation();
         fencings.wasExcluded(now);
       }
@@ -309,14 +318,8 @@ public final class NodeCore {
     ClusterRecord record = controller.record();
     ledgerUpkeep.seed(controller.isLeading(), record, wall).ifPresent(this::agreement);
     if (ledgerUpkeep.isDue(record, () -> agreement.view().entriesSinceSnapshot())) {
-      out.add(
-          new CoreEffect.Elsewhere(Lane.SHORT, () -> new CoreEvent.ForAgreement(written(record))));
+      out.add(LedgerUpkeep.snapshot(record));
     }
-  }
-
-  private static AgreementEvent written(ClusterRecord record) {
-    Position at = record.position();
-    return new AgreementEvent.RecordWritten(at.index(), at.term(), Json.text(record));
   }
 
   private void fenceProgressed(CoreEvent.FenceProgressed e) {
@@ -383,7 +386,7 @@ public final class NodeCore {
   private void fence(CoreEffect.Fence e) {
     Optional<String> needless =
         agreement.isComing(e.node())
-            ? Optional.of(e.node() + " is back: it is not fenced")
+            ? Optional.of(e.node() + " is back, so it is not fenced")
             : fencings.isFulfilling(e);
     List<FenceProgress> known =
         needless.isPresent()
@@ -404,12 +407,7 @@ public final class NodeCore {
   private void called(Calls.Origin origin, ApiCall call) {
     NodeName cameIn = origin.from().orElse(self);
     boolean witness = agreement.isWitness(cameIn);
-    Optional<ApiError> refusal =
-        call.sizeError()
-            .or(() -> origin.falsehood(call))
-            .or(() ->
-                witness ? WitnessRights.refusal(call, cameIn, origin.isHere()) : Optional.empty())
-            .or(() -> AccessControl.refusal(call, controller.definitions()));
+    Optional<ApiError> refusal = origin.refusal(call, cameIn, witness, controller.definitions());
     if (refusal.isPresent()) {
       calls.answer(calls.take(origin), ApiReply.failed(refusal.get()), out);
       return;

@@ -70,7 +70,7 @@ final class RecordWatch {
             .findFirst();
     if (order.isPresent() && !isKnown(order.get())) {
       ownFence = order;
-      String by = record.leader().map(l -> "by " + l + " as the leader: ").orElse("");
+      String by = record.leader().map(l -> "by the leader " + l + ": ").orElse("");
       out.add(new CoreEffect.Noted(Note.Kind.FENCE_ORDERED, by + order.get().reason()));
     }
   }

@@ -1,4 +1,7 @@
 package ha.daemon.controller;
+import ha.model.outage.OutageLog;
+import ha.model.outage.Elapsed;
+import ha.model.outage.Outage;
 import ha.daemon.controller.state.OrphanedResource;
 import ha.daemon.controller.state.InterruptedOperation;
 import ha.daemon.controller.event.CoreEvent;
@@ -103,6 +106,7 @@ final class Scenario {
       case "fencing" -> fenceEnded(words[1], new FenceProgress.Failed("pdu", "no answer"));
       case "withdrawn" -> fenceEnded(words[1], new FenceProgress.Withdrawn("nothing was sent"));
       case "show" -> show();
+      case "outages" -> outages();
       default -> throw new IllegalArgumentException("unknown command: " + line);
     }
   }
@@ -317,6 +321,17 @@ final class Scenario {
     }
     cluster.record().overrides().forEach(order -> say("in force: " + order.override().key()));
     cluster.heldBack().forEach(this::say);
+  }
+
+  /** {@code outages}: the recorded placement of each service, and all outages. */
+  private void outages() {
+    OutageLog log = cluster.record().outages();
+    log.services().forEach((name, service) -> say(name + " is recorded on " + service.nodes()));
+    for (Outage outage : log.since(Instant.MIN)) {
+      String state = outage.ongoing() ? "ongoing" : outage.resumedOn().map(node -> "resumed on " + node).orElse("ended");
+      String length = Elapsed.text(outage.duration(wall()));
+      say("%s: %s, %s, %s: %s".formatted(outage.service(), outage.cause(), length, state, outage.why()));
+    }
   }
 
   private void say(String text) {

@@ -1,4 +1,7 @@
 package ha.daemon.core;
+import ha.model.ledger.NodeLoss;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,9 +39,13 @@ final class HangsTest {
   }
 
   private List<Silence> after(String lost, String off, Note.Kind lastNote) {
-    add(new LedgerEntry.NodeLost(now(), BOB, LIFE, lost));
+    return after(new LedgerEntry.NodeLost(now(), BOB, LIFE, lost), off, Optional.empty(), lastNote);
+  }
+
+  private List<Silence> after(LedgerEntry lost, String off, Optional<Boolean> poweredOff, Note.Kind lastNote) {
+    add(lost);
     add(new LedgerEntry.FenceOrdered(now(), BOB, LIFE, "it has to be"));
-    add(new LedgerEntry.FenceConfirmed(now(), BOB, LIFE, "bob-bmc", "cluster", off));
+    add(new LedgerEntry.FenceConfirmed(now(), BOB, LIFE, "bob-bmc", "cluster", off, poweredOff));
     List<Note> notes =
         List.of(
             new Note(1, now(), LIFE, "", Note.Kind.MEMBER, ""),
@@ -52,6 +59,14 @@ final class HangsTest {
   void silentWithPowerAndNoticedNothing() {
     assertThat(after(SILENT, SWITCHED, Note.Kind.MEMBER)).map(Silence::node).containsExactly(BOB);
     assertThat(hangs.news(record, Duration.ofSeconds(1))).as("once").isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NO_HEARTBEAT,true,1", "NO_HEARTBEAT,false,0", "PORT_CLOSED,true,0"})
+  void typedFieldsDecideWhateverTheTextIs(NodeLoss.Cause cause, boolean poweredOff, int hangs) {
+    Optional<NodeLoss> loss = Optional.of(new NodeLoss(cause, Optional.empty(), now()));
+    LedgerEntry lost = new LedgerEntry.NodeLost(now(), BOB, LIFE, SILENT, loss);
+    assertThat(after(lost, SWITCHED, Optional.of(poweredOff), Note.Kind.MEMBER)).hasSize(hangs);
   }
 
   @Test

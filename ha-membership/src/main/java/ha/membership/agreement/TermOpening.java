@@ -1,4 +1,6 @@
 package ha.membership.agreement;
+import java.time.Instant;
+import ha.model.ledger.NodeLoss;
 
 import ha.membership.ledger.LastMan;
 import ha.membership.ledger.MembershipRecord;
@@ -33,8 +35,7 @@ final class TermOpening {
       if (state.two.saidGoodbye(node, life)) {
         entries.add(new LedgerEntry.NodeLeft(state.wall, node, life));
       } else {
-        String how = howLost(state, node, Optional.ofNullable(members.get(node)));
-        entries.add(new LedgerEntry.NodeLost(state.wall, node, life, how));
+        entries.add(lost(state, node, life, Optional.ofNullable(members.get(node))));
       }
     }
     state
@@ -55,23 +56,42 @@ final class TermOpening {
         state.wall, last.peer(), last.incarnation(), last.device(), last.author(), last.how());
   }
 
-  private static String howLost(AgreementState state, NodeName node, Optional<Incarnation> now) {
-    if (now.isPresent()) {
-      return "came back without goodbye as " + now.get();
-    }
+  /**
+   * The entry for the loss of an incarnation.
+   *
+   * @param successor the incarnation that has joined in its place
+   */
+  static LedgerEntry.NodeLost lost(AgreementState state, NodeName node, Incarnation life, Optional<Incarnation> successor) {
+    Peers.Peer peer = state.peers.of(node);
+    NodeLoss.Cause cause = successor.isPresent() ? NodeLoss.Cause.RESTARTED : cause(state, node);
+    Optional<Instant> lastHeartbeat =
+        Optional.ofNullable(peer.heardAt).filter(_ -> peer.incarnation.equals(life)).map(at -> state.wall.minus(state.now.since(at)));
+    return new LedgerEntry.NodeLost(
+        state.wall, node, life, how(state, cause), Optional.of(new NodeLoss(cause, lastHeartbeat, state.wall)));
+  }
+
+  private static NodeLoss.Cause cause(AgreementState state, NodeName node) {
     if (!state.configured(node)) {
-      return "no longer configured";
+      return NodeLoss.Cause.NOT_CONFIGURED;
     }
     if (state.peers.hasBadDisk(node)) {
-      return Peers.BAD_DISK;
+      return NodeLoss.Cause.BAD_DISK;
     }
-    String detection = Durations.text(state.settings.detection());
     return switch (state.peers.gone(node)) {
-      case NOTHING ->
-          state.peers.of(node).portClosed
-              ? state.self + " found its port closed, and got no heartbeat for " + detection
-              : state.self + LedgerEntry.NodeLost.UNHEARD + detection;
-      case POWER -> "its power is off, as its fence device told " + state.self;
+      case NOTHING -> state.peers.of(node).portClosed ? NodeLoss.Cause.PORT_CLOSED : NodeLoss.Cause.NO_HEARTBEAT;
+      case POWER -> NodeLoss.Cause.POWER_OFF;
+    };
+  }
+
+  private static String how(AgreementState state, NodeLoss.Cause cause) {
+    String detection = Durations.text(state.settings.detection());
+    return switch (cause) {
+      case RESTARTED -> "it rejoined after a crash or reset";
+      case NOT_CONFIGURED -> "it is no longer configured";
+      case BAD_DISK -> Peers.BAD_DISK;
+      case PORT_CLOSED -> state.self + " found its port closed, and got no heartbeat for " + detection;
+      case NO_HEARTBEAT -> state.self + " got no heartbeat from it for " + detection;
+      case POWER_OFF -> "its fence device reported to " + state.self + " that its power is off";
     };
   }
 }

@@ -67,7 +67,7 @@ public record MembershipRecord(
       case LedgerEntry.OverrideSet ignored -> this;
       case LedgerEntry.OverrideLifted ignored -> this;
       case LedgerEntry.DetectionReviewed ignored -> this;
-      case LedgerEntry.Noted ignored -> this;
+      case LedgerEntry.Noted _, LedgerEntry.ServicesChanged _ -> this;
     };
   }
 

@@ -80,20 +80,20 @@ public final class Detection {
   /** Why it is what it is, for people; without a moment. */
   public String reason() {
     if (!bounds.leaveChoice()) {
-      return "as the definitions say";
+      return "set in the configuration";
     }
     int learnt = inForce().compareTo(settings.detection());
     String otherwise =
         learnt == 0
-            ? "what the cluster begins with"
-            : learnt < 0 ? "the machines have proven quiet" : "falling while all is quiet";
+            ? "the initial value"
+            : learnt < 0 ? "lowered because heartbeats have been steady" : "decreasing while heartbeats are steady";
     return cause().map(Silence::text).orElse(otherwise);
   }
 
   /** Only where a silence came close to the most that is allowed, or was longer. */
   public Optional<Proposal> proposal() {
     Duration close = DetectionBounds.leaseOf(bounds.most());
-    String key = bounds.leaveChoice() ? "detection-most: " : "detection: ";
+    String key = bounds.leaveChoice() ? "detection-max: " : "detection: ";
     return measured(experience.silences())
         .filter(silence -> silence.length().compareTo(close) > 0)
         .max(comparing(this::need).thenComparing(Silence::at))

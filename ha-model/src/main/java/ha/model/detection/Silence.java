@@ -39,11 +39,11 @@ public record Silence(Instant at, NodeName node, Duration length, Kind kind) {
   public String text() {
     String time = Durations.rounded(length);
     return switch (kind) {
-      case LOSSY -> "beats of " + node + " got lost again and again";
-      case UNHEARD -> node + " was not heard for " + time;
-      case PAUSED -> node + " stood still, and was silent for " + time;
-      case HUNG -> "once more a node was fenced while it stood still: " + node;
-      case LOST -> node + " was given up, and heard again after " + time;
+      case LOSSY -> "heartbeats of " + node + " were lost repeatedly";
+      case UNHEARD -> "no heartbeat from " + node + " for " + time;
+      case PAUSED -> node + " was paused and sent no heartbeat for " + time;
+      case HUNG -> node + " was fenced while it was frozen, which has happened before";
+      case LOST -> node + " was declared lost, but its heartbeats resumed after " + time;
     };
   }
 }

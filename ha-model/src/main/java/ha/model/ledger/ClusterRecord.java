@@ -1,4 +1,6 @@
 package ha.model.ledger;
+import ha.model.outage.OutageLog;
+import com.fasterxml.jackson.annotation.JsonInclude;
 
 import ha.model.FixedMap;
 import ha.model.Incarnation;
@@ -18,8 +20,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the cluster remembers: the ledger's entries, folded. Immutable; every node that has applied
- * the same entries holds an equal record.
+ * The cluster state: the result of applying the entries of the replicated log in order. Immutable.
+ * Nodes of one version that have applied the same entries have an equal state.
  *
  * @param position of the newest entry applied
  * @param term newest term that began, {@link Term#NONE} before the first
@@ -31,6 +33,8 @@ import java.util.TreeMap;
  * @param history newest last
  * @param experience of silences; empty until one mattered or the detection fell
  * @param removals as of the newest revision
+ * @param losses of nodes, newest last; only for reports
+ * @param outageLog absent until the cluster records outages, which needs format 5
  */
 public record ClusterRecord(
     Position position,
@@ -46,7 +50,9 @@ public record ClusterRecord(
     List<FenceFact> fences,
     List<HistoryEvent> history,
     Optional<Experience> experience,
-    List<Removal> removals) {
+    List<Removal> removals,
+    List<LedgerEntry.NodeLost> losses,
+    Optional<OutageLog> outageLog) {
   static final int REVISIONS_KEPT = 50;
 
   public static final ClusterRecord EMPTY =
@@ -64,7 +70,9 @@ public record ClusterRecord(
           List.of(),
           List.of(),
           Optional.empty(),
-          List.of());
+          List.of(),
+          List.of(),
+          Optional.empty());
 
   public ClusterRecord {
     members = FixedMap.copyOf(members);
@@ -76,10 +84,35 @@ public record ClusterRecord(
     overrides = List.copyOf(overrides);
     fences = List.copyOf(fences);
     history = List.copyOf(history);
+    losses = List.copyOf(losses);
     removals = List.copyOf(removals);
   }
 
-  /** The definitions in force. */
+  public OutageLog outages() {
+    return outageLog.orElse(OutageLog.EMPTY);
+  }
+
+  /** The history, in which the events of older versions have a code too if programs need it. */
+  public List<HistoryEvent> typedHistory() {
+    return history.stream().map(LegacyText::typed).toList();
+  }
+
+  /** The newest loss of that incarnation of a node. */
+  public Optional<LedgerEntry.NodeLost> loss(NodeName node, Incarnation incarnation) {
+    return losses.reversed().stream()
+        .filter(lost -> lost.node().equals(node) && lost.incarnation().equals(incarnation))
+        .findFirst();
+  }
+
+  /** The active request to fence that incarnation of a node. */
+  Optional<OverrideFact> fenceRequest(NodeName node, Incarnation incarnation) {
+    return override("fence/" + node)
+        .filter(fact ->
+            fact.override() instanceof OperatorOverride.FenceWanted wanted
+                && wanted.life().equals(Optional.of(incarnation)));
+  }
+
+  /** The active configuration. */
   public Optional<Revision> revision() {
     return revisions.isEmpty() ? Optional.empty() : Optional.of(revisions.getLast());
   }
@@ -162,12 +195,20 @@ public record ClusterRecord(
 
   /** An override in force, who set it, when and why. */
   public record OverrideFact(
-      OperatorOverride override, Instant since, String author, String reason) {}
+      OperatorOverride override, Instant since, String author, String reason) {
+    /** Whether this requests a fence only to test the fencing. */
+    public boolean requestsFenceTest() {
+      return override instanceof OperatorOverride.FenceWanted wanted
+          && wanted.test().orElseGet(() -> LegacyText.isFenceTest(reason));
+    }
+  }
 
   /**
    * One fencing, from order to confirmation.
    *
    * @param by device, or person, that brought the latest news
+   * @param requestedBy absent if the cluster decided on the fence itself
+   * @param poweredOff see {@link LedgerEntry.FenceConfirmed}
    */
   public record FenceFact(
       NodeName node,
@@ -178,12 +219,14 @@ public record ClusterRecord(
       Instant changedAt,
       String by,
       String detail,
-      int attempts) {
-    /** Begins what a device tells of a node that had no power before anything was switched. */
-    public static final String OFF_BEFORE = "was off already";
+      int attempts,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> requestedBy,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> poweredOff) {
+    /** See {@link LegacyText#ALREADY_OFF}. */
+    public static final String OFF_BEFORE = LegacyText.ALREADY_OFF;
 
-    /** The same of a node whose power it has switched off. */
-    public static final String SWITCHED = "is off, read back";
+    /** See {@link LegacyText#POWERED_OFF}. */
+    public static final String SWITCHED = LegacyText.POWERED_OFF;
 
     boolean isFor(NodeName node, Incarnation incarnation) {
       return this.node.equals(node) && this.incarnation.equals(incarnation);
@@ -191,16 +234,20 @@ public record ClusterRecord(
 
     /** Whether a device or a person made sure of what something else had brought about. */
     public boolean wasOffBefore() {
-      return isConfirmedByPerson() || (state == State.CONFIRMED && detail.contains(OFF_BEFORE));
+      return isConfirmedByPerson() || confirmedPowerOff().equals(Optional.of(false));
     }
 
-    boolean isConfirmedByPerson() {
+    public boolean isConfirmedByPerson() {
       return state == State.CONFIRMED && by.contains("@"); // No device has one in its name.
     }
 
     /** Whether the node is known to have had power until it was fenced. */
     public boolean hadPower() {
-      return state == State.CONFIRMED && detail.contains(SWITCHED);
+      return confirmedPowerOff().orElse(false);
+    }
+
+    private Optional<Boolean> confirmedPowerOff() {
+      return poweredOff.or(() -> LegacyText.poweredOff(detail)).filter(_ -> state == State.CONFIRMED);
     }
 
     /** How far it got. */

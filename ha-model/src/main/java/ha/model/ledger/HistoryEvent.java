@@ -1,15 +1,24 @@
 package ha.model.ledger;
-
+import ha.model.message.Coded;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.NodeName;
-import ha.model.ResourceId;
+import java.util.SortedMap;
+import ha.model.FixedMap;
+import java.util.TreeMap;
+import ha.model.event.ClusterEvents;
+import ha.model.event.NodeEvents;
+import ha.model.message.Described;
+import ha.model.message.Code;
 import java.time.Instant;
+import ha.model.ResourceId;
 import java.util.Optional;
 
 /**
- * One line of the history that people read.
+ * One line of the history. One log entry can cause several, with the same position.
  *
- * @param gravity absent in what an older daemon wrote
+ * @param at when it happened; for a loss, this can be earlier than the events before it
+ * @param gravity absent in events of older versions
+ * @param code the kind of event (see {@code ha.model.event}); absent in events of older versions
  */
 public record HistoryEvent(
     Position position,
@@ -18,18 +27,45 @@ public record HistoryEvent(
     Optional<ResourceId> resource,
     Optional<NodeName> node,
     String author,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Gravity> gravity) {
-  public HistoryEvent withoutGravity() {
-    return new HistoryEvent(position, at, text, resource, node, author, Optional.empty());
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Gravity> gravity,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Code> code,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, String> fields) {
+  public HistoryEvent {
+    fields = FixedMap.copyOf(fields);
   }
 
-  /** How much it matters to who looks back on a night. */
+  /** An event as older versions wrote it. */
+  public HistoryEvent(
+      Position position, Instant at, String text, Optional<ResourceId> resource, Optional<NodeName> node, String author, Optional<Gravity> gravity) {
+    this(position, at, text, resource, node, author, gravity, Optional.empty(), new TreeMap<>());
+  }
+
+  public HistoryEvent withoutGravity() {
+    return new HistoryEvent(position, at, text, resource, node, author, Optional.empty(), code, fields);
+  }
+
+  /** Whether the event is of this kind. */
+  public boolean is(Class<? extends Described> kind) {
+    return code.isPresent() && code.get().equals(Coded.of(kind));
+  }
+
+  /** The value of a field; empty if the event has none of that name. */
+  public String field(String name) {
+    return fields.getOrDefault(name, "");
+  }
+
+  /** Whether the event describes the cluster's own bookkeeping, which most readers can skip. */
+  public boolean describesInternals() {
+    return is(NodeEvents.TermBegan.class) || is(ClusterEvents.OverrideCompleted.class);
+  }
+
+  /** The importance of an event. */
   public enum Gravity {
-    /** The cluster did its work. */
+    /** Normal work of the cluster. */
     ROUTINE,
-    /** Members, definitions or orders changed. */
+    /** The members, the configuration or an override changed. */
     CHANGE,
-    /** Something broke. */
+    /** Something failed. */
     TROUBLE
   }
 }

@@ -1,4 +1,9 @@
 package ha.model.ledger;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import ha.model.outage.ServiceChange;
+import java.util.TreeMap;
+import ha.model.message.Described;
+import ha.model.message.Code;
 
 import ha.model.FixedMap;
 import ha.model.Incarnation;
@@ -16,8 +21,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * One change of the replicated record. {@code at} is the proposer's wall clock, for people only;
- * {@code author} is who asked ({@code user@node}, or {@code cluster}).
+ * One change of the cluster state. {@code at} is the proposer's wall clock; {@code author} is who
+ * requested the change ({@code user@node}, or {@code cluster}).
  */
 public sealed interface LedgerEntry {
   /** The author of entries that no person asked for. */
@@ -72,21 +77,63 @@ public sealed interface LedgerEntry {
       Instant at, NodeName node, Incarnation incarnation, Optional<Duration> resetWithin)
       implements LedgerEntry {}
 
-  /** A node is gone without goodbye. */
-  record NodeLost(Instant at, NodeName node, Incarnation incarnation, String how)
+  /**
+   * A node is gone without a clean shutdown.
+   *
+   * @param how the reason, for people
+   * @param loss absent in entries of older versions
+   */
+  record NodeLost(
+      Instant at,
+      NodeName node,
+      Incarnation incarnation,
+      String how,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<NodeLoss> loss)
       implements LedgerEntry {
-    /** Stands in {@code how} where nothing is known but that the node was silent. */
-    public static final String UNHEARD = " has not heard it for ";
+    public NodeLost(Instant at, NodeName node, Incarnation incarnation, String how) {
+      this(at, node, incarnation, how, Optional.empty());
+    }
+
+    /** When the node stopped working, as far as anybody knows. */
+    public Instant began() {
+      return loss.map(NodeLoss::began).orElse(at);
+    }
+
+    /** When the node was declared lost. */
+    public Instant detected() {
+      return loss.map(NodeLoss::detected).orElse(at);
+    }
+
+    /** The attempts to fence the node that failed before this entry was recorded. */
+    public List<NodeLoss.FailedFence> failedFences() {
+      return loss.map(NodeLoss::failedFences).orElse(List.of());
+    }
   }
 
   /** Fencing of a node was ordered. */
   record FenceOrdered(Instant at, NodeName node, Incarnation incarnation, String reason)
       implements LedgerEntry {}
 
-  /** A node's incarnation is off: read back, or said by a person by name. */
+  /**
+   * A device or a person has confirmed that this incarnation of a node is off.
+   *
+   * @param poweredOff true if the device cut the power, false if the node was off already; absent
+   *     for other confirmations and in entries of older versions
+   */
   record FenceConfirmed(
-      Instant at, NodeName node, Incarnation incarnation, String device, String author, String how)
-      implements LedgerEntry {}
+      Instant at,
+      NodeName node,
+      Incarnation incarnation,
+      String device,
+      String author,
+      String how,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> poweredOff)
+      implements LedgerEntry {
+    public FenceConfirmed(
+        Instant at, NodeName node, Incarnation incarnation, String device, String author, String how) {
+      this(at, node, incarnation, device, author, how, Optional.empty());
+    }
+  }
 
   /** An attempt to fence failed. */
   record FenceFailed(
@@ -214,7 +261,37 @@ public sealed interface LedgerEntry {
       Instant at, Experience experience, Duration from, Duration to, String reason)
       implements LedgerEntry {}
 
-  /** Something that people should find in the history. */
-  record Noted(Instant at, String text, Optional<ResourceId> resource, Optional<NodeName> node)
-      implements LedgerEntry {}
+  /** Services have started, stopped or failed. From format 5 on. */
+  record ServicesChanged(Instant at, List<ServiceChange> changes) implements LedgerEntry {
+    public ServicesChanged {
+      changes = List.copyOf(changes);
+    }
+  }
+
+  /**
+   * An event for the history that changes nothing else.
+   *
+   * @param code absent in entries of older versions
+   */
+  record Noted(
+      Instant at,
+      String text,
+      Optional<ResourceId> resource,
+      Optional<NodeName> node,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Code> code,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, String> fields)
+      implements LedgerEntry {
+    public Noted {
+      fields = FixedMap.copyOf(fields);
+    }
+
+    /** An entry as older versions wrote it. */
+    public Noted(Instant at, String text, Optional<ResourceId> resource, Optional<NodeName> node) {
+      this(at, text, resource, node, Optional.empty(), new TreeMap<>());
+    }
+
+    public static Noted of(Instant at, Described event, Optional<ResourceId> resource, Optional<NodeName> node) {
+      return new Noted(at, event.text(), resource, node, Optional.of(event.code()), event.fields());
+    }
+  }
 }

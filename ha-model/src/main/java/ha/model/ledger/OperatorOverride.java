@@ -1,4 +1,5 @@
 package ha.model.ledger;
+import com.fasterxml.jackson.annotation.JsonInclude;
 
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -141,13 +142,27 @@ public sealed interface OperatorOverride {
   /**
    * The node is to be fenced although it answers; lifted when it was.
    *
-   * @param life the one that is meant; empty in what daemons wrote that did not say it
+   * @param life the incarnation to fence; absent in requests of older versions
+   * @param test whether the request only tests the fencing; absent in requests of older versions
    */
   record FenceWanted(
-      NodeName node, Optional<Incarnation> life, FenceMode mode, Optional<Instant> expires)
+      NodeName node,
+      Optional<Incarnation> life,
+      FenceMode mode,
+      Optional<Instant> expires,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> test)
       implements OperatorOverride {
-    /** Begins the reason of one that only tries whether the node can be fenced. */
-    public static final String TEST = "test of the fencing of ";
+    /** Released daemons recognize a test by this start of its reason. */
+    public static final String TEST = LegacyText.FENCE_TEST;
+
+    public FenceWanted(NodeName node, Optional<Incarnation> life, FenceMode mode, Optional<Instant> expires) {
+      this(node, life, mode, expires, Optional.empty());
+    }
+
+    /** The same request, marked as a fence test. */
+    public FenceWanted asTest() {
+      return new FenceWanted(node, life, mode, expires, Optional.of(true));
+    }
 
     @Override
     public String key() {

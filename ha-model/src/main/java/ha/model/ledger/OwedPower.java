@@ -36,6 +36,11 @@ public final class OwedPower {
     return new LedgerEntry.AttributeChanged(at, node, ATTRIBUTE, value, "cluster");
   }
 
+  /** Whether the entry says that a node was powered on again, or why it was not. */
+  static boolean isEnd(LedgerEntry.AttributeChanged entry) {
+    return entry.attribute().equals(ATTRIBUTE) && !entry.value().equals(Optional.of(OWED));
+  }
+
   /** Whether somebody has to switch the node on. */
   public static boolean isOwed(ClusterRecord record, NodeName node) {
     return value(record, node).equals(Optional.of(OWED));

@@ -1,4 +1,5 @@
 package ha.model.ledger;
+import ha.model.outage.OutageLog;
 
 import ha.model.FixedMap;
 import ha.model.Incarnation;
@@ -21,7 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** What the cluster remembers, while one more entry of the ledger is put into it. */
+/** Applies one log entry to the cluster state. */
 final class RecordUpdate {
   private static final int FENCES_KEPT = 200;
   private static final int HISTORY_KEPT = 1000;
@@ -42,7 +43,7 @@ final class RecordUpdate {
   private List<TimeoutFact> timeouts;
   private List<OverrideFact> overrides;
   private List<FenceFact> fences;
-  private List<HistoryEvent> history;
+  private List<LedgerEntry.NodeLost> losses;
   private Optional<Experience> experience;
   private List<Removal> removals;
 
@@ -58,7 +59,7 @@ final class RecordUpdate {
     timeouts = before.timeouts();
     overrides = before.overrides();
     fences = before.fences();
-    history = before.history();
+    losses = before.losses();
     experience = before.experience();
     removals = before.removals();
   }
@@ -72,8 +73,7 @@ final class RecordUpdate {
           sameLife(e.node(), e.incarnation(), fact -> fact.keeping(e.resources()));
       case LedgerEntry.NodeWatched e ->
           sameLife(e.node(), e.incarnation(), fact -> fact.watched(e.resetWithin()));
-      case LedgerEntry.NodeLost e ->
-          nodeIs(e.node(), e.incarnation(), Standing.LOST, e.at(), e.how());
+      case LedgerEntry.NodeLost e -> nodeLost(e);
       case LedgerEntry.FenceOrdered e -> fenceOrdered(e);
       case LedgerEntry.FenceConfirmed e -> fenceConfirmed(e);
       case LedgerEntry.FenceFailed e -> fenceFailed(e);
@@ -86,16 +86,12 @@ final class RecordUpdate {
       case LedgerEntry.OverrideLifted e ->
           overrides = without(overrides, o -> o.override().key().equals(e.key()));
       case LedgerEntry.DetectionReviewed e -> experience = Optional.of(e.experience());
-      case LedgerEntry.FormatRaised ignored -> {
-        // For those who write entries, not for who reads the record.
-      }
-      case LedgerEntry.Noted ignored -> {
-        // Only its text is kept.
+      case LedgerEntry.FormatRaised _, LedgerEntry.Noted _, LedgerEntry.ServicesChanged _ -> {
+        // These change only the history and the outages.
       }
     }
-    HistoryText.of(former, at, entry)
-        .map(EntryLimits.FIELDS::clamp)
-        .ifPresent(e -> history = appended(history, e, HISTORY_KEPT));
+    EntryEvents events = new EntryEvents(former, at, entry);
+    Optional<OutageLog> outages = EntryOutages.after(former, entry, events);
     return new ClusterRecord(
         at,
         term,
@@ -108,9 +104,25 @@ final class RecordUpdate {
         timeouts,
         overrides,
         fences,
-        history,
+        historyWith(events.all()),
         experience,
-        removals);
+        removals,
+        losses,
+        outages);
+  }
+
+  private List<HistoryEvent> historyWith(List<HistoryEvent> events) {
+    if (events.isEmpty()) {
+      return former.history();
+    }
+    List<HistoryEvent> all = new ArrayList<>(former.history());
+    all.addAll(EntryLimits.FIELDS.clamp(events));
+    return all.subList(Math.max(0, all.size() - HISTORY_KEPT), all.size());
+  }
+
+  private void nodeLost(LedgerEntry.NodeLost e) {
+    nodeIs(e.node(), e.incarnation(), Standing.LOST, e.at(), e.how());
+    losses = appended(losses, e, FENCES_KEPT);
   }
 
   private void termBegan(LedgerEntry.TermBegan e) {
@@ -216,17 +228,19 @@ final class RecordUpdate {
     nodeIs(e.node(), e.incarnation(), Standing.FENCED, e.at(), e.how());
     FenceFact before = openFence(e.node(), e.incarnation(), e.at(), e.how());
     String by = e.device().isEmpty() ? e.author() : e.device();
-    fenceTried(before, FenceFact.State.CONFIRMED, e.at(), by, e.how());
+    fenceTried(before, FenceFact.State.CONFIRMED, e.at(), by, e.how(), e.poweredOff());
   }
 
   private void fenceFailed(LedgerEntry.FenceFailed e) {
     FenceFact before = openFence(e.node(), e.incarnation(), e.at(), e.cause());
-    fenceTried(before, FenceFact.State.FAILED, e.at(), e.device(), e.cause());
+    fenceTried(before, FenceFact.State.FAILED, e.at(), e.device(), e.cause(), Optional.empty());
   }
 
-  private static FenceFact ordered(
+  private FenceFact ordered(
       NodeName node, Incarnation incarnation, Instant at, String reason) {
-    return new FenceFact(node, incarnation, reason, at, FenceFact.State.ORDERED, at, "", "", 0);
+    Optional<String> requestedBy = former.fenceRequest(node, incarnation).map(OverrideFact::author);
+    return new FenceFact(
+        node, incarnation, reason, at, FenceFact.State.ORDERED, at, "", "", 0, requestedBy, Optional.empty());
   }
 
   private FenceFact openFence(NodeName node, Incarnation incarnation, Instant at, String reason) {
@@ -238,7 +252,7 @@ final class RecordUpdate {
 
   /** One more attempt at a fencing that was under way. */
   private void fenceTried(
-      FenceFact before, FenceFact.State state, Instant at, String by, String how) {
+      FenceFact before, FenceFact.State state, Instant at, String by, String how, Optional<Boolean> poweredOff) {
     fences =
         without(
             fences,
@@ -256,7 +270,9 @@ final class RecordUpdate {
             at,
             by,
             how,
-            before.attempts() + 1));
+            before.attempts() + 1,
+            before.requestedBy(),
+            poweredOff));
   }
 
   private void fenceIs(FenceFact fact) {

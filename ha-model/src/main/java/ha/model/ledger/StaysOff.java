@@ -31,7 +31,7 @@ public final class StaysOff {
 
   /** The log entries that keep a node off that is fenced already. */
   public static List<LedgerEntry> entries(LedgerEntry.FenceConfirmed byPerson) {
-    Optional<String> why = Optional.of(byPerson.author() + " wants it off");
+    Optional<String> why = Optional.of(byPerson.author() + " confirmed that it is off");
     return List.of(byPerson, OwedPower.ended(byPerson.at(), byPerson.node(), why));
   }
 
@@ -42,6 +42,11 @@ public final class StaysOff {
   public static LedgerEntry requested(Instant at, NodeName node, Incarnation life, String author) {
     return new LedgerEntry.AttributeChanged(
         at, node, ATTRIBUTE, Optional.of(life.toString()), author);
+  }
+
+  /** Ends a request that the node stays off. */
+  public static LedgerEntry withdrawn(Instant at, NodeName node, String author) {
+    return new LedgerEntry.AttributeChanged(at, node, ATTRIBUTE, Optional.empty(), author);
   }
 
   /** Whether {@code fence now --off} applies to the node. Format 4 recorded only the override. */

@@ -67,7 +67,7 @@ final class DetectionTest {
     assertThat(after(UNHEARD, "300ms")).isEqualTo("1s");
     assertThat(detection.experience().silences()).isEmpty();
     assertThat(quietDays(3)).containsExactly("700ms", "600ms", "600ms");
-    assertThat(detection.reason()).isEqualTo("the machines have proven quiet");
+    assertThat(detection.reason()).isEqualTo("lowered because heartbeats have been steady");
   }
 
   @Test
@@ -80,7 +80,7 @@ final class DetectionTest {
   void aShortSilenceStopsTheFall() {
     after(UNHEARD, "450ms");
     assertThat(quietDays(3)).containsOnly("800ms");
-    assertThat(detection.reason()).isEqualTo("bob was not heard for 450 ms");
+    assertThat(detection.reason()).isEqualTo("no heartbeat from bob for 450 ms");
   }
 
   @Test
@@ -126,13 +126,13 @@ final class DetectionTest {
     assertThat(after(HUNG, "1s")).isEqualTo("3s");
     assertThat(after(HUNG, "3s")).isEqualTo("5s");
     assertThat(after(HUNG, "5s")).isEqualTo("5s");
-    assertThat(proposal()).contains("detection-most: 8s");
+    assertThat(proposal()).contains("detection-max: 8s");
   }
 
   @Test
   void whatNoAllowedTimeWouldBearIsProposedAndNotTaken() {
     assertThat(after(LOST, "7s")).isEqualTo("1s");
-    assertThat(proposal()).contains("detection-most: 15s");
+    assertThat(proposal()).contains("detection-max: 15s");
     define("detection-most: 15s");
     assertThat(detection.inForce()).hasSeconds(15);
     assertThat(proposal()).isEmpty();

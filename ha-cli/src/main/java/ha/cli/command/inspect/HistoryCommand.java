@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code hactl history}. */
-@Command(name = "history", description = "Shows what was done, when, by whom and why.")
+@Command(name = "history", description = "Show the cluster's events: failures, outages, fences and changes.")
 public final class HistoryCommand implements Callable<Integer> {
 
   private final Context context;
@@ -34,22 +34,22 @@ public final class HistoryCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "RESOURCE|NODE",
-      description = "Only what has to do with it.")
+      description = "Show only the events of this resource or node.")
   private String name = "";
 
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "Not older than this: 2h, 02:00, 2026-01-31T02:00.")
+      description = "Show events from this time on, such as 2h, 02:00 or 2026-01-31T02:00.")
   private @Nullable String since;
 
-  @Option(names = "--until", paramLabel = "TIME", description = "Not newer than this.")
+  @Option(names = "--until", paramLabel = "TIME", description = "Show events up to this time.")
   private @Nullable String until;
 
   @Option(
       names = "--limit",
       paramLabel = "N",
-      description = "The newest N (default: " + HistoryPage.USUAL_LIMIT + ").")
+      description = "Show only the newest N events (default: " + HistoryPage.USUAL_LIMIT + ").")
   private @Nullable Integer limit;
 
   public HistoryCommand(Context context) {
@@ -72,10 +72,11 @@ public final class HistoryCommand implements Callable<Integer> {
   }
 
   private void show(Page page, HistoryPage history) {
-    if (history.events().isEmpty()) {
-      page.remark("Nothing happened.");
+    List<HistoryEvent> events =
+        history.events().stream().filter(event -> context.wide() || !event.describesInternals()).toList();
+    if (events.isEmpty()) {
+      page.remark("No events.");
     }
-    List<HistoryEvent> events = history.events();
     for (int i = 0; i < events.size(); i++) {
       int first = i;
       while (i + 1 < events.size() && events.get(i + 1).text().equals(events.get(first).text())) {
@@ -84,7 +85,7 @@ public final class HistoryCommand implements Callable<Integer> {
       show(page, events.get(first), i - first, events.get(i));
     }
     if (history.more()) {
-      page.remark("There is more before that: --limit N, --until TIME");
+      page.remark("Older events are not shown. Use --limit N or --until TIME to see them.");
     }
   }
 
@@ -97,6 +98,9 @@ public final class HistoryCommand implements Callable<Integer> {
     if (more > 0) {
       String until = Times.clock(last.at(), context.zone());
       text = text.plus(Tone.FAINT, "  (" + more + " more until " + until + ")");
+    }
+    if (context.wide() && event.code().isPresent()) {
+      text = text.plus(Tone.FAINT, "  [" + event.code().get() + "]");
     }
     page.add(when, text);
   }

@@ -20,11 +20,11 @@ import picocli.CommandLine.Parameters;
 /** {@code hactl why-rebooted}. */
 @Command(
     name = "why-rebooted",
-    description = "Says why a node, or its daemon, ended last, and what that is known from.")
+    description = "Show why a node last rebooted or its daemon last stopped, with the evidence.")
 public final class WhyRebootedCommand implements Callable<Integer> {
   private final Context context;
 
-  @Parameters(paramLabel = "NODE", arity = "0..1", description = "Which node; else this one.")
+  @Parameters(paramLabel = "NODE", arity = "0..1", description = "The node (default: this node).")
   private @Nullable NodeName node;
 
   public WhyRebootedCommand(Context context) {
@@ -45,12 +45,12 @@ public final class WhyRebootedCommand implements Callable<Integer> {
                   .orElse(Line.of(""));
           page.add(when, Line.of(tone(end.cause()), end.verdict()));
           if (!end.known().isEmpty()) {
-            page.heading("What is known");
+            page.heading("Evidence");
             Table table = Table.of(3);
             for (Known known : end.known()) {
               table.row(
                   Line.of(Tone.FAINT, Times.moment(known.at(), context.zone())),
-                  Line.of(Tone.FAINT, known.source()),
+                  Line.of(Tone.FAINT, known.source().equals(Known.CLUSTER_LOG) ? "history" : known.source()),
                   Line.of(known.text()));
             }
             table.onto(page, 2);

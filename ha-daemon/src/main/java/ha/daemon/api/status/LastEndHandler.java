@@ -1,4 +1,7 @@
 package ha.daemon.api.status;
+import ha.daemon.api.view.CurrentState;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.ClusterRecord;
 import ha.daemon.api.view.ApiView;
 
 import ha.api.LastEnd;
@@ -23,8 +26,8 @@ import java.util.SortedMap;
 import java.util.function.Predicate;
 
 /**
- * Why a node ended last: from what its own black box says, which it tells the others when it is
- * back, and from what the ledger says that was done to it.
+ * Finds out why a node or its daemon last stopped. The sources are the cluster state and the node's
+ * black box, which it shares when it is back.
  */
 public final class LastEndHandler {
   /** What led to an end is not older than this; clocks of nodes differ by less. */
@@ -33,6 +36,7 @@ public final class LastEndHandler {
   private static final int FACTS = 15;
 
   private final ApiView situation;
+  private final ClusterRecord record;
   private final NodeName node;
   private final NodeFact fact;
   private final Optional<FormerEnd> box;
@@ -41,7 +45,8 @@ public final class LastEndHandler {
   public LastEndHandler(ApiView situation, NodeName node) {
     this.situation = situation;
     this.node = node;
-    this.fact = situation.record().node(node);
+    this.record = CurrentState.of(situation);
+    this.fact = record.node(node);
     this.box = Optional.ofNullable(said().get(FormerEnd.ATTRIBUTE)).flatMap(FormerEnd::read);
     this.fence = isHere() ? fenceOfFormerLife() : fenceOfLatestLife();
   }
@@ -102,18 +107,20 @@ public final class LastEndHandler {
   }
 
   private LastEnd fenced(FenceFact f) {
-    String because = f.reason().equals(f.detail()) ? "" : ", because " + because(f);
-    String verdict = node + " was fenced (" + f.by() + ": " + f.detail() + ")" + because;
+    // The survivor of two nodes records no reason of its own for a fence.
+    Optional<String> reason =
+        f.reason().equals(f.detail())
+            ? record.loss(node, f.incarnation()).map(LedgerEntry.NodeLost::how)
+            : Optional.of(f.reason());
+    String verdict =
+        node + " was fenced by " + f.by()
+            + f.requestedBy().map(author -> " at the request of " + author).orElse("")
+            + reason.map(why -> ": " + why).orElse("");
     String own =
         box.flatMap(end -> end.newest(Note.Kind.WATCHDOG_STARVED))
-            .map(note -> "; its own watchdog was not fed any more either: " + note.text())
+            .map(note -> "; it had also stopped feeding its watchdog: " + note.text())
             .orElse("");
     return answer(Cause.FENCED, Optional.of(f.changedAt()), verdict + own);
-  }
-
-  private String because(FenceFact f) {
-    String why = LossCause.explained(f.reason(), node, situation.record(), f.changedAt());
-    return why.replaceFirst("^node " + node + " must be fenced: ", "");
   }
 
   private LastEnd byItsOwnBox(FormerEnd end) {
@@ -129,39 +136,34 @@ public final class LastEndHandler {
     if (ended.isPresent()) {
       String what =
           end.sameBoot()
-              ? "the daemon of " + node + " was stopped in an orderly way; no reboot since"
-              : node + " was shut down in an orderly way, and booted again";
+              ? "the daemon of " + node + " was stopped cleanly; the node was not rebooted"
+              : node + " was shut down cleanly and has booted again";
       return answer(Cause.ORDERLY, Optional.of(ended.get().at()), what);
     }
     if (broke.isPresent()) {
       return answer(
           Cause.BUG,
           Optional.of(broke.get().at()),
-          "the daemon of " + node + " ended by a bug: " + broke.get().text());
+          "the daemon of " + node + " exited because of a bug: " + broke.get().text());
     }
     return end.sameBoot()
         ? answer(
             Cause.KILLED,
             Optional.of(end.lastSign()),
-            node + " was not rebooted: its daemon was killed or died; last beat then")
+            node + " was not rebooted: its daemon was killed or crashed after this last heartbeat")
         : answer(
             Cause.UNKNOWN,
             Optional.of(end.lastSign()),
             fence
                 .map(this::offBefore)
                 .orElse(
-                    "no orderly shutdown, no fence on record, last beat of "
-                        + node
-                        + " then: power or kernel"));
+                    node + " stopped after this last heartbeat, with no clean shutdown and no recorded fence: probably a power failure or a kernel crash"));
   }
 
   private String offBefore(FenceFact f) {
-    return node
-        + " had no power before anybody fenced it: it was cut, or switched off by hand ("
-        + f.by()
-        + ": "
-        + f.detail()
-        + ")";
+    return f.isConfirmedByPerson()
+        ? "%s was confirmed off by %s (%s); the cluster did not power it off".formatted(node, f.by(), f.detail())
+        : "%s was already off when %s checked it: it lost power or was powered off manually".formatted(node, f.by());
   }
 
   /** The watchdog was left hungry, and not fed again before the end. */
@@ -176,34 +178,34 @@ public final class LastEndHandler {
       return answer(
           Cause.NONE,
           Optional.empty(),
-          node + " runs; its black box holds nothing of an earlier daemon");
+          node + " is running, and its black box has no record of an earlier run");
     }
     Optional<Instant> since = Optional.of(fact.since());
     return switch (fact.standing()) {
       case LEFT ->
-          answer(Cause.ORDERLY, since, node + " left the cluster in an orderly way and is away");
+          answer(Cause.ORDERLY, since, node + " left the cluster cleanly and has not returned");
       case FENCED ->
           fence
               .map(f -> answer(Cause.UNKNOWN, since, offBefore(f)))
               .orElseGet(() -> answer(Cause.FENCED, since, node + " was fenced: " + fact.detail()));
-      case LOST ->
-          answer(
-              Cause.LOST,
-              since,
-              node
-                  + " is lost and not confirmed off: "
-                  + fact.detail()
-                  + ". Why is told when it is"
-                  + " back");
+      case LOST -> lost();
       case MEMBER ->
           answer(
               Cause.NONE,
               Optional.empty(),
-              node + " is a member; ask where the cluster is led, or on the node itself");
-      case UNSEEN -> answer(Cause.NONE, Optional.empty(), node + " was never seen by the cluster");
+              node + " was online when this node last had a leader; run this command on " + node + " or on the leader");
+      case UNSEEN -> answer(Cause.NONE, Optional.empty(), node + " has never joined the cluster");
       case JOINING, LEAVING ->
-          answer(Cause.NONE, Optional.empty(), node + " is coming or going at this moment");
+          answer(Cause.NONE, Optional.empty(), node + " is joining or leaving the cluster");
     };
+  }
+
+  private LastEnd lost() {
+    Instant since = record.loss(node, fact.incarnation()).map(LedgerEntry.NodeLost::began).orElse(fact.since());
+    return answer(
+        Cause.LOST,
+        Optional.of(since),
+        "%s is lost and not confirmed off: %s. Its black box will show the cause when it is back".formatted(node, fact.detail()));
   }
 
   private LastEnd answer(Cause cause, Optional<Instant> at, String verdict) {
@@ -212,23 +214,26 @@ public final class LastEndHandler {
 
   private List<Known> known() {
     List<Known> all = new ArrayList<>();
-    Instant end = box.map(FormerEnd::lastSign).orElse(fact.since());
+    Instant end =
+        box.map(FormerEnd::lastSign)
+            .or(() -> record.loss(node, fact.incarnation()).map(LedgerEntry.NodeLost::began))
+            .orElse(fact.since());
     Instant from = fence.map(FenceFact::orderedAt).filter(t -> t.isBefore(end)).orElse(end);
-    situation.record().history().stream()
-        .filter(e -> e.node().equals(Optional.of(node)) && e.resource().isEmpty())
+    record.history().stream()
+        .filter(e -> e.node().equals(Optional.of(node)) && e.resource().isEmpty() && !e.describesInternals())
         .filter(e -> e.at().isAfter(from.minus(BEFORE)))
-        .forEach(e -> all.add(new Known(e.at(), "ledger", e.text())));
+        .forEach(e -> all.add(new Known(e.at(), Known.CLUSTER_LOG, e.text())));
     box.ifPresent(b -> {
       b.notes().forEach(n -> all.add(new Known(n.at(), "black box", words(n))));
       b.fatalOrder().ifPresent(n -> all.add(new Known(n.at(), "black box", words(n))));
-      all.add(new Known(b.lastSign(), "black box", "last sign of life"));
+      all.add(new Known(b.lastSign(), "black box", "last recorded heartbeat"));
       all.add(
           new Known(
               b.nextBegan(),
               "black box",
               b.sameBoot()
-                  ? "the daemon began again, in the same boot"
-                  : "the daemon began again, after a boot"));
+                  ? "the daemon started again, without a reboot"
+                  : "the daemon started again, after a boot"));
     });
     all.sort(Comparator.comparing(Known::at));
     return all.subList(Math.max(0, all.size() - FACTS), all.size());
@@ -237,20 +242,20 @@ public final class LastEndHandler {
   private static String words(Note note) {
     String what =
         switch (note.kind()) {
-          case BEGAN -> "the daemon began";
-          case BEAT -> "beat";
-          case MEMBER -> "in the cluster";
-          case ALONE -> "without the cluster";
-          case WATCHDOG_BEGUN -> "the watchdog counts down";
-          case WATCHDOG_STARVED -> "the watchdog is not fed";
-          case WATCHDOG_SPARED -> "the watchdog is fed again";
-          case WATCHDOG_ENDED -> "the watchdog was ended";
-          case FENCE_ORDERED -> "this node is to be fenced";
-          case DISOWNED -> "the cluster holds this node for off";
-          case ENDED -> "orderly end";
+          case BEGAN -> "the daemon started";
+          case BEAT -> "heartbeat";
+          case MEMBER -> "member of the cluster";
+          case ALONE -> "lost contact with the cluster";
+          case WATCHDOG_BEGUN -> "the watchdog was armed";
+          case WATCHDOG_STARVED -> "the daemon stopped feeding the watchdog";
+          case WATCHDOG_SPARED -> "the daemon feeds the watchdog again";
+          case WATCHDOG_ENDED -> "the watchdog was disarmed";
+          case FENCE_ORDERED -> "the cluster decided to fence this node";
+          case DISOWNED -> "the cluster considers this node off";
+          case ENDED -> "clean shutdown";
           case BROKE -> "bug";
           case POWER_OFF_BEGINS -> "sending a power-off";
-          case POWER_OFF_ENDED -> "the power-off has ended";
+          case POWER_OFF_ENDED -> "the power-off command has finished";
         };
     return note.text().isEmpty() ? what : what + ": " + note.text();
   }

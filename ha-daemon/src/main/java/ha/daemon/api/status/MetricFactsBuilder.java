@@ -1,4 +1,6 @@
 package ha.daemon.api.status;
+import ha.model.outage.Availability;
+import ha.daemon.api.view.CurrentState;
 import ha.daemon.api.view.ApiView;
 
 import ha.api.FenceChecks;
@@ -55,7 +57,8 @@ public final class MetricFactsBuilder {
         definitions.map(MetricFactsBuilder::fenceDisks).orElseGet(TreeMap::new),
         runTimes(),
         situation.counts(),
-        AlertFailures.nodes(situation));
+        AlertFailures.nodes(situation),
+        Availability.of(CurrentState.of(situation).outages(), situation.at().minus(Availability.DEFAULT_PERIOD), situation.at()));
   }
 
   private static boolean fences(Definitions definitions) {

@@ -27,9 +27,14 @@ public sealed interface ControllerEvent
      *
      * @param life the life that was to end, or a later one that was heard before the reading
      * @param returns whether it is to be switched on again
+     * @param poweredOff whether the fence cut the power; false if the node was off already
      */
-    record OffConfirmed(String device, String how, Incarnation life, boolean returns)
-        implements FenceProgress {}
+    record OffConfirmed(String device, String how, Incarnation life, boolean returns, Optional<Boolean> poweredOff)
+        implements FenceProgress {
+      public OffConfirmed(String device, String how, Incarnation life, boolean returns) {
+        this(device, how, life, returns, Optional.empty());
+      }
+    }
 
     /** Called off before anything was switched. */
     record Withdrawn(String why) implements FenceProgress {}
@@ -46,7 +51,7 @@ public sealed interface ControllerEvent
 
       /** For the log. */
       public String sentence(NodeName node) {
-        return on ? node + " is switched on again" : node + " stays off: " + detail;
+        return on ? node + " was powered on again" : node + " stays off: " + detail;
       }
     }
   }

@@ -1,66 +1,38 @@
 package ha.daemon.controller.leader;
-
+import java.util.List;
+import java.util.ArrayList;
+import java.util.TreeMap;
+import ha.model.event.ResourceEvents;
 import ha.model.NodeName;
+import ha.model.message.Described;
+import java.util.Optional;
+import java.time.Instant;
 import ha.model.ResourceId;
 import ha.model.ledger.LedgerEntry;
-import ha.model.plan.Decision;
-import ha.model.plan.Plan;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
+import ha.model.plan.Plan;
+import ha.model.plan.Decision;
 
 /**
- * What history says of plans: once for each resource that is to change, why. While that is under
- * way plans are made again and again; only another destination is news.
+ * Writes each planned change of a resource to the history once. Plans are made repeatedly while a
+ * change is in progress, so only a new destination is reported again.
  */
 final class DecisionNotes {
   private final Map<ResourceId, Optional<NodeName>> told = new TreeMap<>();
 
-  /** What is new in this plan. */
+  /** The entries for the changes that are new in this plan. */
   List<LedgerEntry> of(Plan plan, Instant now) {
     List<LedgerEntry> notes = new ArrayList<>();
     for (Decision d : plan.decisions()) {
-      Optional<String> change = d.blocked() ? Optional.empty() : change(d);
-      if (change.isEmpty()) {
+      if (d.blocked() || d.kind() == Decision.Kind.STAY || d.kind() == Decision.Kind.REMAIN_STOPPED) {
         told.remove(d.resource());
       } else if (!d.to().equals(told.get(d.resource()))) {
         told.put(d.resource(), d.to());
-        String why = d.reasons().isEmpty() ? "" : ": " + d.reasons().getFirst().text();
-        String text = "decided that " + d.resource() + " " + change.get() + why;
-        notes.add(new LedgerEntry.Noted(now, text, Optional.of(d.resource()), d.to().or(d::from)));
+        String why = d.reasons().isEmpty() ? "" : d.reasons().getFirst().text();
+        Described planned = new ResourceEvents.ActionPlanned(d.resource(), d.kind(), d.from(), d.to(), why);
+        notes.add(LedgerEntry.Noted.of(now, planned, Optional.of(d.resource()), d.to().or(d::from)));
       }
     }
     return notes;
-  }
-
-  private static Optional<String> change(Decision d) {
-    String to = d.to().map(NodeName::value).orElse("");
-    String from = d.from().map(NodeName::value).orElse("");
-    boolean stays = d.from().equals(d.to());
-    return switch (d.kind()) {
-      case STAY, REMAIN_STOPPED -> Optional.empty();
-      case START -> Optional.of("starts on " + to);
-      case STOP -> Optional.of(from.isEmpty() ? "stops" : "stops on " + from);
-      case RESTART -> Optional.of("restarts on " + to);
-      case RECOVER -> Optional.of(recovers(from, to, stays));
-      case MOVE -> Optional.of("moves from " + from + " to " + to);
-      case MIGRATE -> Optional.of("migrates from " + from + " to " + to);
-      case PROMOTE -> Optional.of("is promoted on " + to);
-      case DEMOTE -> Optional.of("is demoted on " + to);
-      case RE_PROMOTE -> Optional.of("is demoted and promoted again on " + to);
-      case RELOAD -> Optional.of("takes over new parameters on " + to);
-    };
-  }
-
-  private static String recovers(String from, String to, boolean stays) {
-    if (to.isEmpty()) {
-      return "stops on " + from + " after its failure";
-    }
-    return stays || from.isEmpty()
-        ? "is recovered on " + to
-        : "is recovered from " + from + " on " + to;
   }
 }

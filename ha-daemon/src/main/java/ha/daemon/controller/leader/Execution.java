@@ -1,4 +1,5 @@
 package ha.daemon.controller.leader;
+import ha.model.message.Fix;
 import ha.daemon.controller.state.ControllerView;
 import ha.daemon.controller.plan.Transition;
 import ha.daemon.controller.event.Step;
@@ -286,13 +287,13 @@ final class Execution {
     }
     if (fences.mayGoOff(where)) {
       return Optional.of(
-          new DeferredAction(action, "a fence of " + where + " is still in progress", "hactl status"));
+          new DeferredAction(action, "a fence of " + where + " is still in progress", Fix.hactl("status")));
     }
     return Unfenced.is(where, member.incarnation(), view.definitions(), view.record())
         ? Optional.empty()
         : Optional.of(
             new DeferredAction(
-                action, where + " has not been let at its disks", "hactl fence test " + where));
+                action, where + " has no access to its disks yet (unfencing)", Fix.hactl("fence", "test", where)));
   }
 
   /** Whether the target of a migration, if it is one, was told and has forgotten what it knew. */
@@ -323,7 +324,7 @@ final class Execution {
     members.forEach((node, member) -> {
       boolean waits = member.isLeaving() && !released.containsKey(node);
       if (waits && !transition.awaits(node) && isOwnedUp(node, view, step)) {
-        step.say(node + " may leave, and keeps what is not to be stopped there, or could not be");
+        step.say(node + " may leave; resources that must not or could not be stopped keep running there");
         release(node, step);
       }
     });
@@ -453,7 +454,7 @@ final class Execution {
             .flatMap(member -> member.history().active().stream())
             .map(ResourceId::value)
             .toList();
-    return running.isEmpty() ? "" : "; it takes down " + ResultText.few(running, ", ");
+    return running.isEmpty() ? "" : "; this interrupts " + ResultText.few(running, ", ");
   }
 
   /** As whoever ordered it wants it; empty if nobody did, or if it was done. */
@@ -481,7 +482,7 @@ final class Execution {
     }
     transition.running(index);
     if (members.size() == 1) {
-      step.say("not fencing this node itself: nobody would be left to switch it on again");
+      step.say("this node is not fenced, because no other member could power it on again");
     } else {
       step.add(new ControllerEffect.ForAgreement(new AgreementEvent.Condemned(reason)));
     }

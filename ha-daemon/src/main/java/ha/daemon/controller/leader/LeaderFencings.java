@@ -1,4 +1,6 @@
 package ha.daemon.controller.leader;
+import ha.model.message.Described;
+import ha.model.event.NodeEvents;
 import ha.daemon.controller.state.ControllerView;
 import ha.daemon.controller.event.Step;
 import ha.daemon.controller.state.Now;
@@ -120,7 +122,7 @@ public final class LeaderFencings {
           && !isHandsOff("maintenance", view, step.now())
           && !isHandsOff("maintenance/" + node, view, step.now())) {
         Incarnation life = record.node(node).incarnation();
-        want(node, life, FenceMode.ON, "whoever fenced it has left it off", step);
+        want(node, life, FenceMode.ON, "it was not powered on after it was fenced", step);
       }
     }
   }
@@ -141,16 +143,10 @@ public final class LeaderFencings {
     }
     open.remove(node);
     if (fencing.running) {
-      String text =
-          "the attempt to fence "
-              + node
-              + " is broken off: "
-              + word.author()
-              + " says that it is off";
-      step.add(new CoreEffect.BreakOffFence(fencing.request, text));
-      step.say(text);
-      entries.append(
-          new LedgerEntry.Noted(step.wall(), text, Optional.empty(), Optional.of(node)), step);
+      Described aborted = new NodeEvents.FenceAborted(node, word.author());
+      step.add(new CoreEffect.BreakOffFence(fencing.request, aborted.text()));
+      step.say(aborted.text());
+      entries.append(LedgerEntry.Noted.of(step.wall(), aborted, Optional.empty(), Optional.of(node)), step);
     }
   }
 
@@ -208,7 +204,7 @@ public final class LeaderFencings {
         fencing.confirmed = true;
         off.put(node, fencing.incarnation);
         restored.remove(node);
-        tell(node, Kind.DONE, "off, " + e.how(), step);
+        tell(node, Kind.DONE, "confirmed off by " + e.device(), step);
         entries.append(confirmation(fencing, e, step.wall()), step);
       }
       case FenceProgress.Failed e -> {
@@ -225,12 +221,12 @@ public final class LeaderFencings {
         fencing.running = false;
         fencing.attempts = 0;
         fencing.next = step.mono().plus(FIRST_PAUSE);
-        tell(node, Kind.NOTE, "called off: " + e.why(), step);
+        tell(node, Kind.NOTE, "canceled: " + e.why(), step);
         step.say(e.why());
       }
       case FenceProgress.OnEnded e -> {
         open.remove(node);
-        tell(node, Kind.NOTE, e.on() ? "switched on again" : e.detail(), step);
+        tell(node, Kind.NOTE, e.on() ? "powered on again" : e.detail(), step);
         step.say(e.sentence(node));
         powerEnded(node, e.staysOff(), step);
       }
@@ -250,7 +246,7 @@ public final class LeaderFencings {
       Fencing fencing, FenceProgress.OffConfirmed off, Instant at) {
     LedgerEntry confirmed =
         new LedgerEntry.FenceConfirmed(
-            at, fencing.node, fencing.incarnation, off.device(), "cluster", off.how());
+            at, fencing.node, fencing.incarnation, off.device(), "cluster", off.how(), off.poweredOff());
     return off.returns()
         ? List.of(confirmed, OwedPower.begins(at, fencing.node))
         : List.of(confirmed);
@@ -288,12 +284,12 @@ public final class LeaderFencings {
         CoreEffect.Fence.now(
             fencing.request, fencing.node, fencing.incarnation, fencing.mode, fencing.reason));
     step.say(
-        (fencing.mode == FenceMode.ON ? "switching on " : "fencing ")
+        (fencing.mode == FenceMode.ON ? "powering on " : "fencing ")
             + fencing.node
             + " (attempt "
             + fencing.attempts
             + "): "
             + fencing.reason
-            + (step.mayAct() ? "" : " (lease is about to end)"));
+            + (step.mayAct() ? "" : " (the lease is about to expire)"));
   }
 }

@@ -44,9 +44,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The leader in one term: gathers what the members report, decides, and carries the plan out. Made
- * when a term begins here, thrown away when it ends; nothing in it needs to survive, because the
- * next leader gets the record from the ledger and the rest from the members.
+ * The leader's work during one term: it collects the members' reports, has plans made, and runs
+ * them. Its state is discarded when the term ends. The next leader gets the cluster state from the
+ * log, and everything else from the members.
  */
 public final class Leadership {
   private final NodeName self;
@@ -58,6 +58,7 @@ public final class Leadership {
   private final MemberAttributes attributes;
   private final LeaderFencings fences;
   private final Execution execution;
+  private final ServiceTracker services;
   private final StartupHold hold;
   private final DecisionNotes notes = new DecisionNotes();
   private boolean dirty = true;
@@ -88,6 +89,7 @@ public final class Leadership {
     this.attributes = new MemberAttributes(members, entries);
     this.fences = new LeaderFencings(term, entries);
     this.execution = new Execution(self, leading, members, fences, entries);
+    this.services = new ServiceTracker(leading.format(), members, entries, execution::plan);
   }
 
   private String nextCommandId() {
@@ -233,7 +235,7 @@ public final class Leadership {
   private void changed(NodeName from, MemberState member, Change change, ControllerView view, Step step) {
     switch (change) {
       case Change.OperationEnded c -> operationEnded(from, member, c, view, step);
-      case Change.Remarked c -> remarked(from, c.remark(), step);
+      case Change.Remarked c -> entries.append(c.remark().entry(from, step.wall()), step);
       case Change.AttributeSet c when c.attribute().equals(WatchdogReport.ATTRIBUTE) ->
           attributes.watchdog(view.record(), from, c.value(), step);
       case Change.AttributeSet c -> {
@@ -245,7 +247,7 @@ public final class Leadership {
           attributes.record(view.record(), c.node(), c.attribute(), c.value(), step);
       case Change.AttributeOrdered c ->
           step.say(
-              "attribute " + c.attribute() + " of " + c.node() + " is not set: it is no member");
+              "cannot set attribute " + c.attribute() + ": " + c.node() + " is not a member");
       case Change.LeaveAsked ignored -> {
         member.leave();
         dirty = true;
@@ -260,20 +262,6 @@ public final class Leadership {
         && view.definitions().nodes().containsKey(order.node());
   }
 
-  private void remarked(NodeName node, OperationNote remark, Step step) {
-    entries.append(
-        switch (remark) {
-          case OperationNote.TimedOut r ->
-              new LedgerEntry.MonitorTimedOut(step.wall(), r.resource(), node, r.reason());
-          case OperationNote.Unusual r ->
-              new LedgerEntry.Noted(
-                  step.wall(),
-                  r.operation() + " of " + r.resource() + " on " + node + ": " + r.text(),
-                  Optional.of(r.resource()),
-                  Optional.of(node));
-        },
-        step);
-  }
 
   private void operationEnded(
       NodeName from, MemberState member, Change.OperationEnded ended, ControllerView view, Step step) {
@@ -286,19 +274,10 @@ public final class Leadership {
     }
     migrationEnded(result, step);
     RemovedResources.stopped(result, member, view, step);
-    step.say(
-        result.operation()
-            + " of "
-            + result.resource()
-            + " on "
-            + from
-            + ": "
-            + ResultText.describe(result));
-    if (execution.ended(from, result, commanded)) {
-      return;
-    }
-    dirty = true;
-    if (view.isDefined()) {
+    step.say(result.operation() + " of " + result.resource() + " on " + from + ": " + ResultText.describe(result));
+    boolean asPlanned = execution.ended(from, result, commanded);
+    dirty |= !asPlanned;
+    if (!asPlanned && view.isDefined()) {
       Optional<Integer> streak =
           limitsCrashLoops
               ? CrashLoops.streak(result, before, from, view, step.wall())
@@ -306,6 +285,7 @@ public final class Leadership {
       FailureRules.failure(result, ended.operationId().isPresent(), from, streak, view, step.wall())
           .ifPresent(entry -> entries.append(entry, step));
     }
+    services.operationEnded(result, commanded, view, step);
   }
 
   /**
@@ -395,6 +375,9 @@ public final class Leadership {
       fresh = false;
       entries.note(notes.of(plan(), step.wall()), step);
     }
+    if (execution.isComplete()) {
+      services.flush(view, step);
+    }
   }
 
   private void ask(ControllerView view, Step step) {
@@ -420,6 +403,7 @@ public final class Leadership {
   private void decided(PreparedPlan plan, Step step) {
     decisions++;
     execution.replace(plan, step);
+    services.planChanged();
     if (!plan.plan().actions().isEmpty() && !plan.summary().equals(saidLast)) {
       step.say(plan.summary());
     }
@@ -439,7 +423,7 @@ public final class Leadership {
       for (IncomingMigration arrival : member.arrivals().list()) {
         boolean begun = !member.prepared().contains(arrival.resource());
         if (begun && !canSourceTell(arrival, node, record)) {
-          step.say(arrival.resource() + " may have come to " + node + ": its source cannot tell");
+          step.say(arrival.resource() + " may have migrated to " + node + " and is probed there");
           member.forget(arrival.resource(), step);
         }
       }
@@ -466,8 +450,9 @@ public final class Leadership {
     return sending || (remembers && source.incarnation().equals(arrival.incarnation()));
   }
 
-  public void tick(Step step) {
+  public void tick(ControllerView view, Step step) {
     fences.tick(step);
+    services.flush(view, step);
     // Nor is anything repeated that newer facts may contradict.
     if (step.mayAct() && !dirty && !pendingPlans.isWaiting(this)) {
       execution.resend(step);

@@ -1,60 +1,56 @@
 package ha.daemon.controller.leader;
-
-import ha.model.NodeName;
-import ha.model.ledger.ClusterRecord;
-import ha.model.ledger.HistoryEvent;
-import ha.model.ledger.LedgerEntry;
-import ha.model.snapshot.Standing;
-import java.time.Instant;
 import java.util.List;
+import ha.model.event.NodeEvents;
+import ha.model.NodeName;
+import ha.model.ledger.HistoryEvent;
+import ha.model.snapshot.Standing;
 import java.util.Optional;
+import ha.model.ledger.ClusterRecord;
+import java.time.Instant;
+import ha.model.ledger.LedgerEntry;
 
-/** Why a node was lost. The plan has one word for all of them; the record knows more. */
+/** Why a node was lost. The plan only knows that it was; the history has the reason. */
 public final class LossCause {
   private static final String GOODBYE = "it left without goodbye";
-
-  private static final String ASKS = " asks to be fenced: ";
 
   private LossCause() {}
 
   /** What the plan says of a node, with who did not hear it any more, and why. */
   public static String explained(String text, NodeName node, ClusterRecord record, Instant until) {
-    if (!text.contains(GOODBYE)) {
-      return text;
-    }
-    String lost = node + " lost: ";
-    String why =
-        askedFor(node, record)
-            .or(() ->
-                record.history().reversed().stream()
-                    .filter(e -> e.text().startsWith(lost) && !e.at().isAfter(until))
-                    .findFirst()
-                    .map(e -> e.text().substring(lost.length())))
-            .orElse(GOODBYE);
-    return text.replace(GOODBYE, why);
+    return text.replace(GOODBYE, why(node, record, until).orElse(GOODBYE));
+  }
+
+  /** Why the node asked to be fenced, or else the reason of its last loss before {@code until}. */
+  public static Optional<String> why(NodeName node, ClusterRecord record, Instant until) {
+    return askedFor(node, record)
+        .or(() ->
+            record.typedHistory().reversed().stream()
+                .filter(e -> e.is(NodeEvents.NodeLost.class) && e.node().equals(Optional.of(node)))
+                .filter(e -> !e.at().isAfter(until))
+                .findFirst()
+                .map(e -> e.field("reason")));
   }
 
   /**
-   * What a leader that has to be fenced says before it falls silent: to the others it would
-   * otherwise be one that was lost.
+   * The entry that a leader writes before it stops its heartbeats in order to be fenced. Without
+   * it, the other nodes would know only that it was lost.
    */
   static LedgerEntry asking(NodeName self, String why, Instant at) {
     String cause = why.replaceFirst("^node " + self + " must be fenced: ", "");
-    return new LedgerEntry.Noted(at, self + ASKS + cause, Optional.empty(), Optional.of(self));
+    return LedgerEntry.Noted.of(at, new NodeEvents.LeaderAsksForFence(self, cause), Optional.empty(), Optional.of(self));
   }
 
-  /** Why the node asked to be fenced, if it has not been off since. */
+  /** Why the node asked to be fenced, unless it has been fenced or joined a term since. */
   static Optional<String> askedFor(NodeName node, ClusterRecord record) {
     if (record.node(node).standing() == Standing.FENCED) {
       return Optional.empty();
     }
-    for (HistoryEvent event : record.history().reversed()) {
-      if (event.text().startsWith("term ")
-          && List.of(event.text().split("[ ,]+")).contains(node.value())) {
-        return Optional.empty(); // It took part again, or has only begun to.
+    for (HistoryEvent event : record.typedHistory().reversed()) {
+      if (event.is(NodeEvents.TermBegan.class) && List.of(event.field("members").split(",", -1)).contains(node.value())) {
+        return Optional.empty();
       }
-      if (event.node().equals(Optional.of(node)) && event.text().startsWith(node + ASKS)) {
-        return Optional.of(event.text().substring((node + ASKS).length()));
+      if (event.is(NodeEvents.LeaderAsksForFence.class) && event.node().equals(Optional.of(node))) {
+        return Optional.of(event.field("reason"));
       }
     }
     return Optional.empty();

@@ -116,7 +116,7 @@ public final class OverrideExpiry {
           Optional.of("the other nodes have no quorum without " + wanted.node());
       case OperatorOverride.FenceWanted wanted ->
           FenceRequests.isFulfilled(view.record(), wanted.node(), fact)
-              ? Optional.of("the life of the node that was meant is over")
+              ? Optional.of("the node was fenced or has restarted")
               : Optional.empty();
       case OperatorOverride.ReplicaBehind behind ->
           hasCaughtUp(behind, view)
@@ -150,7 +150,7 @@ public final class OverrideExpiry {
 
   private static String arrived(OperatorOverride.Move move, Plan plan) {
     if (plan.placement().stream().noneMatch(p -> isOf(move.resource(), p))) {
-      return move.resource() + " stays where it is without it"; // A group has no place of its own.
+      return move.resource() + " stays in place without the override"; // A group has no place of its own.
     }
     return plan.placement().stream()
         .filter(p -> isOf(move.resource(), p) && p.role().isActive())

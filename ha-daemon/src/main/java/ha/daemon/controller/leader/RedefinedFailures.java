@@ -49,7 +49,7 @@ public final class RedefinedFailures {
                 f.resource(),
                 Optional.of(f.node()),
                 Execution.AUTHOR,
-                "what failed is defined in another way now"))
+                "the configuration of the failed resource has changed"))
         .distinct()
         .toList();
   }

@@ -1,4 +1,5 @@
 package ha.daemon.controller.leader;
+import ha.model.message.Fix;
 import ha.daemon.controller.state.ControllerView;
 import ha.daemon.controller.event.Step;
 import ha.daemon.controller.state.DeferredAction;
@@ -140,19 +141,14 @@ final class RemovedResources {
                 op.agent().equals(action.agent()) && op.given().parametersDigest().equals(digest));
   }
 
-  private String remedy(Orphan orphan) {
+  private Fix remedy(Orphan orphan) {
     if (!members.containsKey(orphan.node())) {
-      return "start had on "
-          + orphan.node()
-          + "; if the node is off: hactl fence confirm "
-          + orphan.node();
+      return Fix.hactl("fence", "confirm", orphan.node(), "--reason", "REASON").after("start had on " + orphan.node() + "; or, if the node is off");
     }
     if (!orphan.history().isEmpty() && orphan.history().getLast().operation().equals("stop")) {
-      return "fix the cause of the failed stop, then: hactl cleanup " + orphan.resource().base();
+      return Fix.hactl("cleanup", orphan.resource().base()).after("fix the cause of the failed stop, then run");
     }
-    return (stopsOrphans() ? "end the maintenance" : "set stop-orphan-resources: true")
-        + " so that "
-        + orphan.resource()
-        + " is stopped, or restore its name: hactl config rollback";
+    String first = stopsOrphans() ? "end the maintenance" : "set stop-orphan-resources: true";
+    return Fix.hactl("config", "rollback").after(first + " so that " + orphan.resource() + " is stopped, or restore its name");
   }
 }

@@ -1,4 +1,5 @@
 package ha.daemon.controller.leader;
+import ha.model.message.Fix;
 import ha.daemon.controller.state.ControllerView;
 import ha.daemon.controller.plan.Transition;
 import ha.daemon.controller.state.IndexedDefinitions;
@@ -44,10 +45,7 @@ final class StartPreconditions {
   /** Why it must not begin yet; empty if it may. */
   Optional<DeferredAction> objection(PlannedAction.Operation action) {
     // A stop only waits for a live migration, which a cleanup would not end.
-    String remedy =
-        action.operation().equals("stop")
-            ? "hactl status"
-            : "hactl cleanup " + action.base().base();
+    Fix remedy = action.operation().equals("stop") ? Fix.hactl("status") : Fix.hactl("cleanup", action.base().base());
     return why(action)
         .map(why -> new DeferredAction(action, why, remedy))
         .or(() -> removed.objection(action));
@@ -60,7 +58,7 @@ final class StartPreconditions {
       case "promote" -> unplanned().or(() -> unseen(action)).or(() -> tooMany(action));
       case "migrate_to" -> unplanned();
       case "stop" -> stillArriving(action);
-      case "monitor" -> isStill(action) ? Optional.empty() : Optional.of("it is being changed");
+      case "monitor" -> isStill(action) ? Optional.empty() : Optional.of("another operation on it is in progress");
       case String ignored -> Optional.empty();
     };
   }
@@ -87,7 +85,7 @@ final class StartPreconditions {
             e.getValue().inFlight().stream()
                 .anyMatch(f -> changesState(f) && !transition.isRunning(e.getKey(), f.key())))
         .findFirst()
-        .map(e -> "something else is under way on " + e.getKey());
+        .map(e -> "an operation of an earlier plan is still running on " + e.getKey());
   }
 
   /** A look at what is just being changed would say how it was, or how it is not yet. */
@@ -158,7 +156,7 @@ final class StartPreconditions {
               && o.base().base().equals(action.base().base())
               && !o.node().equals(action.node());
       if (probe && transition.progress(i) != Progress.DONE) {
-        return Optional.of("another copy has not been looked at");
+        return Optional.of("another instance has not been probed yet");
       }
     }
     return Optional.empty();
@@ -172,7 +170,7 @@ final class StartPreconditions {
             .toList();
     return promoted.size() < indexed.promotedMax(action.base().base())
         ? Optional.empty()
-        : Optional.of("it is promoted on " + String.join(", ", promoted) + ", or nobody can tell");
+        : Optional.of("it may still be promoted on " + String.join(", ", promoted));
   }
 
   private static boolean isPromoted(PlannedAction.Operation action, MemberState other) {

@@ -60,7 +60,7 @@ public final class StartupHold {
               + view.definitions().cluster().startupWait().toSeconds()
               + " s after boot for "
               + missing
-              + ", which may be on its way, or run something already");
+              + ", which may be booting or may already run resources");
     }
     return missing.isEmpty();
   }

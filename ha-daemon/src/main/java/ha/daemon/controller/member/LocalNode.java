@@ -299,8 +299,8 @@ public final class LocalNode {
         active().stream().filter(other -> !other.equals(resource)).map(ResourceId::value).toList();
     String text =
         why
-            + "; now by force. If that fails too, the node may be fenced"
-            + (others.isEmpty() ? "" : ", which takes down " + ResultText.few(others, ", "));
+            + "; the stop is now forced. If that fails too, the node may be fenced"
+            + (others.isEmpty() ? "" : ", which interrupts " + ResultText.few(others, ", "));
     remarked(new OperationNote.Unusual(resource, "stop", text), step);
   }
 

@@ -105,7 +105,7 @@ public final class StopWithoutLeader {
     nextLook = step.mono().plus(PAUSE);
     if (keeps(local).isEmpty() && local.isLeaving()) {
       left = true;
-      step.say("nothing runs here and there is no quorum to say goodbye to: leaving");
+      step.say("no resource runs here, and this node has no quorum: exiting");
       step.add(new ControllerEffect.Leave());
     }
   }

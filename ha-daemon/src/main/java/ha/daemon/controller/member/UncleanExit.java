@@ -41,8 +41,8 @@ public final class UncleanExit {
       step.say(
           "cannot leave yet: "
               + stuck
-              + " cannot be stopped, is in maintenance, or may still be migrated here; without a"
-              + " way out this daemon ends without goodbye in "
+              + " cannot be stopped, is in maintenance mode, or may still be migrated here;"
+              + " unless that changes, this daemon exits without a clean shutdown in "
               + (ledByOthers ? LED : ALONE).toMinutes()
               + " min");
     }

@@ -92,7 +92,7 @@ public final class EffectiveConfig {
                             new OperatorOverride.Unmanaged(kept, Optional.empty()),
                             fact.since(),
                             "cluster",
-                            node + " left and keeps it running")));
+                            node + " left the cluster with this resource running")));
           }
         });
     return all;

@@ -1,14 +1,20 @@
 package ha.daemon.controller.state;
+import ha.model.message.Fix;
 
 import ha.model.plan.PlannedAction;
 
 /**
- * What could begin and does not, while nothing is under way that would change it.
+ * An action that the plan allows but a safety check holds back, while no running operation will
+ * change that.
  *
- * @param why for people, a clause
- * @param remedy command that may help
+ * @param why a clause for people
  */
-public record DeferredAction(PlannedAction.Operation action, String why, String remedy) {
+public record DeferredAction(PlannedAction.Operation action, String why, Fix fix) {
+  /** The fix as text. */
+  public String remedy() {
+    return fix.text();
+  }
+
   /** One line for people. */
   @Override
   public String toString() {

@@ -41,7 +41,7 @@ public record FenceCheckResult(
 
   /** The detail without the name of its cause, which {@code hactl fence test} tells. */
   public String sentence() {
-    return detail.replaceFirst("^[A-Z_]+ \\((.*)\\)$", "$1");
+    return LegacyCheckDetail.sentence(detail);
   }
 
   /** Name of the attribute that holds it. */
@@ -51,7 +51,7 @@ public record FenceCheckResult(
 
   /** True if the device rejected the password. */
   public boolean isBadPassword() {
-    return !good && detail.startsWith(Cause.BAD_PASSWORD.name());
+    return !good && LegacyCheckDetail.hasCause(detail, Cause.BAD_PASSWORD);
   }
 
   /** True if the attribute holds a check result or evidence from checks. No plan depends on it. */

@@ -36,7 +36,7 @@ public final class FenceRequests {
    */
   public static boolean isInterruptedTest(ClusterRecord record, OverrideFact order, Instant now) {
     return order.override() instanceof OperatorOverride.FenceWanted wanted
-        && order.reason().startsWith(OperatorOverride.FenceWanted.TEST)
+        && order.requestsFenceTest()
         && record.nodes().entrySet().stream()
             .filter(node -> !node.getKey().equals(wanted.node()))
             .map(node -> node.getValue().since())

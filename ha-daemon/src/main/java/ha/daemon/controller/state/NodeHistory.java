@@ -1,4 +1,6 @@
 package ha.daemon.controller.state;
+import ha.model.history.InstanceState;
+import java.util.Optional;
 
 import ha.model.OperationKey;
 import ha.model.ResourceId;
@@ -108,6 +110,18 @@ public final class NodeHistory {
         .filter(result -> !result.interval().isZero())
         .map(OperationRecord::key)
         .toList();
+  }
+
+  /** The state of a resource, or of each of its instances, of which results are known. */
+  public List<InstanceState> states(ResourceId resource) {
+    return instances(resource).stream().map(id -> of(id).state()).toList();
+  }
+
+  /** The newest result of a resource or of one of its instances. */
+  public Optional<OperationRecord> newest(ResourceId resource) {
+    return instances(resource).stream()
+        .flatMap(id -> latest(id).stream())
+        .max(Comparator.comparingInt(OperationRecord::callId));
   }
 
   List<ResourceId> activeInstances(ResourceId resource) {

@@ -24,7 +24,7 @@ public final class ResultText {
         switch (result.status()) {
           case DONE -> exitCode(result.exitCode());
           case PENDING -> "still running";
-          case CANCELLED -> "cancelled before it began";
+          case CANCELLED -> "canceled before it started";
           case TIMED_OUT -> "timed out";
           case NOT_SUPPORTED -> "not supported by the agent";
           case ERROR, ERROR_HARD, ERROR_FATAL -> "failed, exit code " + result.exitCode();
@@ -65,7 +65,7 @@ public final class ResultText {
       }
     }
     if (parts.isEmpty()) {
-      return "plan: everything stays where it is";
+      return "plan: no resource starts, stops or moves";
     }
     return "plan: " + few(parts, "; ");
   }

@@ -1,0 +1,288 @@
+package ha.daemon.controller.leader;
+import java.util.TreeSet;
+import ha.model.snapshot.Standing;
+import ha.model.outage.ServiceChange;
+import java.util.SortedMap;
+import ha.daemon.controller.state.FailureRules;
+import ha.model.history.OperationOutcome;
+import java.util.Map;
+import ha.model.plan.Plan;
+import ha.model.outage.Outage;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import java.util.Optional;
+import ha.model.Role;
+import java.time.Instant;
+import java.util.function.Supplier;
+import ha.model.ledger.LedgerEntry;
+import ha.daemon.controller.state.InFlight;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.event.Step;
+import ha.daemon.blackbox.FormerEnd;
+import java.util.List;
+import java.util.Set;
+import ha.model.NodeName;
+import java.time.Duration;
+import ha.model.ledger.ClusterRecord;
+import ha.model.outage.OutageLog;
+import ha.model.ResourceId;
+import java.util.HashMap;
+import ha.model.history.InstanceState;
+import java.util.ArrayList;
+import ha.model.snapshot.OperationRecord;
+import ha.model.plan.Decision;
+import ha.daemon.controller.state.IndexedDefinitions;
+
+import ha.daemon.controller.leader.ServiceGoals.Goal;
+
+/**
+ * Records where each service runs and when it goes down, from the results that the members report.
+ * No plan waits for these entries or depends on them. A lost node needs no entry from here: the
+ * cluster state derives its outages from the recorded placement.
+ */
+final class ServiceTracker {
+  private final boolean enabled;
+  private final SortedMap<NodeName, MemberState> members;
+  private final PendingEntries entries;
+  private final Supplier<Plan> plan;
+
+  /** The newest change of each service in this term; it may not be committed yet. */
+  private final Map<ResourceId, ServiceChange> newest = new HashMap<>();
+
+  private final List<ServiceChange> unwritten = new ArrayList<>();
+  private SortedMap<ResourceId, Goal> goals = new TreeMap<>();
+  private Optional<Basis> basis = Optional.empty();
+  private boolean hasRules;
+
+  /** The failed resource that the current plan recovers; looked up at most once for each plan. */
+  private Optional<ResourceId> recovered = Optional.empty();
+
+  private boolean recoveredIsKnown;
+
+  /** The goals are computed again when this changes. */
+  private record Basis(IndexedDefinitions definitions, List<OverrideFact> overrides) {}
+
+  /** An operation that has just ended: when it took effect, and why it was planned. */
+  private record Trigger(Instant at, String reason) {}
+
+  ServiceTracker(int format, SortedMap<NodeName, MemberState> members, PendingEntries entries, Supplier<Plan> plan) {
+    this.enabled = format >= OutageLog.FORMAT;
+    this.members = members;
+    this.entries = entries;
+    this.plan = plan;
+  }
+
+  void planChanged() {
+    recoveredIsKnown = false;
+    if (hasRules) {
+      basis = Optional.empty();
+    }
+  }
+
+  void operationEnded(OperationRecord result, Optional<InFlight> commanded, ControllerView view, Step step) {
+    if (!enabled || !view.isDefined()) {
+      return;
+    }
+    // The leader's clock is used, so that an outage does not depend on the clocks of two members.
+    Duration took = isStop(result) ? result.timing().executionTime().orElse(Duration.ZERO) : Duration.ZERO;
+    String reason = commanded.map(operation -> operation.action().reason().text()).orElse("");
+    ResourceId service = new ResourceId(result.resource().base());
+    Set<ResourceId> changed = updateGoals(view, step);
+    changed.remove(service);
+    observe(service, Optional.of(new Trigger(step.wall().minus(took), reason)), view, step);
+    changed.forEach(other -> observe(other, Optional.empty(), view, step));
+    if (OperationOutcome.of(result).isFailure()) {
+      write(step);
+    }
+  }
+
+  /** Writes the changes so far as one entry, which costs every member a write to its disk. */
+  void flush(ControllerView view, Step step) {
+    if (enabled && view.isDefined()) {
+      updateGoals(view, step).forEach(service -> observe(service, Optional.empty(), view, step));
+      write(step);
+    }
+  }
+
+  private void write(Step step) {
+    if (!unwritten.isEmpty() && step.mayAct()) {
+      entries.note(List.of(new LedgerEntry.ServicesChanged(step.wall(), unwritten)), step);
+      unwritten.clear();
+    }
+  }
+
+  /** Returns the services whose goal has changed; all of them the first time. */
+  private Set<ResourceId> updateGoals(ControllerView view, Step step) {
+    Set<ResourceId> changed = new TreeSet<>();
+    Optional<Basis> now = Optional.of(new Basis(view.indexed().orElseThrow(), view.record().overrides()));
+    if (!basis.equals(now)) {
+      ServiceGoals next = new ServiceGoals(view, step.wall());
+      changed.addAll(next.all().keySet());
+      changed.addAll(goals.keySet());
+      changed.addAll(view.record().outages().services().keySet());
+      changed.removeIf(service -> goals.containsKey(service) && goals.get(service).equals(next.all().get(service)));
+      goals = next.all();
+      hasRules = next.hasRules();
+      basis = now;
+    }
+    return changed;
+  }
+
+  private void observe(ResourceId service, Optional<Trigger> trigger, ControllerView view, Step step) {
+    Goal goal = goals.get(service);
+    ServiceChange last = newest.get(service);
+    if (goal == null) {
+      boolean tracked = last == null ? view.record().outages().services().containsKey(service) : !(last instanceof ServiceChange.Removed);
+      if (tracked) {
+        report(new ServiceChange.Removed(service, step.wall()));
+      }
+      return;
+    }
+    List<NodeName> before = knownNodes(service, view.record());
+    List<NodeName> nodes = runningOn(service, goal, before, view, step.wall());
+    if (!nodes.isEmpty()) {
+      if (!nodes.equals(before)) {
+        report(new ServiceChange.Running(service, step.wall(), nodes));
+      }
+    } else if (goal.stopped()) {
+      if (!before.isEmpty() || outage(service, view.record()).isPresent()) {
+        report(new ServiceChange.Stopped(service, step.wall()));
+      }
+    } else if (outage(service, view.record()).map(Outage.Cause::isPlanned).orElse(true)) {
+      failure(service, before, trigger, step.wall())
+          .or(() -> before.stream().findFirst().map(node -> stopped(service, goal, node, trigger, view, step.wall())))
+          .ifPresent(this::report);
+    }
+  }
+
+  private void report(ServiceChange change) {
+    newest.put(change.service(), change);
+    unwritten.add(change);
+  }
+
+  /** Where the service ran so far, without nodes that have been fenced or have stopped it since. */
+  private List<NodeName> knownNodes(ResourceId service, ClusterRecord record) {
+    List<NodeName> nodes =
+        switch (newest.get(service)) {
+          case null -> record.outages().nodes(service);
+          case ServiceChange.Running running -> running.nodes();
+          case ServiceChange _ -> List.of();
+        };
+    return nodes.stream()
+        .filter(node -> record.node(node).standing() == Standing.MEMBER || record.node(node).keeps().contains(service))
+        .toList();
+  }
+
+  /** The cause of the service's open outage. */
+  private Optional<Outage.Cause> outage(ResourceId service, ClusterRecord record) {
+    return newest.get(service) instanceof ServiceChange.Down down
+        ? Optional.of(down.cause())
+        : Optional.ofNullable(record.outages().ongoing().get(service)).map(Outage::cause)
+            .filter(_ -> knownNodes(service, record).isEmpty());
+  }
+
+  /** A node that has no result for the service, for example before a probe, counts as before. */
+  private List<NodeName> runningOn(ResourceId service, Goal goal, List<NodeName> before, ControllerView view, Instant now) {
+    SortedSet<NodeName> nodes = new TreeSet<>(before);
+    members.forEach((node, member) -> {
+      List<InstanceState> states = member.history().states(service);
+      if (states.stream().anyMatch(state -> provides(state, goal, view, now))) {
+        if (view.record().node(node).standing() == Standing.MEMBER) {
+          nodes.add(node);
+        }
+      } else if (states.stream().anyMatch(state -> state.role().isPresent())) {
+        nodes.remove(node);
+      }
+    });
+    return List.copyOf(nodes);
+  }
+
+  /** A VM keeps running during a live migration, also after its source has sent it. */
+  private static boolean provides(InstanceState state, Goal goal, ControllerView view, Instant now) {
+    boolean failed =
+        state.failure()
+            .filter(op -> !FailureRules.reaction(op, view.indexed().orElseThrow(), now).equals(Optional.of("ignore")))
+            .isPresent();
+    return !failed && (goal.promoted() ? state.role().equals(Optional.of(Role.PROMOTED)) : state.mayRun());
+  }
+
+  /** A failed probe of a node on which the service did not run is no outage. */
+  private Optional<ServiceChange> failure(ResourceId service, List<NodeName> before, Optional<Trigger> trigger, Instant now) {
+    return members.entrySet().stream()
+        .flatMap(member ->
+            member.getValue().history().states(service).stream()
+                .flatMap(state -> state.failure().stream())
+                .filter(op -> !op.key().probes() || before.contains(member.getKey()))
+                .<ServiceChange>map(op ->
+                    new ServiceChange.Down(
+                        service, time(op, trigger, now), Outage.Cause.RESOURCE_FAILED, member.getKey(), FailureRules.cause(op))))
+        .findFirst();
+  }
+
+  /** The service ran on the node and no longer does, although no operation has failed. */
+  private ServiceChange stopped(
+      ResourceId service, Goal goal, NodeName node, Optional<Trigger> trigger, ControllerView view, Instant now) {
+    ClusterRecord record = view.record();
+    OperationRecord last = Objects.requireNonNull(members.get(node)).history().newest(service).orElseThrow();
+    Instant at = time(last, trigger, now);
+    if (isStop(last) && trigger.isEmpty()) {
+      return new ServiceChange.Down(service, at, Outage.Cause.NO_QUORUM, node, "");
+    }
+    if (isStop(last)) {
+      return recovered(record)
+          .map(other -> new ServiceChange.Down(service, at, Outage.Cause.RECOVERY, node, other.value()))
+          .orElseGet(() -> new ServiceChange.Down(service, at, Outage.Cause.PLANNED_STOP, node, trigger.orElseThrow().reason()));
+    }
+    Optional<LedgerEntry.NodeLost> lost = lossSinceStart(service, node, record);
+    if (lost.isPresent()) {
+      return new ServiceChange.Down(service, lastSign(lost.get(), record), Outage.Cause.NODE_LOST, node, lost.get().how());
+    }
+    return goal.managed() && record.override("maintenance/" + node).isEmpty()
+        ? new ServiceChange.Down(service, at, Outage.Cause.RESOURCE_FAILED, node, "it was found stopped")
+        : new ServiceChange.Stopped(service, at);
+  }
+
+  private static Optional<LedgerEntry.NodeLost> lossSinceStart(ResourceId service, NodeName node, ClusterRecord record) {
+    OutageLog.Service known = record.outages().services().get(service);
+    return record.losses().reversed().stream()
+        .filter(lost -> lost.node().equals(node) && known != null && !lost.at().isBefore(known.changedAt()))
+        .filter(lost -> !lost.at().isBefore(record.node(node).since()))
+        .findFirst();
+  }
+
+  /** If all nodes were down, only the black box of the node shows since when. */
+  private static Instant lastSign(LedgerEntry.NodeLost lost, ClusterRecord record) {
+    return Optional.ofNullable(record.attributes().get(lost.node()))
+        .map(attributes -> attributes.get(FormerEnd.ATTRIBUTE))
+        .flatMap(FormerEnd::read)
+        .filter(end -> end.life().equals(lost.incarnation()))
+        .map(FormerEnd::lastSign)
+        .filter(lost.began()::isAfter)
+        .orElse(lost.began());
+  }
+
+  private Optional<ResourceId> recovered(ClusterRecord record) {
+    if (!recoveredIsKnown) {
+      recoveredIsKnown = true;
+      recovered =
+          plan.get().decisions().stream()
+              .filter(d -> !d.blocked() && d.kind() != Decision.Kind.STAY && d.kind() != Decision.Kind.REMAIN_STOPPED)
+              .filter(d ->
+                  d.kind() == Decision.Kind.RECOVER
+                      || outage(d.base(), record).filter(c -> !c.isPlanned() && c != Outage.Cause.RECOVERY).isPresent())
+              .map(Decision::base)
+              .findFirst();
+    }
+    return recovered;
+  }
+
+  private static Instant time(OperationRecord result, Optional<Trigger> trigger, Instant now) {
+    return trigger.map(Trigger::at).or(result::lastChange).filter(now::isAfter).orElse(now);
+  }
+
+  private static boolean isStop(OperationRecord result) {
+    return result.operation().equals("stop") || result.operation().equals("demote");
+  }
+}

@@ -1,0 +1,55 @@
+package ha.model.event;
+import java.time.Duration;
+import ha.model.message.Described;
+import ha.model.Durations;
+import java.time.Instant;
+import java.util.Optional;
+
+/** History events about the configuration and about overrides. */
+public interface ClusterEvents {
+  record ConfigurationApplied(long revision, String reason) implements Described {
+    @Override
+    public String text() {
+      return "configuration revision " + revision + " was applied" + EventText.because(reason);
+    }
+  }
+
+  /** The effect says in words what the override does, such as "bob is on standby". */
+  record OverrideSet(String key, String effect, Optional<Instant> expires, String reason) implements Described {
+    @Override
+    public String text() {
+      return effect + EventText.because(reason);
+    }
+  }
+
+  /** An override was removed, or has expired. */
+  record OverrideLifted(String key, String effect, String reason) implements Described {
+    @Override
+    public String text() {
+      return effect + EventText.because(reason);
+    }
+  }
+
+  /** The cluster has removed the override of a move, restart or fence that it no longer needs. */
+  record OverrideCompleted(String key, String reason) implements Described {
+    @Override
+    public String text() {
+      return "override " + key + " was removed" + EventText.because(reason);
+    }
+  }
+
+  record FormatRaised(int format) implements Described {
+    @Override
+    public String text() {
+      return "the cluster uses format " + format + ", which all nodes support";
+    }
+  }
+
+  record DetectionChanged(Duration from, Duration to, String reason) implements Described {
+    @Override
+    public String text() {
+      return "the failure detection timeout changed from %s to %s%s"
+          .formatted(Durations.text(from), Durations.text(to), EventText.because(reason));
+    }
+  }
+}

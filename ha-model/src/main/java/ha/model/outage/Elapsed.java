@@ -1,0 +1,24 @@
+package ha.model.outage;
+import java.time.Duration;
+import ha.model.Durations;
+
+/** The length of an outage or of a part of it, for people. */
+public final class Elapsed {
+  private Elapsed() {}
+
+  /** Rounded down to two units: {@code 250 ms}, {@code 3.2 s}, {@code 12 s}, {@code 4 min 5 s}. */
+  public static String text(Duration time) {
+    if (time.toSeconds() < 10) {
+      return Durations.rounded(time);
+    }
+    if (time.toMinutes() < 2) {
+      return time.toSeconds() + " s";
+    }
+    if (time.toHours() < 1) {
+      return time.toMinutes() + " min " + time.toSecondsPart() + " s";
+    }
+    return time.toDays() < 1
+        ? time.toHours() + " h " + time.toMinutesPart() + " min"
+        : time.toDays() + " d " + time.toHoursPart() + " h";
+  }
+}

@@ -1,0 +1,145 @@
+package ha.model.outage;
+import java.util.TreeMap;
+import java.util.Set;
+import ha.model.NodeName;
+import java.util.List;
+import java.util.ArrayList;
+import ha.model.ResourceId;
+import java.util.Optional;
+import java.time.Instant;
+
+/** Changes an {@link OutageLog}, and tells a listener what people should find in the history. */
+public final class OutageUpdate {
+  private static final int MAX_DETAIL = 200;
+
+  private final TreeMap<ResourceId, OutageLog.Service> services;
+  private final TreeMap<ResourceId, Outage> ongoing;
+  private final List<Outage> ended;
+  private final Optional<Instant> droppedUntil;
+  private final Listener listener;
+
+  /** Receives the changes that are news. */
+  public interface Listener {
+    void began(Outage outage);
+
+    void ended(Outage outage);
+
+    /** The service has started, or moved without an outage. */
+    void runs(ResourceId service, NodeName node, Instant at);
+
+    /** The service has stopped at the request of an administrator. */
+    void stopped(ResourceId service, Instant at);
+  }
+
+  public OutageUpdate(OutageLog before, Listener listener) {
+    this.services = new TreeMap<>(before.services());
+    this.ongoing = new TreeMap<>(before.ongoing());
+    this.ended = new ArrayList<>(before.ended());
+    this.droppedUntil = before.droppedUntil();
+    this.listener = listener;
+  }
+
+  public OutageLog result() {
+    int excess = Math.max(0, ended.size() - OutageLog.ENDED_KEPT);
+    return new OutageLog(
+        services,
+        ongoing,
+        ended.subList(excess, ended.size()),
+        excess == 0 ? droppedUntil : ended.get(excess - 1).ended());
+  }
+
+  public void apply(ServiceChange change) {
+    ResourceId service = change.service();
+    switch (change) {
+      case ServiceChange.Running c -> running(c);
+      case ServiceChange.Down c -> begin(Outage.open(service, c.cause(), c.node(), shortened(c.detail()), c.at()));
+      case ServiceChange.Stopped c -> {
+        if (!end(service, c.at(), Optional.empty()) && !nodes(service).isEmpty()) {
+          listener.stopped(service, c.at());
+        }
+        place(service, List.of(), c.at());
+      }
+      case ServiceChange.Removed c -> {
+        end(service, c.at(), Optional.empty());
+        services.remove(service);
+      }
+    }
+  }
+
+  /**
+   * The node no longer runs any service but those that it {@code keeps}.
+   *
+   * @param detected when the node was declared lost; absent if no fencing is waited for
+   */
+  public void nodeGone(
+      NodeName node, Set<ResourceId> keeps, Outage.Cause cause, String detail, Instant at, Optional<Instant> detected) {
+    for (ResourceId service : List.copyOf(services.keySet())) {
+      if (nodes(service).contains(node) && !keeps.contains(service)) {
+        List<NodeName> rest = nodes(service).stream().filter(n -> !n.equals(node)).toList();
+        if (rest.isEmpty()) {
+          begin(Outage.open(service, cause, node, shortened(detail), at).detectedAt(detected));
+        } else {
+          place(service, rest, at);
+        }
+      }
+    }
+  }
+
+  /** The node is confirmed off, or is back, so its services no longer wait for fencing. */
+  public void fencingEnded(NodeName node, Instant at) {
+    ongoing.replaceAll((_, outage) ->
+        outage.node().equals(node) && outage.awaitsFencing() ? outage.fencedAt(at) : outage);
+  }
+
+  private void running(ServiceChange.Running change) {
+    ResourceId service = change.service();
+    List<NodeName> before = nodes(service);
+    Optional<NodeName> added = change.nodes().stream().filter(n -> !before.contains(n)).findFirst();
+    if (!end(service, change.at(), added)) {
+      added.ifPresent(node -> listener.runs(service, node, change.at()));
+    }
+    place(service, change.nodes(), change.at());
+  }
+
+  /** A failure during a planned interruption ends that interruption, and begins a new outage. */
+  private void begin(Outage outage) {
+    ResourceId service = outage.service();
+    Outage open = ongoing.get(service);
+    if (open != null && (!open.cause().isPlanned() || outage.cause().isPlanned())) {
+      return;
+    }
+    OutageLog.Service known = services.get(service);
+    Outage next = known != null && outage.began().isBefore(known.changedAt()) ? outage.beganAt(known.changedAt()) : outage;
+    if (open != null) {
+      ended.add(open.endedAt(next.began(), Optional.empty()));
+    }
+    ongoing.put(service, next);
+    place(service, List.of(), next.began());
+    listener.began(next);
+  }
+
+  private boolean end(ResourceId service, Instant at, Optional<NodeName> on) {
+    Outage open = ongoing.remove(service);
+    if (open != null) {
+      ended.add(open.endedAt(at, on));
+      listener.ended(ended.getLast());
+    }
+    return open != null;
+  }
+
+  private List<NodeName> nodes(ResourceId service) {
+    OutageLog.Service known = services.get(service);
+    return known == null ? List.of() : known.nodes();
+  }
+
+  private void place(ResourceId service, List<NodeName> nodes, Instant at) {
+    OutageLog.Service known = services.get(service);
+    services.put(service, new OutageLog.Service(nodes, known == null ? at : known.trackedSince(), at));
+  }
+
+  private static String shortened(String detail) {
+    return detail.codePointCount(0, detail.length()) <= MAX_DETAIL
+        ? detail
+        : detail.substring(0, detail.offsetByCodePoints(0, MAX_DETAIL)) + "...";
+  }
+}

@@ -1,0 +1,29 @@
+package ha.model.outage;
+import ha.model.NodeName;
+import java.util.List;
+import ha.model.ResourceId;
+import java.util.Optional;
+import java.time.Instant;
+
+/** A change in the state of a service that the leader has observed. */
+public sealed interface ServiceChange {
+  ResourceId service();
+
+  /** The service runs on these nodes. */
+  record Running(ResourceId service, Instant at, List<NodeName> nodes)
+      implements ServiceChange {
+    public Running {
+      nodes = List.copyOf(nodes);
+    }
+  }
+
+  /** The service should run, but runs nowhere. */
+  record Down(ResourceId service, Instant at, Outage.Cause cause, NodeName node, String detail)
+      implements ServiceChange {}
+
+  /** An administrator has stopped the service, so it is not down. */
+  record Stopped(ResourceId service, Instant at) implements ServiceChange {}
+
+  /** The service is no longer configured. */
+  record Removed(ResourceId service, Instant at) implements ServiceChange {}
+}
