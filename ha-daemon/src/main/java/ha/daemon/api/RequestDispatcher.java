@@ -1,4 +1,6 @@
 package ha.daemon.api;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.daemon.api.status.HistoryHandler;
 import ha.daemon.api.status.FenceHistoryBuilder;
 import ha.daemon.api.config.MissingPrerequisites;
@@ -90,9 +92,9 @@ final class RequestDispatcher {
       // A question about what might be must not end the daemon that keeps what is.
       StringWriter stack = new StringWriter();
       e.printStackTrace(new PrintWriter(stack));
-      String message = "this hit a bug, nothing was changed: " + e;
+      String message = "internal error; nothing was changed: " + e;
       return new Considered.Answered(
-          ApiReply.failed(Kind.INTERNAL, message, "journalctl -u had"),
+          ApiReply.failed(Kind.INTERNAL, RequestError.INTERNAL_ERROR, message, Fix.run("journalctl", "-u", "had")),
           Optional.of("Bug in " + call.method() + " " + call.path() + ": " + stack));
     }
   }
@@ -170,11 +172,11 @@ final class RequestDispatcher {
     } else if (endpoint.equals(Endpoints.CONFIG_REVISIONS)) {
       return revisions(s);
     }
-    throw new IllegalStateException("nobody answers " + endpoint.path());
+    throw new IllegalStateException("no handler for " + endpoint.path());
   }
 
   static Refusal noNode(NodeName node) {
-    return new Refusal(Kind.NOT_FOUND, "no node '" + node + "'", "hactl status");
+    return new Refusal(Kind.NOT_FOUND, RequestError.NO_SUCH_NODE, "no node '" + node + "'", Fix.hactl("status"));
   }
 
   /** The definitions, if they name that node. */
@@ -192,12 +194,18 @@ final class RequestDispatcher {
 
   private static Revision config(Optional<Long> number, ApiView s) throws Refusal {
     long wanted = number.orElse(s.revision());
-    String missing =
-        number.map(n -> "no revision " + n + " is kept").orElse("no definitions were applied yet");
+    Refusal missing =
+        number.isPresent()
+            ? new Refusal(Kind.NOT_FOUND, RequestError.NO_SUCH_REVISION, "revision " + wanted + " does not exist or is no longer kept", Fix.hactl("config", "history"))
+            : noConfiguration(Kind.NOT_FOUND);
     return s.record().revisions().stream()
         .filter(r -> r.number() == wanted)
         .findFirst()
-        .orElseThrow(() -> new Refusal(Kind.NOT_FOUND, missing, "hactl config history"));
+        .orElseThrow(() -> missing);
+  }
+
+  private static Refusal noConfiguration(Kind kind) {
+    return new Refusal(kind, RequestError.NO_CONFIGURATION, "no configuration has been applied yet", Fix.hactl("apply", "FILE"));
   }
 
   private static ConfigRevisions revisions(ApiView s) {
@@ -217,7 +225,7 @@ final class RequestDispatcher {
     }
     Definitions definitions =
         s.definitions()
-            .orElseThrow(() -> new Refusal(Kind.REFUSED, "no definitions yet", "hactl apply FILE"));
+            .orElseThrow(() -> noConfiguration(Kind.REFUSED));
     return new OperatorRequestHandler(s, definitions, author).take(order);
   }
 

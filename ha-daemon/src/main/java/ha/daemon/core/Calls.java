@@ -1,4 +1,6 @@
 package ha.daemon.core;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.daemon.api.AccessControl;
 import ha.model.definition.Definitions;
 
@@ -62,7 +64,7 @@ final class Calls {
       return from.filter(node -> !call.author().endsWith("@" + node))
           .map(node ->
               ApiError.of(
-                  Kind.DENIED, node + " cannot speak for " + call.author(), "hactl status"));
+                  Kind.DENIED, RequestError.PERMISSION_DENIED, node + " cannot forward a request of " + call.author(), Fix.hactl("status")));
     }
   }
 
@@ -137,12 +139,12 @@ final class Calls {
   }
 
   private static ApiReply unanswered(Forwarded call) {
-    String remedy = "hactl status, then try again";
+    Fix remedy = Fix.hactl("status").after("before you retry, check whether the request took effect");
     return call.leaderLost()
-        ? ApiReply.failed(Kind.NO_QUORUM, "the leader was lost while it worked on this", remedy)
+        ? ApiReply.failed(Kind.NO_QUORUM, RequestError.LEADER_CHANGED, "the leader was lost while it processed the request", remedy)
         : ApiReply.failed(
             Kind.TIMED_OUT,
-            "no answer from the other node within " + PATIENCE.toSeconds() + " s",
+            RequestError.DAEMON_TIMEOUT, call.on() + " did not answer within " + PATIENCE.toSeconds() + " s",
             remedy);
   }
 }

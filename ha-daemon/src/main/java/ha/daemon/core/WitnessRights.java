@@ -1,4 +1,6 @@
 package ha.daemon.core;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.Endpoint;
@@ -150,7 +152,7 @@ final class WitnessRights {
         : Optional.of(
             ApiError.of(
                 ApiError.Kind.DENIED,
-                witness + " is a witness: from there the cluster can only be looked at",
-                "type the same command on a node that is no witness"));
+                RequestError.PERMISSION_DENIED, witness + " is a witness, which allows only read-only commands",
+                Fix.advice("run the command on a node that is not a witness")));
   }
 }

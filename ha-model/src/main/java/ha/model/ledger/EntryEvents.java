@@ -1,4 +1,5 @@
 package ha.model.ledger;
+import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.event.ResourceEvents;
 import ha.model.message.Coded;
 import ha.model.NodeName;

@@ -24,7 +24,8 @@ public final class FenceOutcomes {
         names(soFar.confirmedBy().stream()),
         soFar.summary(),
         soFar.incarnation(),
-        soFar.on() == OnPhase.PENDING);
+        soFar.on() == OnPhase.PENDING,
+        soFar.poweredOff());
   }
 
   /** The fence is over; a failure names the devices that were asked, if any was. */
