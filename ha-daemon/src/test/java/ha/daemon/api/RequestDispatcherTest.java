@@ -130,7 +130,7 @@ final class RequestDispatcherTest extends HandlerScene {
         .isEqualTo("bob takes part, but takes no resources");
     assertThat(bob.lately())
         .extracting(Explanation.Event::text)
-        .contains("override standby/bob set: disk  by root@alice");
+        .contains("bob was put on standby: disk  by root@alice");
   }
 
   @Test
@@ -190,7 +190,7 @@ final class RequestDispatcherTest extends HandlerScene {
     assertThat(record.history())
         .extracting(HistoryEvent::text)
         .endsWith(
-            "carol is off: read back by pdu", "carol is off: it was off already, read by pdu");
+            "carol is off: fenced by pdu", "carol is off: pdu reports that it was already off");
     Answer carol = explained("carol");
     assertThat(carol.headline()).isEqualTo("carol takes no part");
     assertThat(carol.causes())

@@ -254,7 +254,7 @@ final class FencingTest {
     assertThat(Stage.entries(alice.all))
         .filteredOn(LedgerEntry.FenceOrdered.class::isInstance)
         .extracting(entry -> ((LedgerEntry.FenceOrdered) entry).reason())
-        .containsExactly("stop of web failed; it takes down db, web");
+        .containsExactly("stop of web failed; this interrupts db, web");
   }
 
   @Test
@@ -272,8 +272,8 @@ final class FencingTest {
         .filteredOn(LedgerEntry.Noted.class::isInstance)
         .extracting(entry -> ((LedgerEntry.Noted) entry).text())
         .contains(
-            "stop of web on alice: stop timed out; now by force. If that fails too, the node may be"
-                + " fenced, which takes down db");
+            "stop of web on alice: stop timed out; the stop is now forced. If that fails too, the node may be"
+                + " fenced, which interrupts db");
   }
 
   private void report(OperationRecord result, long version) {
@@ -342,7 +342,7 @@ final class FencingTest {
         .filteredOn(LedgerEntry.Noted.class::isInstance)
         .singleElement()
         .asString()
-        .contains("bob is broken off: root@alice says");
+        .contains("bob was aborted: root@alice confirmed");
     assertThat(Stage.entries(progress(fence, OFF))).isEmpty();
     assertThat(Stage.of(Fence.class, alice.pass(Duration.ofMinutes(5)))).isEmpty();
   }

@@ -123,8 +123,7 @@ final class ReportsTest {
     Report failed = report(1, Optional.of(order.commandId()), OcfExitCode.GENERIC_ERROR);
 
     assertThat(Stage.entries(alice.hear(BOB, failed)))
-        .singleElement()
-        .isInstanceOf(LedgerEntry.OperationFailed.class);
+        .hasExactlyElementsOfTypes(LedgerEntry.OperationFailed.class, LedgerEntry.ServicesChanged.class);
     assertThat(Stage.entries(alice.hear(BOB, failed))).isEmpty();
     assertThat(alice.controller().record().failures()).hasSize(1);
   }
@@ -157,7 +156,7 @@ final class ReportsTest {
           assertThat(timeouts.reason()).isEqualTo("still pressed");
         });
     assertThat(alice.controller().record().history().getLast().text())
-        .isEqualTo("monitor of web on bob timed out, asked again: still pressed");
+        .isEqualTo("monitor of web on bob timed out and is retried: still pressed");
   }
 
   @Test

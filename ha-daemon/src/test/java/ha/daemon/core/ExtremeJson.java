@@ -149,7 +149,7 @@ final class ExtremeJson {
         .contains(type)) {
       return Optional.of(oneIn(3) ? any(NUMBERS) : Integer.toString(random.nextInt(3)));
     }
-    if (type == boolean.class) {
+    if (type == boolean.class || type == Boolean.class) {
       return Optional.of(Boolean.toString(random.nextBoolean()));
     }
     if (type == String.class && field.equals("yaml")) {

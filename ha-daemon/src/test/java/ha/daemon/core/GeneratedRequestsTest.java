@@ -1,4 +1,6 @@
 package ha.daemon.core;
+import ha.api.Order;
+import ha.api.OrderRequest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -117,8 +119,9 @@ final class GeneratedRequestsTest {
       bus.pass(Duration.ofSeconds(5));
       assertThat(bus.core(ALICE).situation().leader()).isPresent();
       for (int i = 0; i < PER_CLUSTER; i++) {
-        send();
+        send(any(random.nextBoolean() ? WRITING : Endpoints.ALL));
         if (i == PER_CLUSTER * 9 / 10) {
+          restartDaemons();
           bus.silent.addAll(NODES);
           bus.pass(Duration.ofSeconds(15));
         } else if (i % 25 == 0) {
@@ -142,8 +145,16 @@ final class GeneratedRequestsTest {
       return choices.get(random.nextInt(choices.size()));
     }
 
-    private void send() {
-      Endpoint<?, ?> endpoint = any(random.nextBoolean() ? WRITING : Endpoints.ALL);
+    /** This endpoint needs maintenance mode, which random requests rarely turn on. */
+    private void restartDaemons() {
+      Order on = new Order.MaintenanceOrder(Optional.empty(), Optional.empty(), true, Optional.empty(), "");
+      bus.call(ALICE, Endpoints.ORDER, "", Json.text(new OrderRequest(on)));
+      for (int i = 0; i < 20; i++) {
+        send(Endpoints.RESTART_DAEMON);
+      }
+    }
+
+    private void send(Endpoint<?, ?> endpoint) {
       NodeName at = any(NODES);
       String user = any(USERS);
       boolean get = endpoint.method() == Endpoint.Method.GET;

@@ -78,7 +78,7 @@ final class WitnessRightsTest {
     for (Endpoint<?, ?> order :
         List.of(Endpoints.ORDER, Endpoints.RENEW_KEY, Endpoints.FENCE_PASSWORD)) {
       assertThat(asked(CAROL, order, STANDBY).body())
-          .contains("carol is a witness", "on a node that is no witness");
+          .contains("carol is a witness", "on a node that is not a witness");
     }
     assertThat(asked(BOB, Endpoints.ORDER, STANDBY).status()).isEqualTo(200);
   }
@@ -89,7 +89,7 @@ final class WitnessRightsTest {
       if (endpoint.role() != AccessRole.VIEWER) {
         assertThat(passedOn(endpoint, "root@carol")).contains("carol is a witness");
       }
-      assertThat(passedOn(endpoint, "root@alice")).contains("carol cannot speak for root@alice");
+      assertThat(passedOn(endpoint, "root@alice")).contains("carol cannot forward a request of root@alice");
     }
     assertThat(bus.core(ALICE).controller().record().overrides()).isEmpty();
   }

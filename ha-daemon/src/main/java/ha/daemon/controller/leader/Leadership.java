@@ -269,6 +269,7 @@ public final class Leadership {
     Optional<InFlight> commanded = ended.operationId().flatMap(member::inFlight);
     ended.operationId().ifPresent(member::ended);
     List<OperationRecord> before = member.history().latest(result.resource());
+    services.beforeResult(result.resource(), view, step);
     if (result.status() != Status.CANCELLED) {
       member.add(result);
     }
@@ -376,7 +377,7 @@ public final class Leadership {
       entries.note(notes.of(plan(), step.wall()), step);
     }
     if (execution.isComplete()) {
-      services.flush(view, step);
+      services.write(step);
     }
   }
 
@@ -452,7 +453,7 @@ public final class Leadership {
 
   public void tick(ControllerView view, Step step) {
     fences.tick(step);
-    services.flush(view, step);
+    services.tick(view, step);
     // Nor is anything repeated that newer facts may contradict.
     if (step.mayAct() && !dirty && !pendingPlans.isWaiting(this)) {
       execution.resend(step);

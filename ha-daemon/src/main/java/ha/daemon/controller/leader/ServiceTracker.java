@@ -1,4 +1,7 @@
 package ha.daemon.controller.leader;
+import java.util.stream.Stream;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.TreeSet;
 import ha.model.snapshot.Standing;
 import ha.model.outage.ServiceChange;
@@ -35,7 +38,6 @@ import ha.model.snapshot.OperationRecord;
 import ha.model.plan.Decision;
 import ha.daemon.controller.state.IndexedDefinitions;
 
-import ha.daemon.controller.leader.ServiceGoals.Goal;
 
 /**
  * Records where each service runs and when it goes down, from the results that the members report.
@@ -43,6 +45,11 @@ import ha.daemon.controller.leader.ServiceGoals.Goal;
  * cluster state derives its outages from the recorded placement.
  */
 final class ServiceTracker {
+  /** These limit the work of one step, and the size of one entry. */
+  private static final int CHECKS_PER_TICK = 20;
+
+  private static final int CHANGES_PER_ENTRY = 200;
+
   private final boolean enabled;
   private final SortedMap<NodeName, MemberState> members;
   private final PendingEntries entries;
@@ -52,17 +59,16 @@ final class ServiceTracker {
   private final Map<ResourceId, ServiceChange> newest = new HashMap<>();
 
   private final List<ServiceChange> unwritten = new ArrayList<>();
-  private SortedMap<ResourceId, Goal> goals = new TreeMap<>();
-  private Optional<Basis> basis = Optional.empty();
-  private boolean hasRules;
+
+  /** The services that are still to be checked without a new result, as after a new plan. */
+  private Iterator<ResourceId> unchecked = Collections.emptyIterator();
+
+  private boolean checkAgain = true;
 
   /** The failed resource that the current plan recovers; looked up at most once for each plan. */
   private Optional<ResourceId> recovered = Optional.empty();
 
   private boolean recoveredIsKnown;
-
-  /** The goals are computed again when this changes. */
-  private record Basis(IndexedDefinitions definitions, List<OverrideFact> overrides) {}
 
   /** An operation that has just ended: when it took effect, and why it was planned. */
   private record Trigger(Instant at, String reason) {}
@@ -76,8 +82,13 @@ final class ServiceTracker {
 
   void planChanged() {
     recoveredIsKnown = false;
-    if (hasRules) {
-      basis = Optional.empty();
+    checkAgain = true;
+  }
+
+  /** The new result may hide what happened to the service while there was no leader. */
+  void beforeResult(ResourceId instance, ControllerView view, Step step) {
+    if (enabled && view.isDefined() && (checkAgain || unchecked.hasNext())) {
+      observe(new ResourceId(instance.base()), Optional.empty(), view, step);
     }
   }
 
@@ -89,49 +100,46 @@ final class ServiceTracker {
     Duration took = isStop(result) ? result.timing().executionTime().orElse(Duration.ZERO) : Duration.ZERO;
     String reason = commanded.map(operation -> operation.action().reason().text()).orElse("");
     ResourceId service = new ResourceId(result.resource().base());
-    Set<ResourceId> changed = updateGoals(view, step);
-    changed.remove(service);
     observe(service, Optional.of(new Trigger(step.wall().minus(took), reason)), view, step);
-    changed.forEach(other -> observe(other, Optional.empty(), view, step));
     if (OperationOutcome.of(result).isFailure()) {
       write(step);
     }
   }
 
-  /** Writes the changes so far as one entry, which costs every member a write to its disk. */
-  void flush(ControllerView view, Step step) {
-    if (enabled && view.isDefined()) {
-      updateGoals(view, step).forEach(service -> observe(service, Optional.empty(), view, step));
-      write(step);
+  void tick(ControllerView view, Step step) {
+    if (!enabled || !view.isDefined()) {
+      return;
     }
+    if (checkAgain && !unchecked.hasNext()) {
+      checkAgain = false;
+      unchecked = allServices(view);
+    }
+    for (int i = 0; i < CHECKS_PER_TICK && unchecked.hasNext(); i++) {
+      observe(unchecked.next(), Optional.empty(), view, step);
+    }
+    write(step);
   }
 
-  private void write(Step step) {
+  /** Changes are collected, because each entry costs every member a write to its disk. */
+  void write(Step step) {
     if (!unwritten.isEmpty() && step.mayAct()) {
-      entries.note(List.of(new LedgerEntry.ServicesChanged(step.wall(), unwritten)), step);
-      unwritten.clear();
+      List<ServiceChange> next = unwritten.subList(0, Math.min(unwritten.size(), CHANGES_PER_ENTRY));
+      entries.note(List.of(new LedgerEntry.ServicesChanged(step.wall(), next)), step);
+      next.clear();
     }
   }
 
-  /** Returns the services whose goal has changed; all of them the first time. */
-  private Set<ResourceId> updateGoals(ControllerView view, Step step) {
-    Set<ResourceId> changed = new TreeSet<>();
-    Optional<Basis> now = Optional.of(new Basis(view.indexed().orElseThrow(), view.record().overrides()));
-    if (!basis.equals(now)) {
-      ServiceGoals next = new ServiceGoals(view, step.wall());
-      changed.addAll(next.all().keySet());
-      changed.addAll(goals.keySet());
-      changed.addAll(view.record().outages().services().keySet());
-      changed.removeIf(service -> goals.containsKey(service) && goals.get(service).equals(next.all().get(service)));
-      goals = next.all();
-      hasRules = next.hasRules();
-      basis = now;
-    }
-    return changed;
+  /** The configured services, then the recorded ones that are no longer configured. */
+  private static Iterator<ResourceId> allServices(ControllerView view) {
+    Set<String> configured = view.indexed().orElseThrow().names();
+    return Stream.concat(
+            configured.stream().map(ResourceId::new),
+            view.record().outages().services().keySet().stream().filter(id -> !configured.contains(id.value())))
+        .iterator();
   }
 
   private void observe(ResourceId service, Optional<Trigger> trigger, ControllerView view, Step step) {
-    Goal goal = goals.get(service);
+    ServiceGoal goal = ServiceGoal.of(service, view, step.wall()).orElse(null);
     ServiceChange last = newest.get(service);
     if (goal == null) {
       boolean tracked = last == null ? view.record().outages().services().containsKey(service) : !(last instanceof ServiceChange.Removed);
@@ -184,7 +192,7 @@ final class ServiceTracker {
   }
 
   /** A node that has no result for the service, for example before a probe, counts as before. */
-  private List<NodeName> runningOn(ResourceId service, Goal goal, List<NodeName> before, ControllerView view, Instant now) {
+  private List<NodeName> runningOn(ResourceId service, ServiceGoal goal, List<NodeName> before, ControllerView view, Instant now) {
     SortedSet<NodeName> nodes = new TreeSet<>(before);
     members.forEach((node, member) -> {
       List<InstanceState> states = member.history().states(service);
@@ -200,7 +208,7 @@ final class ServiceTracker {
   }
 
   /** A VM keeps running during a live migration, also after its source has sent it. */
-  private static boolean provides(InstanceState state, Goal goal, ControllerView view, Instant now) {
+  private static boolean provides(InstanceState state, ServiceGoal goal, ControllerView view, Instant now) {
     boolean failed =
         state.failure()
             .filter(op -> !FailureRules.reaction(op, view.indexed().orElseThrow(), now).equals(Optional.of("ignore")))
@@ -223,7 +231,7 @@ final class ServiceTracker {
 
   /** The service ran on the node and no longer does, although no operation has failed. */
   private ServiceChange stopped(
-      ResourceId service, Goal goal, NodeName node, Optional<Trigger> trigger, ControllerView view, Instant now) {
+      ResourceId service, ServiceGoal goal, NodeName node, Optional<Trigger> trigger, ControllerView view, Instant now) {
     ClusterRecord record = view.record();
     OperationRecord last = Objects.requireNonNull(members.get(node)).history().newest(service).orElseThrow();
     Instant at = time(last, trigger, now);
@@ -233,7 +241,7 @@ final class ServiceTracker {
     if (isStop(last)) {
       return recovered(record)
           .map(other -> new ServiceChange.Down(service, at, Outage.Cause.RECOVERY, node, other.value()))
-          .orElseGet(() -> new ServiceChange.Down(service, at, Outage.Cause.PLANNED_STOP, node, trigger.orElseThrow().reason()));
+          .orElseGet(() -> new ServiceChange.Down(service, at, Outage.Cause.PLANNED_STOP, node, goal.restarting() ? "a restart was requested" : trigger.orElseThrow().reason()));
     }
     Optional<LedgerEntry.NodeLost> lost = lossSinceStart(service, node, record);
     if (lost.isPresent()) {

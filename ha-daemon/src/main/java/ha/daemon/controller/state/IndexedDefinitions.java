@@ -27,6 +27,7 @@ public final class IndexedDefinitions {
   private final Definitions definitions;
   private final TreeMap<String, Primitive> primitives = new TreeMap<>();
   private final Map<ResourceId, List<Primitive>> primitivesOf = new HashMap<>();
+  private final Map<ResourceId, ResourceDefinition> topLevel = new HashMap<>();
   private final Map<String, Integer> promotedMax = new HashMap<>();
   private final Priorities priorities;
 
@@ -39,6 +40,7 @@ public final class IndexedDefinitions {
     definitions.primitives().forEach(p -> primitives.putIfAbsent(p.id().value(), p));
     for (ResourceDefinition resource : definitions.resources().values()) {
       resource.withParts().forEach(part -> primitivesOf.put(part.id(), part.primitives()));
+      resource.primitives().forEach(primitive -> topLevel.put(primitive.id(), resource));
       resource.withParts().forEach(this::indexThresholds);
       if (resource instanceof Clone clone) {
         int most = promotedMax(clone);
@@ -85,6 +87,11 @@ public final class IndexedDefinitions {
   /** The definition of what {@code instance} is one of. */
   public Optional<Primitive> primitive(ResourceId instance) {
     return Optional.ofNullable(primitives.get(instance.base()));
+  }
+
+  /** The group, clone or bundle that contains a primitive, or else the primitive itself. */
+  public Optional<ResourceDefinition> topLevel(ResourceId primitive) {
+    return Optional.ofNullable(topLevel.get(primitive));
   }
 
   /** What a resource is made of; a primitive, of itself. */

@@ -89,7 +89,7 @@ final class LastEndHandlerTest extends HandlerScene {
 
     assertThat(last.cause()).isEqualTo(Cause.UNKNOWN);
     assertThat(last.at()).contains(LAST);
-    assertThat(last.verdict()).contains("no power before anybody fenced it", "read by pdu");
+    assertThat(last.verdict()).contains("was already off when pdu checked it");
   }
 
   @Test
@@ -100,7 +100,7 @@ final class LastEndHandlerTest extends HandlerScene {
     LastEnd last = ask(leading(), "bob");
 
     assertThat(last.cause()).isEqualTo(Cause.UNKNOWN);
-    assertThat(last.verdict()).contains("(root@alice: the plug was out)");
+    assertThat(last.verdict()).contains("confirmed off by root@alice (the plug was out)");
   }
 
   @Test
@@ -111,13 +111,13 @@ final class LastEndHandlerTest extends HandlerScene {
 
     assertThat(last.cause()).isEqualTo(Cause.FENCED);
     assertThat(last.at()).contains(LAST.plusSeconds(3));
-    assertThat(last.verdict()).isEqualTo("bob was fenced (pdu: read as off), because bob is lost");
+    assertThat(last.verdict()).isEqualTo("bob was fenced by pdu: bob is lost");
     assertThat(last.known().stream().map(LastEnd.Known::text))
         .containsSubsequence(
-            "without the cluster: alice is not heard",
+            "lost contact with the cluster: alice is not heard",
             "bob lost: no beats for 1 s",
             "bob is off: read as off (pdu)",
-            "the daemon began again, after a boot");
+            "the daemon started again, after a boot");
   }
 
   @Test
@@ -142,7 +142,7 @@ final class LastEndHandlerTest extends HandlerScene {
     assertThat(last.at()).contains(LAST);
     assertThat(last.verdict())
         .isEqualTo(
-            "no orderly shutdown, no fence on record, last beat of bob then: power or kernel");
+            "bob stopped after this last heartbeat, with no clean shutdown and no recorded fence: probably a power failure or a kernel crash");
   }
 
   @Test
@@ -160,7 +160,7 @@ final class LastEndHandlerTest extends HandlerScene {
   void orderlyKilledAndBrokenAreToldApart() {
     Note ended = note(1, Note.Kind.ENDED, "asked to leave");
 
-    assertThat(backWith(end(true, ended)).verdict()).contains("no reboot since");
+    assertThat(backWith(end(true, ended)).verdict()).contains("the node was not rebooted");
     assertThat(backWith(end(false, ended)).verdict()).contains("booted again");
     assertThat(backWith(end(true)).cause()).isEqualTo(Cause.KILLED);
     assertThat(backWith(end(true, note(1, Note.Kind.BROKE, "NullPointerException"))).cause())
@@ -173,7 +173,7 @@ final class LastEndHandlerTest extends HandlerScene {
     members = Set.of(ALICE);
 
     assertThat(ask(leading(), "bob").cause()).isEqualTo(Cause.FENCED);
-    assertThat(ask(leading(), "carol").verdict()).isEqualTo("carol was never seen by the cluster");
+    assertThat(ask(leading(), "carol").verdict()).isEqualTo("carol has never joined the cluster");
     assertThat(error(call(Endpoints.WHY_REBOOTED, "node=dave", "", leading())).kind())
         .isEqualTo(ApiError.Kind.NOT_FOUND);
   }
