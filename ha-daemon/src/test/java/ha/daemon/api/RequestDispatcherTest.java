@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import ha.model.plan.FencingProblems;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.controller.state.LeaderView;
 
@@ -76,7 +77,7 @@ final class RequestDispatcherTest extends HandlerScene {
     assertThat(unknown.message()).isEqualTo("there is no resource or node 'wbe'");
     assertThat(unknown.expected()).isEqualTo("perhaps web");
     assertThat(error(call(Endpoints.EXPLAIN, "resource=web", "", leading())).message())
-        .isEqualTo("nothing was decided about 'web'");
+        .isEqualTo("the current plan does not include 'web' yet");
   }
 
   @Test
@@ -121,13 +122,13 @@ final class RequestDispatcherTest extends HandlerScene {
 
     assertThat(web.answers().getFirst().places()).hasSize(1);
     assertThat(web.answers().getFirst().places().getFirst().causes().getFirst().text())
-        .isEqualTo("it is on standby, ordered by root@alice: disk");
+        .isEqualTo("the node is on standby, requested by root@alice: disk");
     assertThat(web.lately())
         .extracting(Explanation.Event::text)
         .containsExactly(
             "start of web on bob failed (exit code 1): no", "start web on alice (0.2 s)");
     assertThat(bob.answers().getFirst().headline())
-        .isEqualTo("bob takes part, but takes no resources");
+        .isEqualTo("bob is online, but cannot run resources");
     assertThat(bob.lately())
         .extracting(Explanation.Event::text)
         .contains("bob was put on standby: disk  by root@alice");
@@ -148,9 +149,9 @@ final class RequestDispatcherTest extends HandlerScene {
       assertThat(explained(name).causes())
           .contains(
               new Cause(
-                  "it is to be stopped, ordered by root@alice: disk",
+                  "its target-role is stopped, requested by root@alice: disk",
                   SourcePosition.NONE,
-                  List.of(Remedy.command("hactl start " + name))));
+                  List.of(Remedy.hactl("start", name))));
     }
   }
 
@@ -163,7 +164,7 @@ final class RequestDispatcherTest extends HandlerScene {
 
     Answer web = explained("web");
 
-    assertThat(web.headline()).isEqualTo("web goes on running on bob, whose daemon is away");
+    assertThat(web.headline()).isEqualTo("web keeps running on bob, where the daemon is not running");
     assertThat(web.places().getFirst())
         .isEqualTo(new Answer.Place("bob", Answer.Verdict.HERE, List.of()));
   }
@@ -177,7 +178,7 @@ final class RequestDispatcherTest extends HandlerScene {
         .filteredOn(place -> place.name().equals("bob"))
         .flatExtracting(Answer.Place::causes)
         .extracting(Answer.Cause::text)
-        .containsExactly("it is to be on alice, ordered by root@alice: noise");
+        .containsExactly("a move assigns it to alice, requested by root@alice: noise");
   }
 
   @Test
@@ -195,7 +196,7 @@ final class RequestDispatcherTest extends HandlerScene {
     assertThat(carol.headline()).isEqualTo("carol takes no part");
     assertThat(carol.causes())
         .extracting(Answer.Cause::text)
-        .containsExactly("it was switched off, and has taken no part since");
+        .containsExactly("the node was fenced and has not rejoined");
   }
 
   /** What is said first of it, by the plan that follows from the situation. */
@@ -435,7 +436,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   private static Problem problem(Problem.Severity severity) {
-    return new Problem(severity, Optional.empty(), Optional.empty(), severity.name(), "", "");
+    return new Problem(severity, Optional.empty(), Optional.empty(), new FencingProblems.FencingNotConfigured());
   }
 
   // ---- progress ------------------------------------------------------------------------------

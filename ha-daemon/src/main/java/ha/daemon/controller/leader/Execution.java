@@ -399,8 +399,8 @@ final class Execution {
     if (!areCausesRecorded(node, view, step)) {
       return false;
     }
-    String reason =
-        LossCause.explained(fence.reason().text(), node, view.record(), step.wall()) + price(fence);
+    Optional<String> lost = LossCause.why(node, view.record(), step.wall()).filter(_ -> fence.isNodeLost());
+    String reason = lost.orElse(fence.cause()) + price(fence);
     if (node.equals(self)) {
       boolean said = LossCause.askedFor(node, view.record()).isPresent();
       return condemnSelf(index, reason, said, step);

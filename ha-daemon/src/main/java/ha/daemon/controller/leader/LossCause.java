@@ -11,14 +11,7 @@ import ha.model.ledger.LedgerEntry;
 
 /** Why a node was lost. The plan only knows that it was; the history has the reason. */
 public final class LossCause {
-  private static final String GOODBYE = "it left without goodbye";
-
   private LossCause() {}
-
-  /** What the plan says of a node, with who did not hear it any more, and why. */
-  public static String explained(String text, NodeName node, ClusterRecord record, Instant until) {
-    return text.replace(GOODBYE, why(node, record, until).orElse(GOODBYE));
-  }
 
   /** Why the node asked to be fenced, or else the reason of its last loss before {@code until}. */
   public static Optional<String> why(NodeName node, ClusterRecord record, Instant until) {
@@ -36,8 +29,7 @@ public final class LossCause {
    * it, the other nodes would know only that it was lost.
    */
   static LedgerEntry asking(NodeName self, String why, Instant at) {
-    String cause = why.replaceFirst("^node " + self + " must be fenced: ", "");
-    return LedgerEntry.Noted.of(at, new NodeEvents.LeaderAsksForFence(self, cause), Optional.empty(), Optional.of(self));
+    return LedgerEntry.Noted.of(at, new NodeEvents.LeaderAsksForFence(self, why), Optional.empty(), Optional.of(self));
   }
 
   /** Why the node asked to be fenced, unless it has been fenced or joined a term since. */
