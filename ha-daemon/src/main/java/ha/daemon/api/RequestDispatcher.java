@@ -141,7 +141,7 @@ final class RequestDispatcher {
       return new StatusBuilder(s).build();
     } else if (endpoint.equals(Endpoints.EXPLAIN)) {
       Queries.OfResource asked = QueryString.read(query, Queries.OfResource.class);
-      return new ExplainHandler(s, s.whileLeading()).answer(asked, lately, decider);
+      return new ExplainHandler(s, s.definitions().orElseThrow(s::noLeader)).answer(asked, lately, decider);
     } else if (endpoint.equals(Endpoints.SITUATION)) {
       PlanInputs inputs = s.planInputs(s.whileLeading());
       return new ClusterSituation(s.at(), s.revision(), inputs.definitions(), inputs.snapshot());

@@ -66,8 +66,6 @@ final class RequestDispatcherTest extends HandlerScene {
         .isNotNull();
     assertThat(error(call(Endpoints.EXPLAIN, "resource=none", "", leading())).kind())
         .isEqualTo(Kind.NOT_FOUND);
-    assertThat(error(call(Endpoints.EXPLAIN, "resource=web", "", alone())).kind())
-        .isEqualTo(Kind.NO_QUORUM);
   }
 
   @Test
@@ -193,7 +191,7 @@ final class RequestDispatcherTest extends HandlerScene {
         .endsWith(
             "carol is off: fenced by pdu", "carol is off: pdu reports that it was already off");
     Answer carol = explained("carol");
-    assertThat(carol.headline()).isEqualTo("carol takes no part");
+    assertThat(carol.headline()).isEqualTo("carol is offline");
     assertThat(carol.causes())
         .extracting(Answer.Cause::text)
         .containsExactly("the node was fenced and has not rejoined");

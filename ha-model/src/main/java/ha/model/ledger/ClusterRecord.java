@@ -53,6 +53,7 @@ public record ClusterRecord(
     List<Removal> removals,
     List<LedgerEntry.NodeLost> losses,
     Optional<OutageLog> outageLog) {
+  public static final int HISTORY_KEPT = 1000;
   static final int REVISIONS_KEPT = 50;
 
   public static final ClusterRecord EMPTY =

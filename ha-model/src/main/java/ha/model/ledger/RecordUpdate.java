@@ -25,7 +25,6 @@ import java.util.function.UnaryOperator;
 /** Applies one log entry to the cluster state. */
 final class RecordUpdate {
   private static final int FENCES_KEPT = 200;
-  private static final int HISTORY_KEPT = 1000;
 
   /** Characters of all revisions: a daemon has little memory, and its snapshot is one message. */
   private static final long REVISIONS_LENGTH = 2L << 20;
@@ -117,7 +116,7 @@ final class RecordUpdate {
     }
     List<HistoryEvent> all = new ArrayList<>(former.history());
     all.addAll(EntryLimits.FIELDS.clamp(events));
-    return all.subList(Math.max(0, all.size() - HISTORY_KEPT), all.size());
+    return all.subList(Math.max(0, all.size() - ClusterRecord.HISTORY_KEPT), all.size());
   }
 
   private void nodeLost(LedgerEntry.NodeLost e) {

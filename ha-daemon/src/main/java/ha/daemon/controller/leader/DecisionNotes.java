@@ -1,4 +1,5 @@
 package ha.daemon.controller.leader;
+import ha.model.ledger.ClusterRecord;
 import java.util.List;
 import java.util.ArrayList;
 import java.util.TreeMap;
@@ -22,17 +23,22 @@ final class DecisionNotes {
 
   /** The entries for the changes that are new in this plan. */
   List<LedgerEntry> of(Plan plan, Instant now) {
-    List<LedgerEntry> notes = new ArrayList<>();
+    List<Decision> news = new ArrayList<>();
     for (Decision d : plan.decisions()) {
       if (d.blocked() || d.kind() == Decision.Kind.STAY || d.kind() == Decision.Kind.REMAIN_STOPPED) {
         told.remove(d.resource());
       } else if (!d.to().equals(told.get(d.resource()))) {
         told.put(d.resource(), d.to());
-        String why = d.reasons().isEmpty() ? "" : d.reasons().getFirst().text();
-        Described planned = new ResourceEvents.ActionPlanned(d.resource(), d.kind(), d.from(), d.to(), why);
-        notes.add(LedgerEntry.Noted.of(now, planned, Optional.of(d.resource()), d.to().or(d::from)));
+        news.add(d);
       }
     }
-    return notes;
+    // The history would drop the others immediately.
+    return news.stream().skip(Math.max(0, news.size() - ClusterRecord.HISTORY_KEPT)).map(d -> entry(d, now)).toList();
+  }
+
+  private static LedgerEntry entry(Decision d, Instant now) {
+    String why = d.reasons().isEmpty() ? "" : d.reasons().getFirst().text();
+    Described planned = new ResourceEvents.ActionPlanned(d.resource(), d.kind(), d.from(), d.to(), why);
+    return LedgerEntry.Noted.of(now, planned, Optional.of(d.resource()), d.to().or(d::from));
   }
 }
