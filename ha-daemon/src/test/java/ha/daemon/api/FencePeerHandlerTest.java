@@ -262,7 +262,7 @@ final class FencePeerHandlerTest {
           assertThat(o.author()).endsWith("@alice");
           assertThat(o.reason()).isEqualTo("DRBD on alice lost the connection to bob");
         });
-    assertThat(text()).contains("r0: the replica on bob is outdated; writing goes on");
+    assertThat(text()).contains("r0: the replica on bob is outdated; I/O continues");
   }
 
   @ParameterizedTest

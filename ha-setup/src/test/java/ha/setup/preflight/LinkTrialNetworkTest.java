@@ -148,6 +148,6 @@ class LinkTrialNetworkTest {
 
     assertThat(tried())
         .singleElement()
-        .satisfies(c -> assertThat(c.remedy()).startsWith("check cable, switch and VLAN"));
+        .satisfies(c -> assertThat(c.remedy()).startsWith("check the cable, switch and VLAN"));
   }
 }

@@ -74,7 +74,7 @@ class LinkTrialTest {
   void shortOnesAloneAreTheMtu() {
     assertThat(LinkVerdict.of(heard("alice", 328, true), heard("bob", 1428, true)))
         .singleElement()
-        .satisfies(c -> assertThat(c.cause()).contains("to alice short packets").contains("MTU"));
+        .satisfies(c -> assertThat(c.cause()).contains("to alice small packets").contains("MTU"));
   }
 
   @Test

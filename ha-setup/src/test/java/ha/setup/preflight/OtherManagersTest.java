@@ -77,7 +77,7 @@ class OtherManagersTest {
         .singleElement()
         .satisfies(c -> {
           assertThat(c.gravity()).isEqualTo(PreflightIssue.Severity.REFUSES);
-          assertThat(c.remedy()).startsWith("systemctl disable --now pacemaker; ");
+          assertThat(c.remedy()).startsWith("systemctl disable --now pacemaker (this stops");
         });
   }
 
