@@ -258,7 +258,7 @@ def migration_fails(run):
     if (records.latest("web").node, records.latest("web").boot) != (here, boot) or not writes("web"):
         raise LabError("web was not left alone where it was")
     problems = str(lab.status().get("problems"))
-    if "web goes on there" not in problems:
+    if "web keeps running there" not in problems:
         raise LabError(f"the status does not say so: {problems}")
     record(run, "a migration refused")
     run.act(f"the other machine on {there} ends; hactl cleanup web, hactl migrate web --to {there}")

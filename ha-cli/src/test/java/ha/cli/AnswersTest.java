@@ -88,7 +88,7 @@ class AnswersTest extends CommandTest {
                             new Cause(
                                 "it is on standby, ordered by root@alice: new disk",
                                 SourcePosition.NONE,
-                                List.of(Remedy.command("hactl unstandby bob")))))))),
+                                List.of(Remedy.hactl("unstandby", "bob")))))))),
         List.of(),
         List.of(
             new Event(

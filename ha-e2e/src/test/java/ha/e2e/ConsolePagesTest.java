@@ -102,7 +102,7 @@ class ConsolePagesTest {
     Browser browser = loggedIn(cluster, "alice");
     String[][] pages = {
       {"", "started on " + cluster.webNode()},
-      {"timeline", "definitions applied: test"},
+      {"timeline", "was applied: test"},
       {"dependencies", "site runs where cache runs"},
       {"fencing", "Every other member can fence it"},
       {"orders", "goes by its definitions alone"},
@@ -166,7 +166,7 @@ class ConsolePagesTest {
     assertThat(browser.holds(ready)).isTrue();
     browser.press(Keys.ESCAPE);
 
-    assertThat(cluster.historyText("alice")).noneMatch(line -> line.contains("fence/bob"));
+    assertThat(cluster.historyText("alice")).noneMatch(line -> line.contains("fencing of bob"));
   }
 
   @Test

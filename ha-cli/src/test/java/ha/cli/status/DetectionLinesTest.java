@@ -34,7 +34,7 @@ final class DetectionLinesTest {
   void oneThatWasChosenSaysWhichSilenceWhereAndWhen() {
     assertThat(lines(LONGER, Optional.of(PAUSE), Optional.empty()))
         .containsExactly(
-            "detection 3500ms (1s to 3500ms): bob stood still, and was silent for 2.2 s, 3 h ago");
+            "detection 3500ms (1s to 3500ms): bob was paused and sent no heartbeat for 2.2 s, 3 h ago");
   }
 
   @Test
@@ -44,7 +44,7 @@ final class DetectionLinesTest {
     assertThat(lines(SECOND, Optional.empty(), Optional.of(proposal)))
         .containsExactly(
             "detection 1s: as the definitions say",
-            "bob stood still, and was silent for 2.2 s, 3 h ago; so that this costs no node (a"
+            "bob was paused and sent no heartbeat for 2.2 s, 3 h ago; so that this costs no node (a"
                 + " takeover may then wait 3500ms), write under cluster: detection: 3500ms");
   }
 }

@@ -85,7 +85,7 @@ final class ConformanceTest {
       }
       left = waiting;
     }
-    return plan.problems().stream().noneMatch(p -> p.text().startsWith("these wait"));
+    return plan.problems().stream().noneMatch(p -> p.kind() instanceof ha.model.plan.PlacementProblems.OrderingCycle);
   }
 
   private static Path corpus() {
