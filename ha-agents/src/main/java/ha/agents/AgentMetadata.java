@@ -2,6 +2,8 @@ package ha.agents;
 
 import ha.model.Durations;
 import ha.model.Sizes;
+import ha.model.definition.ParameterKeys;
+import ha.model.key.Keys;
 import ha.model.key.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -185,7 +187,8 @@ public record AgentMetadata(
   public List<String> problems(Map<String, String> given) {
     List<String> problems = new ArrayList<>(problems(given.keySet()));
     for (Parameter parameter : parameters) {
-      String value = given.get(parameter.name());
+      String value =
+          given.getOrDefault(parameter.name(), given.get(releasedName(parameter.name())));
       if (value != null) {
         parameter
             .expected(value)
@@ -201,15 +204,32 @@ public record AgentMetadata(
     var problems = new ArrayList<String>();
     for (Parameter parameter : parameters) {
       known.add(parameter.name());
-      if (parameter.required() && !given.contains(parameter.name())) {
+      String released = releasedName(parameter.name());
+      if (!released.equals(parameter.name())
+          && given.contains(released)
+          && given.contains(parameter.name())) {
+        problems.add(
+            "'%s' and '%s' are two names for the same parameter; set only one of them"
+                .formatted(parameter.name(), released));
+      }
+      if (parameter.required() && !given.contains(parameter.name()) && !given.contains(released)) {
         problems.add("parameter '" + parameter.name() + "' of agent '" + name + "' is missing");
       }
     }
     for (String name : new TreeSet<>(given)) {
-      if (!known.contains(name)) {
+      if (!known.contains(keys().currentName(name))) {
         problems.add("agent '" + this.name + "' has no parameter '" + name + "'; it has " + known);
       }
     }
     return List.copyOf(problems);
+  }
+
+  /** The name under which the cluster passes a parameter, even if it has a newer name. */
+  String releasedName(String parameter) {
+    return keys().releasedName(parameter);
+  }
+
+  private Keys keys() {
+    return ParameterKeys.AGENTS.getOrDefault(name, Keys.NONE);
   }
 }

@@ -1,9 +1,9 @@
 package ha.agents;
-import ha.model.definition.DefinitionKeys;
 
 import ha.agents.AgentMetadata.Action;
 import ha.agents.AgentMetadata.Parameter;
 import ha.model.Durations;
+import ha.model.definition.ParameterKeys;
 import ha.model.key.Key;
 import ha.model.key.Keys;
 import ha.model.key.Kind;
@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /** What built-in agents say about themselves, from {@code agents.keys}. */
 public final class AgentTable {
-  private static final Map<String, Keys> TABLES = Keys.read(DefinitionKeys.class, "agents.keys");
+  private static final Map<String, Keys> TABLES = ParameterKeys.AGENTS;
   private static final String OPERATIONS = "Operations: ";
 
   private AgentTable() {}

@@ -49,7 +49,9 @@ public final class ParameterValues {
 
   /** The value as written, or the default; empty where there is neither. */
   public Optional<String> text(String name) {
-    return call.parameter(name).or(() -> parameter(name).defaultValue());
+    return call.parameter(name)
+        .or(() -> call.parameter(metadata.releasedName(name)))
+        .or(() -> parameter(name).defaultValue());
   }
 
   /** The value of a parameter that is required or has a default. */

@@ -21,7 +21,7 @@ class ValueAdviceTest {
         "ip | address | web.example.org | ''",
         "ip | prefix | 255.255.255.0 | write prefix: 24",
         "ip | prefix | 255.0.255.0 | ''",
-        "ip | duplicate-check | soon | write it as in 10s",
+        "ip | duplicate-check | soon | use a value such as 10s",
         "filesystem | probe | raed | write read"
       })
   void saysWhatToWrite(String agent, String parameter, String value, String fix) {

@@ -126,7 +126,7 @@ public final class Durations {
     return read(text)
         .orElseThrow(() ->
             new IllegalArgumentException(
-                "'" + text + "' is no duration; write a whole number and a unit, as in 10s"));
+                "'" + text + "' is not a duration; use a whole number and a unit, such as 10s"));
   }
 
   /**

@@ -28,9 +28,9 @@ public interface Name {
             kind
                 + " name '"
                 + value
-                + "' holds '"
+                + "' contains '"
                 + c
-                + "'; allowed are letters, digits and ._-:@");
+                + "'; only letters, digits and ._-:@ are allowed");
       }
     }
   }

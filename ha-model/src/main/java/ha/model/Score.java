@@ -42,7 +42,7 @@ public record Score(int value) implements Comparable<Score> {
           yield of(Long.parseLong(text.strip()));
         } catch (NumberFormatException e) {
           throw new IllegalArgumentException(
-              "score '" + text + "' is neither a whole number nor INFINITY nor -INFINITY", e);
+              "score '" + text + "' must be a whole number, INFINITY or -INFINITY", e);
         }
       }
     };

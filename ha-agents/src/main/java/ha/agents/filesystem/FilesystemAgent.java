@@ -245,8 +245,7 @@ public final class FilesystemAgent implements ResourceAgent {
       return AgentResult.failed("its type is " + mount.type() + ", not " + p.type());
     }
     if (mount.readOnly() && !p.wantsReadOnly()) {
-      return AgentResult.failed(
-          mount + " is read-only, probably after I/O errors; see dmesg");
+      return AgentResult.failed(mount + " is read-only, probably after I/O errors; see dmesg");
     }
     if (mount.isOf("gfs2") && Gfs2.hasWithdrawn(mount, system)) {
       return AgentResult.failed(
@@ -265,7 +264,8 @@ public final class FilesystemAgent implements ResourceAgent {
     if (!p.patience(mount).isZero() && isSomebodyMissing()) {
       // However long that takes: what is held back goes on once the missing one is known to be off.
       silentSince.remove(call.resource());
-      return new Ok(true, silent.reason() + "; the file system is waiting for a lost node to be fenced");
+      return new Ok(
+          true, silent.reason() + "; the file system is waiting for a lost node to be fenced");
     }
     MonoTime earlier = silentSince.putIfAbsent(call.resource(), began);
     Duration lasted = call.clock().now().since(earlier == null ? began : earlier);
@@ -346,7 +346,7 @@ public final class FilesystemAgent implements ResourceAgent {
   /** Also of a resource the rest of whose definition is lost. */
   private static boolean endsUsers(AgentCall call) {
     try {
-      return ParameterValues.of(FilesystemParameters.METADATA, call).flag("end-users");
+      return ParameterValues.of(FilesystemParameters.METADATA, call).flag("kill-processes");
     } catch (WrongParameter e) {
       return true;
     }

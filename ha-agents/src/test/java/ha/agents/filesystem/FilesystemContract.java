@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The agent with a real file system on a loop device. Never two at a time, for a mount namespace
@@ -227,9 +229,10 @@ abstract class FilesystemContract extends AgentContract {
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.NOT_RUNNING);
   }
 
-  @Test
-  void usersStayWhereTheyAreNotToBeEnded() throws Exception {
-    given("end-users", "false");
+  @ParameterizedTest
+  @ValueSource(strings = {"kill-processes", "end-users"})
+  void processesAreNotKilledIfThatIsDisabled(String parameter) throws Exception {
+    given(parameter, "false");
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     Process inside = program(Map.of(), "sleep", "3600");
     assertThat(agent.perform(calls.of(Operation.STOP, Duration.ofSeconds(1))))

@@ -121,7 +121,10 @@ class ReferenceTest {
     String standard =
         key.usual().map(value -> "`" + value + "`").orElse(key.standard().replaceAll("[()]", ""));
     boolean remark = key.example().equals("unique") || key.example().equals("reloaded");
-    String meaning = key.meaning() + (remark ? "; *" + key.example() + "*" : "");
+    String meaning =
+        key.meaning()
+            + (remark ? "; *" + key.example() + "*" : "")
+            + (key.isRenamed() ? " (older name: `" + key.releasedName() + "`)" : "");
     return String.join(" | ", "| `" + key.name() + "`", values(key), standard, meaning + " |\n");
   }
 

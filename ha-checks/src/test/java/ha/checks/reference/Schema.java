@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns tables of keys into a JSON Schema (draft 7, which editors know best). */
@@ -78,11 +77,24 @@ final class Schema {
           "description",
           key.meaning() + key.usual().map(value -> " (default: " + value + ")").orElse(""));
       properties.put(name, property);
+      if (key.isRenamed()) {
+        Map<String, Object> released = new LinkedHashMap<>(property);
+        released.put("description", "older name of " + name);
+        properties.put(key.releasedName(), released);
+      }
     }
     Map<String, Object> object = new LinkedHashMap<>();
     object.put("type", "object");
     object.put("properties", properties);
     List<String> required = keys.names().stream().filter(n -> keys.get(n).required()).toList();
+    List<Map<String, Object>> bothNames =
+        keys.byName().values().stream()
+            .filter(Key::isRenamed)
+            .map(key -> Map.<String, Object>of("required", List.of(key.name(), key.releasedName())))
+            .toList();
+    if (!bothNames.isEmpty()) {
+      object.put("not", Map.of("anyOf", bothNames));
+    }
     if (!required.isEmpty()) {
       object.put("required", required);
     }
@@ -163,12 +175,13 @@ final class Schema {
   }
 
   /** What each parameter means; whatever else is written is for {@code hactl check} to judge. */
-  static Map<String, Object> described(Stream<Map.Entry<String, String>> parameters) {
-    return parameters.collect(
-        Collectors.toMap(
-            Map.Entry::getKey,
-            p -> Map.of("description", p.getValue()),
-            (a, b) -> a,
-            TreeMap::new));
+  static Map<String, Object> described(Keys parameters) {
+    Map<String, Object> described = new TreeMap<>();
+    for (Key key : parameters.byName().values()) {
+      described.put(key.name(), Map.of("description", key.meaning()));
+      described.putIfAbsent(
+          key.releasedName(), Map.of("description", "older name of " + key.name()));
+    }
+    return described;
   }
 }

@@ -2,7 +2,6 @@ package ha.checks.reference;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.agents.AgentMetadata;
 import ha.agents.AgentTable;
 import ha.fencing.device.DeviceParameters;
 import ha.model.definition.DefinitionKeys;
@@ -44,19 +43,14 @@ class SchemaTest {
               Map.of("required", List.of()))); // A remote one has no links.
 
   private static List<Map<String, Object>> agents() {
-    return AgentTable.tables().keySet().stream()
-        .map(AgentTable::of)
+    return AgentTable.tables().entrySet().stream()
         .map(agent ->
             Schema.ifAgent(
-                agent.name(),
+                agent.getKey(),
                 Map.of(
                     "properties",
-                    Map.of("with", Map.of("properties", described(agent.parameters()))))))
+                    Map.of("with", Map.of("properties", Schema.described(agent.getValue()))))))
         .toList();
-  }
-
-  private static Map<String, Object> described(List<AgentMetadata.Parameter> parameters) {
-    return Schema.described(parameters.stream().map(p -> Map.entry(p.name(), p.summary())));
   }
 
   /** Parameters stand beside the key {@code agent}. */
@@ -66,14 +60,7 @@ class SchemaTest {
     List<Map<String, Object>> each = new ArrayList<>();
     DeviceParameters.tables()
         .forEach((agent, keys) ->
-            each.add(
-                Schema.ifAgent(
-                    agent,
-                    Map.of(
-                        "properties",
-                        Schema.described(
-                            keys.byName().values().stream()
-                                .map(key -> Map.entry(key.name(), key.meaning())))))));
+            each.add(Schema.ifAgent(agent, Map.of("properties", Schema.described(keys)))));
     more.put("allOf", each);
     return more;
   }
@@ -123,6 +110,17 @@ class SchemaTest {
     assertThat(wrong(SCHEMA, load(nodes), "")).isNotEmpty();
   }
 
+  @Test
+  void acceptsEitherNameOfARenamedKeyButNotBoth() {
+    String file = "{cluster: {name: a, %s}, nodes: {alice: {links: [10.0.0.1]}}}";
+
+    assertThat(wrong(SCHEMA, load(file.formatted("detection-max: 9s")), "")).isEmpty();
+    assertThat(wrong(SCHEMA, load(file.formatted("detection-most: 9s")), "")).isEmpty();
+    assertThat(wrong(SCHEMA, load(file.formatted("detection-most: 9")), "")).isNotEmpty();
+    assertThat(wrong(SCHEMA, load(file.formatted("detection-max: 9s, detection-most: 9s")), ""))
+        .isNotEmpty();
+  }
+
   private static Object load(String yaml) {
     return new Load(LoadSettings.builder().build()).loadFromString(yaml);
   }
@@ -158,6 +156,10 @@ class SchemaTest {
     }
     for (Object one : schema.get("allOf") instanceof List<?> all ? all : List.of()) {
       wrong.addAll(wrong((Map<?, ?>) one, value, place));
+    }
+    if (schema.get("not") instanceof Map<?, ?> forbidden
+        && wrong(forbidden, value, place).isEmpty()) {
+      wrong.add(place + " matches " + forbidden);
     }
     if (schema.get("if") instanceof Map<?, ?> condition
         && wrong(condition, value, place).isEmpty()) {

@@ -11,12 +11,14 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Shell;
 import ha.model.definition.Definitions;
+import ha.model.definition.DeviceTrait;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.UnreliableFenceAgent;
 import ha.model.detection.TimesInForce;
 import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.syntax.Finding.Severity;
+import ha.model.yaml.syntax.FindingCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,17 +30,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
  * What this machine knows of fence devices: their parameters, as far as their agents are installed,
  * and their secret files, as far as they are here.
  */
 final class FenceFindings {
-  /** Agents of controllers that sit in the server and live on its power. */
-  private static final Pattern INSIDE =
-      Pattern.compile(
-          "ipmi|fence_(ipmilan(plus)?|ilo.*|idrac|drac.*|imm|rsa|rsb|irmc|redfish|hpblade)");
 
   private static final Set<PosixFilePermission> OWNERS =
       Set.of(
@@ -82,6 +79,7 @@ final class FenceFindings {
     }
     if ("cycle".equals(device.parameters().get("method"))) {
       warn(
+          FindingCode.CONFIG_NO_EFFECT,
           device,
           "method: cycle is ignored, because a power cycle cannot be verified",
           "no method; the cluster always powers off, confirms, and then powers on",
@@ -97,6 +95,7 @@ final class FenceFindings {
       for (String problem : rejected.problems()) {
         found.add(
             new Finding(
+                FindingCode.FENCE_DEVICE_INVALID,
                 Severity.ERROR,
                 device.position(),
                 withoutPosition(problem, device),
@@ -117,6 +116,7 @@ final class FenceFindings {
       others.removeAll(OWNERS);
       if (!others.isEmpty()) {
         warn(
+            FindingCode.SECRET_FILE_MODE,
             device,
             "secret file " + file + " of '" + device.id() + "' is readable by other users",
             "mode 0600; otherwise the file is not used",
@@ -128,8 +128,9 @@ final class FenceFindings {
     }
   }
 
-  private void warn(FenceDeviceDefinition device, String message, String expected, String fix) {
-    found.add(new Finding(Severity.WARNING, device.position(), message, expected, fix));
+  private void warn(
+      FindingCode code, FenceDeviceDefinition device, String message, String expected, String fix) {
+    found.add(new Finding(code, Severity.WARNING, device.position(), message, expected, fix));
   }
 
   /** With its cord pulled a server's controller says nothing, and silence is not off. */
@@ -140,15 +141,19 @@ final class FenceFindings {
             .map(this::agent)
             .toList();
     boolean inside =
-        !agents.isEmpty() && agents.stream().allMatch(agent -> INSIDE.matcher(agent).matches());
+        !agents.isEmpty() && agents.stream().allMatch(DeviceTrait.SHARES_POWER::appliesTo);
     if (node.kind() == NodeDefinition.Kind.MEMBER && inside) {
       found.add(
           new Finding(
+              FindingCode.FENCE_SHARES_POWER,
               Severity.WARNING,
               node.position(),
               "every fence device of node '" + node.name() + "' loses power when the node does",
-              "another fencing level that works when the node has no power: a switched PDU, a shared disk or a watchdog",
-              "add a level under fence; otherwise, after a power loss you must run: hactl fence confirm " + node.name()));
+              "another fencing level that works when the node has no power: a switched PDU, a"
+                  + " shared disk or a watchdog",
+              "add a level under fence; otherwise, after a power loss you must run: hactl fence"
+                  + " confirm "
+                  + node.name()));
     }
   }
 

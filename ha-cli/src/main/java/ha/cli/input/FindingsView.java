@@ -32,7 +32,10 @@ public final class FindingsView {
             case ERROR -> Line.of(Tone.BAD, "error: ");
             case WARNING -> Line.of(Tone.WARNING, "warning: ");
           };
-      page.add(where.plus(kind), Line.of("  "), Line.of(finding.message()));
+      page.add(
+          where.plus(kind),
+          Line.of("  "),
+          Line.of(finding.message() + finding.code().map(code -> " [" + code + "]").orElse("")));
       source(page, finding, lines);
       page.detail("expected:", Line.of(finding.expected()));
       page.detail("fix:", Line.of(Tone.COMMAND, finding.fix()));

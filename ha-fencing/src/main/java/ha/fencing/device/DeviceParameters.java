@@ -1,8 +1,8 @@
 package ha.fencing.device;
-import ha.model.definition.DefinitionKeys;
 
 import ha.model.Durations;
 import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.ParameterKeys;
 import ha.model.detection.TimesInForce;
 import ha.model.key.Key;
 import ha.model.key.Keys;
@@ -14,7 +14,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -23,13 +22,6 @@ import java.util.TreeMap;
  * that is wrong, so that a person sees all problems at once. A reader is used by one thread.
  */
 public final class DeviceParameters {
-  private static final Map<String, Keys> TABLES = Keys.read(DefinitionKeys.class, "devices.keys");
-
-  /** Of the programs, which have parameters of their own besides. */
-  private static final String PROGRAMS = "fence_…";
-
-  /** What clocks differ by, and more. */
-  private static final Duration MARGIN = Duration.ofSeconds(5);
 
   private final FenceDeviceDefinition definition;
   private final Path directory;
@@ -41,14 +33,13 @@ public final class DeviceParameters {
   public DeviceParameters(FenceDeviceDefinition definition, Path directory) {
     this.definition = definition;
     this.directory = directory;
-    this.keys =
-        Objects.requireNonNull(TABLES.getOrDefault(definition.agent(), TABLES.get(PROGRAMS)));
-    this.left = new TreeMap<>(definition.parameters());
+    this.keys = ParameterKeys.ofDevice(definition.agent());
+    this.left = new TreeMap<>(keys.withCurrentNames(definition.parameters()));
   }
 
   /** What devices may be told, by agent. */
   public static Map<String, Keys> tables() {
-    return TABLES;
+    return ParameterKeys.DEVICES;
   }
 
   /** The value, or what usually holds; empty where there is neither, or after a problem. */
@@ -93,7 +84,7 @@ public final class DeviceParameters {
    */
   public Duration margin(Duration lease) {
     Duration least = lease.plus(TimesInForce.CLOCKS);
-    Duration usual = Durations.max(least, MARGIN);
+    Duration usual = Durations.max(least, FenceDeviceDefinition.DEFAULT_MARGIN);
     Duration margin = text("margin").map(Durations::parse).orElse(usual);
     if (margin.compareTo(least) < 0) {
       problem(

@@ -40,6 +40,10 @@ public record AgentRef(String standard, Optional<String> provider, String type) 
     };
   }
 
+  public boolean has(AgentTrait trait) {
+    return trait.argument(toString()).isPresent();
+  }
+
   @Override
   public String toString() {
     if (standard.equals(BUILT_IN)) {

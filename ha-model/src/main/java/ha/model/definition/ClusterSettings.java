@@ -3,6 +3,7 @@ package ha.model.definition;
 import ha.model.Durations;
 import ha.model.key.Keys;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -13,22 +14,21 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * What membership needs to know of the cluster.
+ * The cluster settings that the membership protocol needs.
  *
- * @param name told in every datagram; nodes of another name are refused
- * @param heartbeat how often a node says that it lives
- * @param detection silence after which a node is lost; at least five heartbeats
- * @param lease how long a confirmation of membership is good for; shorter than {@code detection},
- *     so that a node knows that it is out before the others act
+ * @param name sent in every packet; nodes with another cluster name are refused
+ * @param heartbeat the heartbeat interval
+ * @param detection the failure detection timeout; at least five heartbeats
+ * @param lease how long a confirmation of membership is valid; shorter than {@code detection}, so
+ *     that a node stops acting before the others take over
  * @param port UDP port of the links
- * @param startupWait how long nodes wait for each other at a cold start before unseen ones count as
- *     lost
- * @param fenceDelay two nodes that lost each other: how long the side with the lower claim waits
- *     before it fences
+ * @param startupWait how long nodes wait for each other at a cold start
+ * @param fenceDelay how long the lower-priority node of two waits before it fences its peer
  * @param writtenFenceDelay the same if the configuration sets it; empty if it is the default
- * @param lastMan whether a node that was last, with its peer confirmed off, may lead alone; only
- *     tests switch it off
- * @param bounds within which the cluster chooses, beginning with {@code detection}; empty: it stays
+ * @param lastMan whether the last running node may lead alone if its peer was confirmed off
+ * @param bounds the range in which the cluster adjusts {@code detection}; empty if it is fixed
+ * @param leaseInFormat4 present if {@code lease} was derived from a fixed {@code detection}: the
+ *     lease until every node has been upgraded. It is never longer than {@code lease}.
  */
 public record ClusterSettings(
     String name,
@@ -40,18 +40,21 @@ public record ClusterSettings(
     Duration fenceDelay,
     Optional<Duration> writtenFenceDelay,
     boolean lastMan,
-    Optional<DetectionBounds> bounds) {
+    Optional<DetectionBounds> bounds,
+    Optional<Duration> leaseInFormat4) {
   /** Up to so many nodes each tells every other everything at once; more have to be sparing. */
   public static final int FEW_NODES = 5;
 
   /** Keys that leave the cluster a choice. */
   public static final List<String> BOUNDS =
-      List.of("detection-least", "detection-most", "detection-patience");
+      List.of("detection-min", "detection-max", "detection-decay");
 
   /**
    * Keys that depend on each other; who writes one of them, and no bound, keeps all as they are.
    */
   public static final List<String> TIMES = List.of("heartbeat", "detection", "lease");
+
+  private static final Duration MAX_LEASE = Duration.ofHours(12);
 
   /** Times that the protocol multiplies. A longer value is read as this maximum. */
   public static final SortedMap<String, Duration> MAXIMUM =
@@ -59,16 +62,48 @@ public record ClusterSettings(
           new TreeMap<>(
               Map.of(
                   "heartbeat", Duration.ofHours(1),
-                  "lease", Duration.ofHours(12),
+                  "lease", MAX_LEASE,
                   "detection", Duration.ofDays(1),
-                  "detection-least", Duration.ofDays(1),
-                  "detection-most", Duration.ofDays(1),
+                  "detection-min", Duration.ofDays(1),
+                  "detection-max", Duration.ofDays(1),
                   "fence-delay", Duration.ofDays(365))));
 
   private static final Duration FENCE_DELAY_IN_FORMAT_4 = Duration.ofSeconds(1);
   private static final int MIN_HEARTBEATS_PER_FENCE_DELAY = 15;
 
-  /** What holds where only the name is written. */
+  /** The default lease of format 4 and older, for any fixed detection. */
+  public static final Duration LEASE_IN_FORMAT_4 = Duration.ofMillis(800);
+
+  /** Over a longer lease, clocks could drift apart by more than a quarter of a heartbeat. */
+  private static final int MAX_HEARTBEATS_PER_LEASE = 100;
+
+  /** Settings whose lease is the same in every format. */
+  public ClusterSettings(
+      String name,
+      Duration heartbeat,
+      Duration detection,
+      Duration lease,
+      int port,
+      Duration startupWait,
+      Duration fenceDelay,
+      Optional<Duration> writtenFenceDelay,
+      boolean lastMan,
+      Optional<DetectionBounds> bounds) {
+    this(
+        name,
+        heartbeat,
+        detection,
+        lease,
+        port,
+        startupWait,
+        fenceDelay,
+        writtenFenceDelay,
+        lastMan,
+        bounds,
+        Optional.empty());
+  }
+
+  /** The default settings. */
   public static ClusterSettings named(String name) {
     return of(name, key -> Optional.empty());
   }
@@ -76,13 +111,14 @@ public record ClusterSettings(
   /** The settings of which {@code written} tells the values, by their keys. */
   public static ClusterSettings of(String name, Function<String, Optional<String>> written) {
     Keys keys = DefinitionKeys.of("cluster");
-    UnaryOperator<String> text = key -> written.apply(key).or(keys.get(key)::usual).orElseThrow();
+    UnaryOperator<String> text =
+        key -> keys.get(key).lookUp(written).or(keys.get(key)::usual).orElseThrow();
     Function<String, Duration> value =
         key ->
             Durations.min(
                 Durations.parse(text.apply(key)), MAXIMUM.getOrDefault(key, Durations.MAX));
     Function<String, Optional<Duration>> time =
-        key -> written.apply(key).map(_ -> value.apply(key));
+        key -> keys.get(key).lookUp(written).map(_ -> value.apply(key));
     Duration usual = value.apply("detection");
     Optional<DetectionBounds> bounds = bounds(time, usual);
     Duration detection =
@@ -90,20 +126,35 @@ public record ClusterSettings(
     Duration heartbeat = value.apply("heartbeat");
     // Two nodes detect a split some heartbeats apart, so a slow heartbeat needs a longer delay.
     Duration minDefaultDelay = heartbeat.multipliedBy(MIN_HEARTBEATS_PER_FENCE_DELAY);
+    boolean adaptive = bounds.filter(DetectionBounds::leaveChoice).isPresent();
+    Optional<Duration> lease =
+        adaptive ? Optional.of(DetectionBounds.leaseOf(detection)) : time.apply("lease");
     return new ClusterSettings(
         name,
         heartbeat,
         detection,
-        bounds.filter(DetectionBounds::leaveChoice).isPresent()
-            ? DetectionBounds.leaseOf(detection)
-            : value.apply("lease"),
+        lease.orElseGet(() -> automaticLease(detection, heartbeat)),
         Integer.parseInt(text.apply("port")),
         value.apply("startup-wait"),
         time.apply("fence-delay")
             .orElse(Durations.max(value.apply("fence-delay"), minDefaultDelay)),
         time.apply("fence-delay"),
-        Boolean.parseBoolean(text.apply("last-man")),
-        bounds);
+        Boolean.parseBoolean(text.apply("last-man-standing")),
+        bounds,
+        lease.isPresent() ? Optional.empty() : Optional.of(minLease(detection)));
+  }
+
+  private static Duration automaticLease(Duration detection, Duration heartbeat) {
+    Duration limit = Durations.min(heartbeat.multipliedBy(MAX_HEARTBEATS_PER_LEASE), MAX_LEASE);
+    return Durations.max(
+        minLease(detection), Durations.min(DetectionBounds.leaseOf(detection), limit));
+  }
+
+  /** An upgrade never shortens the lease. Format 4 refused a detection of 800 ms or less. */
+  private static Duration minLease(Duration detection) {
+    return detection.compareTo(LEASE_IN_FORMAT_4) > 0
+        ? LEASE_IN_FORMAT_4
+        : DetectionBounds.leaseOf(detection);
   }
 
   private static Optional<DetectionBounds> bounds(
@@ -113,8 +164,8 @@ public record ClusterSettings(
     if (BOUNDS.stream().allMatch(key -> time.apply(key).isEmpty())) {
       return timed ? Optional.empty() : Optional.of(usual);
     }
-    Optional<Duration> least = time.apply("detection-least");
-    Optional<Duration> most = time.apply("detection-most");
+    Optional<Duration> least = time.apply("detection-min");
+    Optional<Duration> most = time.apply("detection-max");
     // A bound that is not written gives way to one that is.
     List<Duration> lower = List.of(timed ? detection : usual.least(), most.orElse(detection));
     List<Duration> upper = List.of(timed ? detection : usual.most(), least.orElse(detection));
@@ -122,13 +173,30 @@ public record ClusterSettings(
         new DetectionBounds(
             least.orElse(Collections.min(lower)),
             most.orElse(Collections.max(upper)),
-            time.apply("detection-patience").orElse(usual.patience()),
+            time.apply("detection-decay").orElse(usual.patience()),
             true));
   }
 
   /** The fence delay until every node has been upgraded from format 4 or older. */
   public Duration fenceDelayInFormat4() {
     return writtenFenceDelay.orElse(FENCE_DELAY_IN_FORMAT_4);
+  }
+
+  /** The settings until every node has been upgraded from format 4 or older. */
+  public ClusterSettings withLeaseOfFormat4() {
+    return leaseInFormat4.map(shorter -> with(detection, shorter)).orElse(this);
+  }
+
+  /**
+   * Shortens a derived lease until the margin of each device covers it. These devices then wait
+   * equally long in every format, and a margin that was valid in format 4 stays valid.
+   */
+  public ClusterSettings limitedBy(Collection<FenceDeviceDefinition> devices) {
+    Duration covered =
+        devices.stream()
+            .flatMap(device -> device.coveredLease().stream())
+            .reduce(lease, Durations::min);
+    return leaseInFormat4.map(min -> with(detection, Durations.max(min, covered))).orElse(this);
   }
 
   /** Between which times the detection stays; they are equal where it is fixed. */
@@ -149,6 +217,7 @@ public record ClusterSettings(
         fenceDelay,
         writtenFenceDelay,
         lastMan,
-        bounds);
+        bounds,
+        leaseInFormat4);
   }
 }

@@ -1,7 +1,10 @@
 package ha.model.definition;
 
 import ha.model.DeviceId;
+import ha.model.Durations;
 import ha.model.FixedMap;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
@@ -14,10 +17,27 @@ import java.util.SortedMap;
 public record FenceDeviceDefinition(
     DeviceId id, String agent, SortedMap<String, String> parameters, SourcePosition position) {
   /** Agents that come with the daemon. */
-  public static final Set<String> BUILT_IN = Set.of("disk", "ipmi", "watchdog");
+  public static final Set<String> BUILT_IN = Set.copyOf(DeviceTrait.BUILT_IN.agents());
+
+  /** The {@code margin} of a self-fencing device that sets none, unless the lease needs more. */
+  public static final Duration DEFAULT_MARGIN = Duration.ofSeconds(5);
+
+  /** The part of a {@code margin} that is reserved for differences between clocks. */
+  public static final Duration CLOCK_ALLOWANCE = Duration.ofSeconds(1);
 
   public FenceDeviceDefinition {
     parameters = FixedMap.copyOf(parameters);
+  }
+
+  public boolean has(DeviceTrait trait) {
+    return trait.appliesTo(agent);
+  }
+
+  /** The longest lease that the margin covers; empty if the device does not wait for a lease. */
+  public Optional<Duration> coveredLease() {
+    Duration margin =
+        Durations.readAny(parameters.getOrDefault("margin", "")).orElse(DEFAULT_MARGIN);
+    return Optional.of(margin.minus(CLOCK_ALLOWANCE)).filter(_ -> has(DeviceTrait.SELF_FENCING));
   }
 
   /**
@@ -25,7 +45,7 @@ public record FenceDeviceDefinition(
    * system that the BMC lists, which may be another server in the same chassis.
    */
   public boolean guessesItsSystem() {
-    return agent.equals("fence_redfish")
+    return has(DeviceTrait.GUESSES_SYSTEM)
         && !parameters.containsKey("systems-uri")
         && !parameters.containsKey("systems_uri");
   }

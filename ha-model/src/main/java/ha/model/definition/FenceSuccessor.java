@@ -15,13 +15,13 @@ import java.util.TreeMap;
  */
 public record FenceSuccessor(String agent, Map<String, String> parameters, String advice) {
   private static final String OUTLETS =
-      "write the outlet of each node: host-map: \"NODE:OUTLET;NODE:OUTLET\"";
+      "map each node to its outlet with host-map: \"NODE:OUTLET;NODE:OUTLET\"";
   private static final String DISK =
-      "write watchdog: /dev/watchdog into the had.yaml of each node and, once sbd has ended there:"
+      "stop sbd on each node, add watchdog: /dev/watchdog to its had.yaml, and then run:"
           + " hactl fence disk create DEVICE --node NAMES";
   private static final String PARTITIONS =
-      "write managed, the name of the managed system, and the partition of each node: host-map:"
-          + " \"NODE:PARTITION;NODE:PARTITION\"";
+      "set managed to the name of the managed system, and map each node to its partition with"
+          + " host-map: \"NODE:PARTITION;NODE:PARTITION\"";
 
   /** Parameters are written {@code FORMER=PRESENT}, or once where the name stays. */
   private static FenceSuccessor of(String agent, String parameters, String advice) {
@@ -42,8 +42,7 @@ public record FenceSuccessor(String agent, Map<String, String> parameters, Strin
               of(
                   "watchdog",
                   "",
-                  "write watchdog: /dev/watchdog into the had.yaml of each node, once sbd has"
-                      + " ended");
+                  "stop sbd on each node, and add watchdog: /dev/watchdog to its had.yaml");
           case "external/ipmi" ->
               of(
                   "ipmi",
@@ -64,10 +63,10 @@ public record FenceSuccessor(String agent, Map<String, String> parameters, Strin
               of(
                   "fence_drac5",
                   "ipaddr=ip userid=username",
-                  "write ssh: true, and identity-file with the key that it logged in with");
+                  "set ssh: true, and set identity-file to the SSH key that the old agent used");
           case "external/hmchttp" ->
               of("fence_lpar", "hmc_ipaddr=ip user=username password", PARTITIONS);
-          case "ibmhmc" -> of("fence_lpar", "ipaddr=ip password", "write username; " + PARTITIONS);
+          case "ibmhmc" -> of("fence_lpar", "ipaddr=ip password", "set username; " + PARTITIONS);
           case "external/rackpdu" -> of("fence_apc_snmp", "pduip=ip community", OUTLETS);
           case "apcmastersnmp" -> of("fence_apc_snmp", "ipaddr=ip port=ipport community", OUTLETS);
           case "apcmaster" -> of("fence_apc", "ipaddr=ip login=username password", OUTLETS);
@@ -76,17 +75,18 @@ public record FenceSuccessor(String agent, Map<String, String> parameters, Strin
               of(
                   "fence_virsh",
                   "",
-                  "write ip and username of the host that hypervisor_uri names, and identity-file");
+                  "set ip, username and identity-file for the host in hypervisor_uri");
           case "external/vcenter" ->
               of(
                   "fence_vmware_soap",
                   "VI_SERVER=ip VI_PORTNUMBER=ipport",
-                  "write ssl: true, username and password-file");
+                  "set ssl: true, username and password-file");
           case "external/ec2" ->
               of(
                   "fence_aws",
                   "",
-                  "write region, and the instance of each node: host-map: \"NODE:i-…;NODE:i-…\"");
+                  "set region, and map each node to its instance with host-map:"
+                      + " \"NODE:i-…;NODE:i-…\"");
           default -> null;
         });
   }

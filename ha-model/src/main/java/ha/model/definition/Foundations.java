@@ -21,16 +21,6 @@ import java.util.regex.Pattern;
  * path below a directory that another one mounts, the lock manager of a cluster file system.
  */
 public final class Foundations {
-  /** Agents whose paths are only looked at. */
-  private static final Set<String> OBSERVERS = Set.of("health", "ocf:pacemaker:SysInfo");
-
-  /** Which file system needs the agent to run on the same node. */
-  private static final Map<String, String> LOCK_MANAGERS =
-      Map.of(
-          "o2cb", "ocfs2",
-          "ocf:ocfs2:o2cb", "ocfs2",
-          "dlm", "gfs2",
-          "ocf:pacemaker:controld", "gfs2");
 
   /**
    * An absolute path among other text: a command's argument, {@code target=/srv/web.img} or {@code
@@ -66,22 +56,21 @@ public final class Foundations {
   }
 
   private void provided(Primitive resource) {
-    String agent = resource.agent().toString();
+
     if (DrbdVolumes.isOne(resource)) {
       volumes.add(resource.id());
       DrbdVolumes.name(resource).ifPresent(name -> place("/dev/drbd/by-res/" + name, resource));
     }
     MountedFileSystem.of(resource).ifPresent(mounted -> place(mounted.directory(), resource));
-    if (agent.equals("ocf:heartbeat:LVM-activate")) {
+    if (resource.agent().has(AgentTrait.LVM)) {
       Map<String, String> given = AttributeSet.withoutRule(resource.parameters());
       String volume = Optional.ofNullable(given.get("lvname")).map(v -> "/" + v).orElse("");
       place("/dev/" + given.getOrDefault("vgname", "") + volume, resource);
     }
-    if (LOCK_MANAGERS.containsKey(agent)) {
-      lockManagers
-          .computeIfAbsent(LOCK_MANAGERS.get(agent), type -> new LinkedHashSet<>())
-          .add(resource.id());
-    }
+    AgentTrait.LOCK_MANAGER
+        .argument(resource.agent().toString())
+        .ifPresent(type ->
+            lockManagers.computeIfAbsent(type, _ -> new LinkedHashSet<>()).add(resource.id()));
   }
 
   private void place(String path, Primitive resource) {
@@ -99,7 +88,7 @@ public final class Foundations {
     Optional<MountedFileSystem> mounted = MountedFileSystem.of(resource);
     if (mounted.isPresent()) {
       mounted(mounted.get());
-    } else if (!OBSERVERS.contains(resource.agent().toString())) {
+    } else if (!resource.agent().has(AgentTrait.OBSERVER)) {
       AttributeSet.withoutRule(resource.parameters())
           .forEach((name, value) -> {
             Matcher paths = PATH.matcher(value);

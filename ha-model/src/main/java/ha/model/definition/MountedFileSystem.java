@@ -15,7 +15,7 @@ import java.util.Set;
  */
 public record MountedFileSystem(
     Primitive resource, String device, String directory, String type, List<String> options) {
-  private static final Set<String> AGENTS = Set.of("filesystem", "ocf:heartbeat:Filesystem");
+
   private static final Set<String> OF_CLUSTERS = Set.of("ocfs2", "gfs2");
 
   public MountedFileSystem {
@@ -24,7 +24,7 @@ public record MountedFileSystem(
 
   /** What the resource mounts; empty if its agent mounts nothing. */
   public static Optional<MountedFileSystem> of(Primitive resource) {
-    if (!AGENTS.contains(resource.agent().toString())) {
+    if (!resource.agent().has(AgentTrait.FILESYSTEM)) {
       return Optional.empty();
     }
     Map<String, String> given = AttributeSet.withoutRule(resource.parameters());

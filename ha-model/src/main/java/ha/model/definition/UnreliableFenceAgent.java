@@ -20,8 +20,8 @@ public record UnreliableFenceAgent(Use use, String why, String instead) {
   }
 
   private static final String SWITCH =
-      "take a device that switches the node's power off; where there is none, somebody has to say:"
-          + " hactl fence confirm NODE";
+      "use a device that powers the node off; without one, an administrator must"
+          + " check each lost node and run: hactl fence confirm NODE";
 
   private static UnreliableFenceAgent nothing(String why, String instead) {
     return new UnreliableFenceAgent(Use.NOTHING, why, instead);
@@ -31,31 +31,36 @@ public record UnreliableFenceAgent(Use use, String why, String instead) {
   public static Optional<UnreliableFenceAgent> of(String agent) {
     return Optional.ofNullable(
         switch (agent) {
-          case "fence_ack_manual" -> nothing("asks a person, and can be asked nothing", SWITCH);
+          case "fence_ack_manual" ->
+              nothing("needs manual confirmation and cannot report a power state", SWITCH);
           case "fence_compute", "fence_evacuate" ->
               new UnreliableFenceAgent(
                   Use.BESIDE_OTHERS,
-                  "tells OpenStack that the node is down, and switches nothing",
-                  "name it at one level with a device that switches the node's power off");
-          case "fence_crosslink" -> nothing("takes a node that answers no pings for off", SWITCH);
+                  "only reports the node as down to OpenStack and does not cut its power",
+                  "put it in the same fencing level as a device that powers the node off");
+          case "fence_crosslink" ->
+              nothing("assumes that a node is off if it does not answer pings", SWITCH);
           case "fence_dummy" ->
-              new UnreliableFenceAgent(Use.TESTS, "switches nothing; it is for tests", SWITCH);
+              new UnreliableFenceAgent(
+                  Use.TESTS, "is for tests and does not control any power", SWITCH);
           case "fence_heuristics_ping" ->
               nothing(
-                  "only pings, and switches nothing",
-                  "remove it; a witness, or preference at a node, decides who survives");
+                  "only sends pings and does not control any power",
+                  "remove it; use a witness or the nodes' preference to choose the survivor");
           case "fence_legacy" ->
               nothing(
-                  "cannot read whether a node is on",
-                  "take the built-in agent ipmi, or the fence agent for that device");
+                  "cannot report the power state",
+                  "use the built-in agent ipmi, or the fence agent for that device");
           case "fence_rcd_serial" -> nothing("can only press the reset button", SWITCH);
           case "fence_sbd" ->
               nothing(
-                  "reads back the message that it wrote, also where no node reads the disk",
-                  "take the built-in agent disk, which knows who reads it: hactl fence disk create"
-                      + " DEVICE --node NAMES");
+                  "only reads back its own message, even if no node monitors the disk",
+                  "use the built-in agent disk, which checks that the node monitors the disk: hactl"
+                      + " fence disk create DEVICE --node NAMES");
           case "fence_watchdog" ->
-              nothing("does nothing by itself", "take the built-in agent watchdog, or disk");
+              nothing(
+                  "does not fence a node without the sbd daemon",
+                  "use the built-in agent watchdog or disk");
           default -> null;
         });
   }

@@ -1,21 +1,42 @@
 package ha.model.key;
 
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * Something that a user may write.
+ * A key that a user may write.
  *
- * @param values as the table says them
- * @param standard what holds where it is missing; in parentheses where that is none or computed
- * @param meaning one sentence for the reference
- * @param example a value as it may be written, or empty
+ * @param name the documented name
+ * @param releasedName the name in released versions, which also works; usually the same
+ * @param values the allowed values as the table writes them
+ * @param standard the default; in parentheses if there is none or it is computed
+ * @param meaning the description for the reference
+ * @param example a valid value, or empty
  */
 public record Key(
-    String name, String values, Kind kind, String standard, String meaning, String example) {
+    String name,
+    String releasedName,
+    String values,
+    Kind kind,
+    String standard,
+    String meaning,
+    String example) {
   private static final String REQUIRED = "required";
   private static final String REQUIRED_UNLESS = "(required unless ";
 
-  /** Whether something is wrong where it is missing. */
+  /** True if older versions know this key only by another name. */
+  public boolean isRenamed() {
+    return !name.equals(releasedName);
+  }
+
+  /** Looks the key up by its documented name, and then by its released name. */
+  public <T> Optional<T> lookUp(Function<String, Optional<T>> byName) {
+    return isRenamed()
+        ? byName.apply(name).or(() -> byName.apply(releasedName))
+        : byName.apply(name);
+  }
+
+  /** True if it is an error to leave the key out. */
   public boolean required() {
     return standard.equals(REQUIRED);
   }

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The keys that may stand in one mapping.
@@ -25,6 +27,9 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
   /** Begins the names of keys that are the user's own. */
   public static final String OWN_PREFIX = "x-";
 
+  /** A table without keys. */
+  public static final Keys NONE = new Keys("", List.of(), new LinkedHashMap<>());
+
   /** Stands in a table for all of them. */
   private static final String OWN = OWN_PREFIX + "…";
 
@@ -34,8 +39,9 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
   }
 
   /**
-   * Reads tables: {@code == NAME | EXAMPLE} begins one, and each key has a line {@code NAME | KIND
-   * | STANDARD | MEANING | EXAMPLE}, the last of which may be missing.
+   * Reads tables. {@code == NAME | EXAMPLE} starts a table. Each key has a line {@code NAME | KIND
+   * | DEFAULT | MEANING | EXAMPLE}, in which the example is optional. A renamed key has {@code NAME
+   * (was RELEASED-NAME)} in the first column.
    *
    * @param beside a class of the package that the file belongs to
    */
@@ -46,10 +52,8 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
       SequencedMap<String, Key> keys = new LinkedHashMap<>();
       for (List<String> row : rows) {
         if (row.size() >= 4) {
-          Kind kind = Kind.parse(row.get(1));
-          String example = row.size() == 4 ? "" : row.get(4);
-          keys.put(
-              row.get(0), new Key(row.get(0), row.get(1), kind, row.get(2), row.get(3), example));
+          Key key = key(row);
+          keys.put(key.name(), key);
         }
       }
       if (!keys.isEmpty()) { // Before the first table stands what it is all about.
@@ -59,6 +63,18 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
       }
     }
     return tables;
+  }
+
+  private static Key key(List<String> row) {
+    List<String> names = split(row.getFirst(), " (was ");
+    return new Key(
+        names.getFirst(),
+        names.getLast().replace(")", ""),
+        row.get(1),
+        Kind.parse(row.get(1)),
+        row.get(2),
+        row.get(3),
+        row.size() == 4 ? "" : row.get(4));
   }
 
   /** Without regular expressions, which would delay the start of every command. */
@@ -73,7 +89,8 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
     return parts;
   }
 
-  private static String text(Class<?> beside, String file) {
+  /** The text of a resource file in the package of {@code beside}. */
+  public static String text(Class<?> beside, String file) {
     try (InputStream in = Objects.requireNonNull(beside.getResourceAsStream(file), file)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
@@ -95,11 +112,38 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
     return new Keys(example, notes, others);
   }
 
-  /** The key of that name, which may be one of the user's own. */
+  /** The key with this documented or released name, which may be one of the user's own. */
   public Optional<Key> find(String name) {
-    Key known = byName.get(name);
-    return Optional.ofNullable(
-        known == null && name.startsWith(OWN_PREFIX) ? byName.get(OWN) : known);
+    Key known = byName.get(name.startsWith(OWN_PREFIX) ? OWN : name);
+    if (known != null) {
+      return Optional.of(known);
+    }
+    for (Key key : byName.values()) {
+      if (key.isRenamed() && key.releasedName().equals(name)) {
+        return Optional.of(key);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * The name under which a value is stored and sent. Older daemons understand it, and a resource
+   * does not look changed when the user switches to the new name.
+   */
+  public String releasedName(String name) {
+    return find(name).filter(Key::isRenamed).map(Key::releasedName).orElse(name);
+  }
+
+  /** The documented name for a released one. Any other name is returned unchanged. */
+  public String currentName(String name) {
+    return find(name).filter(Key::isRenamed).map(Key::name).orElse(name);
+  }
+
+  /** The same values under their documented names. */
+  public SortedMap<String, String> withCurrentNames(Map<String, String> values) {
+    SortedMap<String, String> renamed = new TreeMap<>();
+    values.forEach((name, value) -> renamed.put(currentName(name), value));
+    return renamed;
   }
 
   /** A key that is known to be there. */

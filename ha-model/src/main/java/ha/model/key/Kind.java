@@ -92,8 +92,8 @@ public sealed interface Kind {
         return ""; // Too short or too long: the limits say which.
       }
       return Durations.meant(text)
-          .map(time -> time.equals(text) ? "write a smaller number" : "write " + time)
-          .orElse("write it as in 10s");
+          .map(time -> time.equals(text) ? "use a smaller number" : "write " + time)
+          .orElse("use a value such as 10s");
     }
 
     private static boolean isNumber(String text) {
@@ -172,12 +172,14 @@ public sealed interface Kind {
 
     @Override
     public String expected() {
-      return "a whole number, or one with a unit (KiB, MiB, GiB, TiB)";
+      return "a whole number with an optional unit (KiB, MiB, GiB, TiB)";
     }
 
     @Override
     public String fix(String text) {
-      return Sizes.meant(text).map(size -> "write " + size).orElse("write it as in 4 or 64GiB");
+      return Sizes.meant(text)
+          .map(size -> "write " + size)
+          .orElse("use a value such as 4 or 64GiB");
     }
   }
 
@@ -232,9 +234,9 @@ public sealed interface Kind {
         check.accept(text);
         return "";
       } catch (PatternSyntaxException e) {
-        return "correct it: " + e.getDescription();
+        return "correct the regular expression: " + e.getDescription();
       } catch (IllegalArgumentException | DateTimeException e) {
-        return "write it as in " + example;
+        return "use a value such as " + example;
       }
     }
   }
@@ -291,7 +293,8 @@ public sealed interface Kind {
               text -> text.matches("[0-9]{1,4}(-([0-9]{1,4})?)?|-[0-9]{1,4}"),
               "a number or a range of numbers",
               "9-17");
-      case "zone" -> new Form(ZoneId::of, "a time zone", "Europe/Berlin, or leave it out for UTC");
+      case "zone" ->
+          new Form(ZoneId::of, "a time zone", "Europe/Berlin, or remove the key to use UTC");
       case "time" ->
           new Form(
               OffsetDateTime::parse,

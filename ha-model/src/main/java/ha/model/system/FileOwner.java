@@ -34,6 +34,6 @@ public final class FileOwner {
         return Integer.parseUnsignedInt(line.split("\\s+")[2]);
       }
     }
-    throw new IOException(PROCESS + " names no user");
+    throw new IOException(PROCESS + " has no Uid line");
   }
 }

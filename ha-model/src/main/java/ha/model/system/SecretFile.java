@@ -112,7 +112,7 @@ public final class SecretFile {
                 + file
                 + " has mode "
                 + PosixFilePermissions.toString(attributes.permissions())
-                + "; only its owner may have access: chmod 600 "
+                + "; only its owner may have access, so run: chmod 600 "
                 + Shell.word(file));
       }
     }
@@ -122,7 +122,7 @@ public final class SecretFile {
               + file
               + " belongs to "
               + attributes.owner().getName()
-              + "; expected this process's user or root");
+              + "; it must belong to root or to the user that runs this process");
     }
   }
 

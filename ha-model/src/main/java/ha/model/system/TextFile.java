@@ -42,12 +42,13 @@ public final class TextFile {
     CoderResult result = decoder.decode(in, out, true);
     String text = plain(out.flip().toString());
     if (result.isError()) {
-      String found = String.format(Locale.ROOT, "byte 0x%02X is not UTF-8", in.get());
+      String found = String.format(Locale.ROOT, "byte 0x%02X is not valid UTF-8", in.get());
       throw new NotText(text, found);
     }
     int zero = text.indexOf('\0');
     if (zero >= 0) {
-      throw new NotText(text.substring(0, zero), "a byte 0, as in UTF-16, is no text");
+      throw new NotText(
+          text.substring(0, zero), "the file contains a NUL byte and may be in UTF-16");
     }
     return text;
   }

@@ -1,7 +1,4 @@
 package ha.model.yaml;
-import ha.model.yaml.syntax.Finding;
-import ha.model.yaml.syntax.DuplicateKeys;
-import ha.model.yaml.read.DefinedNames;
 
 import static java.util.stream.Collectors.joining;
 
@@ -11,6 +8,9 @@ import ha.model.key.Keys;
 import ha.model.key.Spelling;
 import ha.model.system.TextFile;
 import ha.model.system.TextFile.NotText;
+import ha.model.yaml.read.DefinedNames;
+import ha.model.yaml.syntax.DuplicateKeys;
+import ha.model.yaml.syntax.Finding;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -86,9 +86,9 @@ public final class NodeConfigReader {
     PlainFile file = checked(label, text, DuplicateKeys.AN_ERROR);
     Optional<String> node = file.value("node").filter(NodeConfigReader::isName);
     if (node.isPresent() && machine.isPresent() && !machine.get().isOf(node.get())) {
-      file.doubt(
+      file.warnOfOtherHost(
           "node",
-          "node is " + node.get() + ", but this machine is called " + machine.get().value(),
+          "node is " + node.get() + ", but this host is named " + machine.get().value(),
           machine.get().ifCopied());
     }
     return file.findings();
@@ -100,37 +100,38 @@ public final class NodeConfigReader {
         "node",
         NodeConfigReader::isName,
         "1 to 63 letters, digits and ._-",
-        "write it as in the definitions");
+        "use the name that this node has in the cluster configuration");
     file.require(
         "watchdog",
         device -> !SWITCH.matcher(device).matches(),
         "the path of a device",
-        "write watchdog: /dev/watchdog, or leave it out to have none");
+        "write watchdog: /dev/watchdog, or remove the key to use no watchdog");
     file.require(
         "metrics",
         at -> address(at).filter(known -> known.getPort() != 0).isPresent(),
-        "an address in figures and a port",
-        "write it as in 10.0.0.1:9664 or \"[fd00::1]:9664\", or leave it out to have none");
+        "an IP address and a port",
+        "use a value such as 10.0.0.1:9664 or \"[fd00::1]:9664\", or remove the key to serve no"
+            + " metrics");
     file.require(
         "watchdog-timeout",
         time -> Durations.parse(time).toNanosPart() == 0,
         "whole seconds",
-        "write it as in 10s");
+        "use a value such as 10s");
     file.require(
         "watchdog-timeout",
         _ -> file.value("watchdog").isPresent(),
-        "the key watchdog beside it",
-        "write watchdog: /dev/watchdog");
+        "the key watchdog as well",
+        "add watchdog: /dev/watchdog");
     file.require(
         "console-address",
         at -> address(at).isPresent(),
-        "an address in figures and a port",
-        "write it as in 10.0.0.1:7806 or \"[fd00::1]:7806\"");
+        "an IP address and a port",
+        "use a value such as 10.0.0.1:7806 or \"[fd00::1]:7806\"");
     file.require(
         "console-key",
         _ -> file.value("console-certificate").isPresent(),
-        "the key console-certificate beside it",
-        "name the certificate's file");
+        "the key console-certificate as well",
+        "add console-certificate: FILE");
     return file;
   }
 

@@ -1,14 +1,15 @@
 package ha.model.yaml;
-import ha.model.yaml.syntax.YamlParser;
-import ha.model.yaml.read.ReadContext;
-import ha.model.yaml.syntax.Findings;
-import ha.model.yaml.syntax.Finding;
-import ha.model.yaml.read.Fields;
-import ha.model.yaml.syntax.DuplicateKeys;
-import ha.model.yaml.read.DefinedNames;
-import ha.model.yaml.read.CronValidator;
 
 import ha.model.key.Keys;
+import ha.model.yaml.read.CronValidator;
+import ha.model.yaml.read.DefinedNames;
+import ha.model.yaml.read.Fields;
+import ha.model.yaml.read.ReadContext;
+import ha.model.yaml.syntax.DuplicateKeys;
+import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
+import ha.model.yaml.syntax.YamlParser;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -49,11 +50,13 @@ public final class PlainFile {
     }
   }
 
-  /** Tells of a value that is allowed, and likely not meant. */
-  void doubt(String key, String message, String fix) {
+  /** Warns that a key names another host. */
+  void warnOfOtherHost(String key, String message, String fix) {
     fields
         .flatMap(all -> all.entry(key))
-        .ifPresent(entry -> findings.warning(entry.value().position(), message, "", fix));
+        .ifPresent(entry ->
+            findings.warning(
+                FindingCode.HOSTNAME_MISMATCH, entry.value().position(), message, "", fix));
   }
 
   /** All that is wrong, by place. */

@@ -1,25 +1,26 @@
 package ha.model.yaml;
-import ha.model.yaml.syntax.YamlParser;
-import ha.model.yaml.syntax.Yaml;
-import ha.model.yaml.read.ResourceReader;
-import ha.model.yaml.read.ReadContext;
-import ha.model.yaml.read.MisspeltKeys;
-import ha.model.yaml.syntax.Findings;
-import ha.model.yaml.syntax.Finding;
-import ha.model.yaml.syntax.ExpandedSize;
-import ha.model.yaml.syntax.DuplicateKeys;
-import ha.model.yaml.read.DefinitionsReader;
-import ha.model.yaml.read.DefinedNames;
-import ha.model.yaml.read.CronValidator;
-import ha.model.yaml.read.ConstraintPairs;
-import ha.model.yaml.check.Checks;
-import ha.model.yaml.read.AgentCatalog;
 
 import ha.model.definition.Definitions;
 import ha.model.definition.SourcePosition;
 import ha.model.limit.Bounds;
 import ha.model.system.TextFile;
 import ha.model.system.TextFile.NotText;
+import ha.model.yaml.check.Checks;
+import ha.model.yaml.read.AgentCatalog;
+import ha.model.yaml.read.ConstraintPairs;
+import ha.model.yaml.read.CronValidator;
+import ha.model.yaml.read.DefinedNames;
+import ha.model.yaml.read.DefinitionsReader;
+import ha.model.yaml.read.MisspeltKeys;
+import ha.model.yaml.read.ReadContext;
+import ha.model.yaml.read.ResourceReader;
+import ha.model.yaml.syntax.DuplicateKeys;
+import ha.model.yaml.syntax.ExpandedSize;
+import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
+import ha.model.yaml.syntax.Yaml;
+import ha.model.yaml.syntax.YamlParser;
 import java.util.List;
 import java.util.Optional;
 
@@ -70,6 +71,18 @@ public final class YamlReader {
   }
 
   /**
+   * An error for each part of a valid configuration that a daemon of format 4 or older cannot read.
+   * The cluster must refuse the configuration if there is one and it still has such daemons.
+   */
+  public static List<Finding> errorsBeforeUpgrade(String fileLabel, String text) {
+    Findings findings = new Findings();
+    if (text.length() <= LONGEST) {
+      var _ = new YamlReader().definitions(fileLabel, text, findings);
+    }
+    return findings.errorsBeforeUpgrade();
+  }
+
+  /**
    * Reads a file's text.
    *
    * @param fileLabel what findings and positions call the file
@@ -77,7 +90,7 @@ public final class YamlReader {
   public ReadResult read(String fileLabel, String text) {
     return text.length() > LONGEST
         ? tooLong(fileLabel, text.length())
-        : definitions(fileLabel, text);
+        : definitions(fileLabel, text, new Findings());
   }
 
   /** Reads a file's bytes. */
@@ -86,7 +99,7 @@ public final class YamlReader {
     try {
       return bytes.length > LONGEST
           ? tooLong(fileLabel, bytes.length)
-          : definitions(fileLabel, TextFile.read(bytes));
+          : definitions(fileLabel, TextFile.read(bytes), new Findings());
     } catch (NotText e) {
       return new ReadResult(Optional.empty(), List.of(Finding.of(fileLabel, e)));
     }
@@ -95,6 +108,7 @@ public final class YamlReader {
   private static ReadResult tooLong(String file, int length) {
     Findings findings = new Findings();
     findings.error(
+        FindingCode.CONFIG_TOO_LARGE,
         new SourcePosition(file, 1, 1),
         "the file has " + length + " characters",
         "at most " + LONGEST,
@@ -105,6 +119,7 @@ public final class YamlReader {
   private static Optional<Yaml> withinLimits(String file, String text, Findings findings) {
     if (Bounds.CONFIGURATION.hasTooManyLines(text)) {
       findings.error(
+          FindingCode.CONFIG_TOO_LARGE,
           new SourcePosition(file, 1, 1),
           "the file has too many lines",
           "at most " + Bounds.CONFIGURATION.lines(),
@@ -116,8 +131,7 @@ public final class YamlReader {
         .filter(root -> ConstraintPairs.isAcceptable(root, findings));
   }
 
-  private ReadResult definitions(String file, String text) {
-    Findings findings = new Findings();
+  private ReadResult definitions(String file, String text, Findings findings) {
     // A configuration that an older version has accepted must stay readable.
     Optional<Yaml> parsed =
         lenient

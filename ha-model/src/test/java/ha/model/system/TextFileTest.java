@@ -39,11 +39,11 @@ class TextFileTest {
   @Test
   void ourOwnFileInALegacyCodePageIsRefusedWithItsLine() {
     assertThatThrownBy(() -> TextFile.read(TEXT.replace("\n", "\r\n").getBytes(ISO_8859_1)))
-        .hasMessage("line 1, column 4: byte 0xFC is not UTF-8; save the file as UTF-8");
+        .hasMessage("line 1, column 4: byte 0xFC is not valid UTF-8; save the file as UTF-8");
     assertThatThrownBy(() -> TextFile.read("a\r\rb: 5 \u00B0C".getBytes(ISO_8859_1)))
         .hasMessageStartingWith("line 3, column 6: byte 0xB0");
     assertThatThrownBy(() -> TextFile.read("a: b\n".getBytes(UTF_16LE)))
-        .hasMessageStartingWith("line 1, column 2: a byte 0, as in UTF-16");
+        .hasMessageStartingWith("line 1, column 2: the file contains a NUL byte");
   }
 
   @Test

@@ -1,8 +1,8 @@
 package ha.model.yaml;
-import ha.model.yaml.syntax.Finding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.model.yaml.syntax.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,11 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AdviceTest {
   private static final Pattern CONSTRAINT = Pattern.compile("- (order|together): \\[[^]]*]");
   private static final Pattern REVERSED =
-      Pattern.compile(
-          "- (order|together): \\[(\\S+), (\\S+)] in place of the one the other way round");
-  private static final Pattern ATTRIBUTE = Pattern.compile("write (\\S+) in place of (\\S+)");
-  private static final Pattern MAPPING = Pattern.compile("write (.+) in place of (\\S+): \\{…}");
-  private static final Pattern OF_NODES = Pattern.compile("write attributes: \\{(\\S+): …}");
+      Pattern.compile("- (order|together): \\[(\\S+), (\\S+)] instead of the reversed constraint");
+  private static final Pattern ATTRIBUTE = Pattern.compile("write (\\S+) instead of (\\S+)");
+  private static final Pattern MAPPING = Pattern.compile("write (.+) instead of (\\S+): \\{…}");
+  private static final Pattern OF_NODES = Pattern.compile("add attributes: \\{(\\S+): …}");
 
   @ParameterizedTest
   @ValueSource(
@@ -78,7 +77,7 @@ final class AdviceTest {
   }
 
   private static String line(String fix, String line) {
-    if (fix.contains("in place of clone")) {
+    if (fix.contains("instead of clone")) {
       return line.replace("clone: true", "promotable: {notify: true}");
     }
     if (fix.equals("write promotable: {notify: true}")) {

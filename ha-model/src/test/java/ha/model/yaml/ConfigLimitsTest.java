@@ -1,9 +1,9 @@
 package ha.model.yaml;
-import ha.model.yaml.syntax.Finding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.definition.ClusterSettings;
+import ha.model.yaml.syntax.Finding;
 import java.time.Duration;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -83,7 +83,7 @@ final class ConfigLimitsTest {
             "pairs of resources",
             plain + "tags: {all: " + names + "}\nconstraints: [{order: [all, all:start]}]"),
         Arguments.of(
-            "more than 1000 copies", resources(1, "agent: dummy, clone: {clone-max: 1001}")),
+            "more than 1000 instances", resources(1, "agent: dummy, clone: {clone-max: 1001}")),
         Arguments.of(
             "more than 50000 instances", resources(51, "agent: dummy, clone: {clone-max: 1000}")),
         Arguments.of("more than 1000000 options", plain + "defaults: {resources: " + keys + "}"));

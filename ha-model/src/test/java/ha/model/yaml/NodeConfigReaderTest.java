@@ -1,5 +1,4 @@
 package ha.model.yaml;
-import ha.model.yaml.syntax.Finding;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.model.NodeName;
 import ha.model.yaml.NodeConfigReader.InvalidNodeConfig;
+import ha.model.yaml.syntax.Finding;
 import java.net.InetSocketAddress;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -50,8 +50,8 @@ final class NodeConfigReaderTest {
     assertThatThrownBy(() -> NodeConfigReader.read(file, warnings::add))
         .hasMessage(
             file
-                + ":2:4: error: byte 0xFC is not UTF-8; expected text in UTF-8; fix: save the file"
-                + " as UTF-8");
+                + ":2:4: error: byte 0xFC is not valid UTF-8; expected text in UTF-8; fix: save the"
+                + " file as UTF-8 [config-encoding]");
   }
 
   @Test
@@ -84,20 +84,20 @@ final class NodeConfigReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "node: alice\\nmetrics: 9664|metrics is '9664'; expected an address in figures and a port",
-        "node: alice\\nmetrics: alice:9664|fix: write it as in 10.0.0.1:9664",
+        "node: alice\\nmetrics: 9664|metrics is '9664'; expected an IP address and a port",
+        "node: alice\\nmetrics: alice:9664|fix: use a value such as 10.0.0.1:9664",
         "node: alice\\nmetrics: 10.0.0.1:99999|metrics is '10.0.0.1:99999'",
         "node: alice\\nmetrics: 10.0.0.999:9664|metrics is '10.0.0.999:9664'",
         "node: alice\\nsokcet: /x|:2:1: error: unknown key 'sokcet' in the file; expected one of"
             + " node,",
         "node: alice\\nsocket: [a]|:2:9: error: socket is a list; expected a single value",
         "node:|:1:1: error: node has no value",
-        "key-file: /k|:1:1: error: the file lacks 'node'",
-        "- alice|: error: the file is a list; expected a mapping; fix: write it as node: alice",
+        "key-file: /k|:1:1: error: the file is missing the required key 'node'",
+        "- alice|: error: the file is a list; expected a mapping; fix: use the form node: alice",
         "node: a\\nwatchdog: /w\\nwatchdog-timeout: 1s|watchdog-timeout is '1s'; expected a whole"
             + " number and a unit",
         "node: a\\nwatchdog-timeout: 9s|:2:19: error: watchdog-timeout is '9s'; expected the key"
-            + " watchdog beside it",
+            + " watchdog as well",
         "node: a\\nwatchdog: yes|:2:11: error: watchdog is 'yes'; expected the path of a device;"
             + " fix: write watchdog: /dev/watchdog",
         "node: a\\nwatchdog: Off|:2:11: error: watchdog is 'Off'; expected the path of a device",
@@ -118,7 +118,7 @@ final class NodeConfigReaderTest {
     assertThat(NodeConfigReader.findings("had.yaml", text, Optional.empty()))
         .singleElement()
         .asString()
-        .startsWith("had.yaml:4:1: error: key 'key-file' is there twice, first on line 2");
+        .startsWith("had.yaml:4:1: error: duplicate key 'key-file', first used on line 2");
     assertThat(read(text).keyFile()).isEqualTo(Path.of("/b"));
     assertThat(warnings).hasSize(1);
   }
@@ -130,8 +130,9 @@ final class NodeConfigReaderTest {
     assertThat(NodeConfigReader.findings("had.yaml", "node: alice\n", bob))
         .singleElement()
         .hasToString(
-            "had.yaml:1:7: warning: node is alice, but this machine is called bob.example.org;"
-                + " fix: if the file was copied, write node: bob.example.org");
+            "had.yaml:1:7: warning: node is alice, but this host is named bob.example.org;"
+                + " fix: if the file was copied from another node, write node: bob.example.org"
+                + " [hostname-mismatch]");
   }
 
   @Test
@@ -139,7 +140,7 @@ final class NodeConfigReaderTest {
     assertThatThrownBy(() -> read("nod: alice\nsokcet: x\n"))
         .hasMessageContaining(":1:1")
         .hasMessageContaining(":2:1")
-        .hasMessageContaining("the file lacks 'node'");
+        .hasMessageContaining("the file is missing the required key 'node'");
   }
 
   @Test

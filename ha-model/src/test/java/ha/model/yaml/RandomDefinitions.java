@@ -211,11 +211,7 @@ final class RandomDefinitions {
   private ClusterSettings bounded(String name) {
     Map<String, String> written = new TreeMap<>();
     for (String line :
-        List.of(
-            "detection 1s",
-            "detection-least 700ms",
-            "detection-most 8s",
-            "detection-patience 7d")) {
+        List.of("detection 1s", "detection-min 700ms", "detection-max 8s", "detection-decay 7d")) {
       if (dice.chance(2)) {
         written.put(line.split(" ", 2)[0], line.split(" ", 2)[1]);
       }

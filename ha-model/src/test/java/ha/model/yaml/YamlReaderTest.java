@@ -1,6 +1,4 @@
 package ha.model.yaml;
-import ha.model.yaml.write.YamlWriter;
-import ha.model.yaml.syntax.Finding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +14,8 @@ import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
+import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.write.YamlWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +64,7 @@ class YamlReaderTest {
 
     assertThat(messages(alice + bob + "  carol: {links: [10.0.0.3], kind: witness}\n")).isEmpty();
     assertThat(messages(alice + "  carol: {links: [10.0.0.3], kind: witness}\n"))
-        .containsExactly("a witness needs two nodes between which it decides");
+        .containsExactly("a witness needs at least two other nodes");
     assertThat(messages(alice + bob + "  carol: {links: [10.0.0.3], kind: witness, votes: 3}\n"))
         .containsExactly("witness 'carol' has 3 votes");
     assertThat(
@@ -224,7 +224,8 @@ class YamlReaderTest {
         .extracting(Finding::toString)
         .asString()
         .startsWith("huge.yaml:1:1: error: the file has 4194")
-        .endsWith("expected at most 4194304; fix: check that it is the right file");
+        .endsWith(
+            "expected at most 4194304; fix: check that it is the right file [config-too-large]");
   }
 
   @Test
@@ -327,7 +328,7 @@ class YamlReaderTest {
 
     assertThat(new YamlReader().read("f", text).findings())
         .extracting(Finding::fix)
-        .contains("write fence: [db-1] at node 'db 1'");
+        .contains("add fence: [db-1] to node 'db 1'");
   }
 
   @Test
@@ -337,6 +338,6 @@ class YamlReaderTest {
 
     assertThat(result.findings())
         .extracting(Finding::message)
-        .containsExactly("there is no template 'x y'");
+        .containsExactly("template 'x y' is not defined");
   }
 }

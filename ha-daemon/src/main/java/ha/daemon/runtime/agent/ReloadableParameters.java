@@ -6,6 +6,8 @@ import ha.agents.Agents;
 import ha.agents.Operation;
 import ha.agents.ResourceAgent;
 import ha.model.definition.AgentRef;
+import ha.model.definition.ParameterKeys;
+import ha.model.key.Keys;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.Fingerprint;
 import ha.model.snapshot.OperationRecord;
@@ -43,11 +45,12 @@ final class ReloadableParameters {
     if (metadata == null || !action.interval().isZero() || !reloads(metadata)) {
       return result;
     }
+    Keys keys = ParameterKeys.ofAgent(action.agent());
     TreeSet<String> fixed = new TreeSet<>(action.parameters().keySet());
-    metadata.parameters().forEach(parameter -> fixed.add(parameter.name()));
+    metadata.parameters().forEach(parameter -> fixed.add(keys.releasedName(parameter.name())));
     metadata.parameters().stream()
         .filter(Parameter::reloadable)
-        .forEach(p -> fixed.remove(p.name()));
+        .forEach(p -> fixed.remove(keys.releasedName(p.name())));
     SortedMap<String, String> kept = new TreeMap<>(action.parameters());
     kept.keySet().retainAll(fixed);
     return result.restartingFor(fixed, Fingerprint.of(kept));

@@ -1,21 +1,24 @@
 package ha.model.yaml.check;
-import ha.model.yaml.write.ResourceWriter;
-import ha.model.yaml.read.ReadContext;
-import ha.model.yaml.read.DefinedNames;
-import ha.model.yaml.read.AgentSchema;
 
 import ha.model.SecretNames;
 import ha.model.definition.AgentRef;
+import ha.model.definition.AgentTrait;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.DrbdVolumes;
 import ha.model.definition.OptionNames;
+import ha.model.definition.ParameterKeys;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Bundle;
 import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.definition.ResourceDefinition.Group;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
+import ha.model.key.Keys;
 import ha.model.key.Spelling;
+import ha.model.yaml.read.AgentSchema;
+import ha.model.yaml.read.ReadContext;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.write.ResourceWriter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,12 +55,8 @@ final class AgentChecks {
       if (resource instanceof Bundle) {
         notRun(
             primitive.position(),
-            "'"
-                + primitive.id()
-                + "' is to run inside of the containers of '"
-                + resource.id()
-                + "'",
-            "let the image start what is to run, and remove run");
+            "'" + primitive.id() + "' runs inside the containers of '" + resource.id() + "'",
+            "let the image start the service, and remove run");
       } else {
         remoteNodes(primitive);
       }
@@ -70,9 +69,10 @@ final class AgentChecks {
       return;
     }
     List<String> names = schema.get().names();
+    Keys keys = ParameterKeys.ofAgent(primitive.agent());
     Set<String> given = new TreeSet<>();
     for (AttributeSet set : parameters) {
-      given.addAll(set.values().keySet());
+      given.addAll(keys.withCurrentNames(set.values()).keySet());
       set.values().keySet().stream()
           .flatMap(n -> SecretNames.heldByFile(n).stream())
           .forEach(given::add);
@@ -90,18 +90,19 @@ final class AgentChecks {
             .toList();
     if (!missing.isEmpty() && !context.partlyRead.contains(primitive.id())) {
       context.findings.add(
+          FindingCode.CONFIG_MISSING_PARAMETER,
           schema.get().binding(),
           primitive.position(),
           "resource '"
               + primitive.id()
-              + "' lacks what agent '"
+              + "' is missing required parameters of agent '"
               + primitive.agent()
-              + "' needs: "
+              + "': "
               + String.join(", ", missing),
-          "it under with",
+          "",
           primitive.parameters().isEmpty()
-              ? "write with: {" + String.join(": …, ", missing) + ": …}"
-              : "add " + String.join(": …, ", missing) + ": … to what stands under with");
+              ? "add with: {" + String.join(": …, ", missing) + ": …}"
+              : "add " + String.join(": …, ", missing) + ": … under the key 'with'");
     }
     unique(primitive, parameters, schema.get());
   }
@@ -110,7 +111,9 @@ final class AgentChecks {
   private void unique(Primitive primitive, List<AttributeSet> parameters, AgentSchema schema) {
     SortedMap<String, SortedMap<String, String>> groups = new TreeMap<>();
     for (AgentSchema.Parameter parameter : schema.parameters()) {
-      Optional<String> value = AttributeSet.withoutRule(parameters, parameter.name());
+      Optional<String> value =
+          AttributeSet.withoutRule(
+              parameters, ParameterKeys.ofAgent(primitive.agent()).releasedName(parameter.name()));
       if (parameter.uniqueGroup().isPresent() && value.isPresent()) {
         groups
             .computeIfAbsent(parameter.uniqueGroup().get(), g -> new TreeMap<>())
@@ -121,6 +124,7 @@ final class AgentChecks {
       Primitive first = claimed.putIfAbsent(new Claim(primitive.agent(), values), primitive);
       if (first != null) {
         context.findings.add(
+            FindingCode.CONFIG_DUPLICATE_RESOURCE,
             schema.binding(),
             primitive.position(),
             "resources '"
@@ -129,8 +133,8 @@ final class AgentChecks {
                 + primitive.id()
                 + "' have the same "
                 + String.join(", ", values.keySet()),
-            "another value for each resource of agent '" + primitive.agent() + "'",
-            "change one of them; the other one stands at " + first.position());
+            "a different value for each resource of agent '" + primitive.agent() + "'",
+            "change one of them; '" + first.id() + "' is defined at " + first.position());
       }
     }
   }
@@ -138,12 +142,13 @@ final class AgentChecks {
   private void neverWritten(Primitive volume, ResourceDefinition resource) {
     boolean alone = ResourceWriter.name(resource).equals(volume.id());
     context.findings.error(
+        FindingCode.CONFIG_NOT_PROMOTABLE,
         volume.position(),
-        "'" + volume.id() + "' is a volume of DRBD that is promoted nowhere, so nothing can use it",
+        "DRBD resource '" + volume.id() + "' is not promotable, so its volumes can never be used",
         "a promotable resource",
-        (alone ? "" : "take it out of '" + ResourceWriter.name(resource) + "' and ")
+        (alone ? "" : "move it out of '" + ResourceWriter.name(resource) + "' and ")
             + "write promotable: {notify: true}"
-            + (alone && resource instanceof Clone ? " in place of clone" : ""));
+            + (alone && resource instanceof Clone ? " instead of clone" : ""));
   }
 
   static boolean isPromoted(ResourceDefinition resource) {
@@ -160,30 +165,31 @@ final class AgentChecks {
     Optional<AgentSchema> schema = context.schema(primitive.agent());
     if (schema.isPresent() && !schema.get().promotable()) {
       context.findings.add(
+          FindingCode.CONFIG_NOT_PROMOTABLE,
           schema.get().binding(),
           primitive.position(),
           "'"
               + primitive.id()
-              + "' is to be promoted, which agent '"
+              + "' is promotable, but agent '"
               + primitive.agent()
-              + "' cannot do",
-          "an agent with promote and demote",
-          "write clone in place of promotable if copies are enough");
+              + "' does not support promotion",
+          "an agent that supports promote and demote",
+          "write clone instead of promotable if you do not need a promoted instance");
     }
   }
 
   private void remoteNodes(Primitive primitive) {
-    if (primitive.agent().toString().equals(DefinedNames.REMOTE_AGENT)) {
+    if (primitive.agent().has(AgentTrait.REMOTE_NODE)) {
       notRun(
           primitive.position(),
           "'" + primitive.id() + "' is a connection to a remote node",
-          "run had on that node, and make it a member");
+          "run had on that node, and add it to the cluster as a member");
     } else if (AttributeSet.withoutRule(primitive.options(), OptionNames.Resource.REMOTE_NODE)
         .isPresent()) {
       notRun(
           primitive.position(),
-          "'" + primitive.id() + "' holds a guest node",
-          "watch what runs in it with the agent of '"
+          "'" + primitive.id() + "' defines a guest node",
+          "monitor the guest's services with the agent of '"
               + primitive.id()
               + "', and remove remote-node");
     }
@@ -195,9 +201,10 @@ final class AgentChecks {
    */
   private void notRun(SourcePosition position, String what, String fix) {
     context.findings.warning(
+        FindingCode.CONFIG_SIMULATION_ONLY,
         position,
-        what + "; this is planned and can be simulated, but had does not run anything there",
-        "resources on members",
+        what + "; this can be simulated, but had cannot run resources there",
+        "resources that run on cluster members",
         fix);
   }
 }

@@ -1,7 +1,6 @@
 package ha.model.yaml.check;
-import ha.model.yaml.syntax.Findings;
 
-import ha.model.definition.AttributeSet;
+import ha.model.definition.AgentTrait;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Colocation;
 import ha.model.definition.Definitions;
@@ -11,8 +10,9 @@ import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
 import ha.model.key.Spelling;
 import ha.model.snapshot.PromotionScore;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,13 +20,6 @@ import java.util.regex.Pattern;
 
 /** Attributes that rules and colocations go by, and that neither a node nor an agent sets. */
 final class AttributeChecks {
-  /** Agents that count who answers, the parameter that names their attribute, and its default. */
-  private static final Map<String, Map.Entry<String, String>> PINGS =
-      Map.of(
-          "ping", Map.entry("attribute", "connectivity"),
-          "ocf:pacemaker:ping", Map.entry("name", "pingd"),
-          "ocf:pacemaker:pingd", Map.entry("name", "pingd"));
-
   /** What the cluster itself knows of a node. */
   private static final Pattern OWN =
       Pattern.compile("#.*|standby|maintenance|terminate|shutdown|(fail-count|last-failure)-.*");
@@ -52,13 +45,10 @@ final class AttributeChecks {
   }
 
   private void agent(Primitive resource) {
-    Optional.ofNullable(PINGS.get(resource.agent().toString()))
-        .ifPresentOrElse(
-            ping ->
-                ofPings.add(
-                    AttributeSet.withoutRule(resource.parameters(), ping.getKey())
-                        .orElse(ping.getValue())),
-            () -> scripts |= resource.agent().standard().equals("ocf"));
+    AgentTrait.PING
+        .parameter(resource)
+        .or(() -> AgentTrait.DEFAULT_ATTRIBUTE.argument(resource.agent().toString()))
+        .ifPresentOrElse(ofPings::add, () -> scripts |= resource.agent().standard().equals("ocf"));
     set.addAll(ofPings);
   }
 
@@ -91,17 +81,21 @@ final class AttributeChecks {
     Optional<String> near = Spelling.nearest(name, set).or(() -> ping(name));
     if (near.isPresent() || !scripts) {
       findings.warning(
+          FindingCode.CONFIG_UNSET_ATTRIBUTE,
           position,
-          "the attribute '" + name + "' is asked for, which no node and no agent here sets",
+          "the attribute '" + name + "' is used here, but no node or agent sets it",
           "an attribute that is set" + (set.isEmpty() ? "" : ": " + String.join(", ", set)),
-          near.map(meant -> "write " + meant + " in place of " + name)
-              .orElse("write attributes: {" + name + ": …} at the nodes that have it"));
+          near.map(meant -> "write " + meant + " instead of " + name)
+              .orElse("add attributes: {" + name + ": …} to the nodes that should have it"));
     }
   }
 
   /** What the one agent sets that does the same as the one that the name is known from. */
   private Optional<String> ping(String name) {
-    boolean usual = PINGS.values().stream().anyMatch(ping -> ping.getValue().equals(name));
+    boolean usual =
+        AgentTrait.declaredAgents().stream()
+            .flatMap(agent -> AgentTrait.DEFAULT_ATTRIBUTE.argument(agent).stream())
+            .anyMatch(name::equals);
     return usual && ofPings.size() == 1 ? ofPings.stream().findFirst() : Optional.empty();
   }
 }

@@ -1,14 +1,13 @@
 package ha.model.yaml.check;
-import ha.model.yaml.read.ReadContext;
-import ha.model.yaml.syntax.Findings;
 
 import ha.model.DeviceId;
 import ha.model.Durations;
 import ha.model.NodeName;
-import ha.model.definition.AgentRef;
+import ha.model.definition.AgentTrait;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.DetectionBounds;
+import ha.model.definition.DeviceTrait;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.FencingLevel;
 import ha.model.definition.FencingLevel.Target;
@@ -21,6 +20,9 @@ import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.UnreliableFenceAgent;
 import ha.model.definition.UnreliableFenceAgent.Use;
 import ha.model.key.Spelling;
+import ha.model.yaml.read.ReadContext;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,23 +40,8 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
   private static final String REQUIRES = OptionNames.Resource.REQUIRES;
   private static final Set<String> WITHOUT_FENCING = Set.of("nothing", "quorum");
 
-  /** Fence agents that switch virtual machines, by the names of fence-agents 4.17. */
-  private static final Pattern OF_MACHINES =
-      Pattern.compile(
-          "fence_(xvm|virt|virsh|vmware.*|pve|vbox|rhevm|ovm|xenapi|kubevirt|ldom|skalar"
-              + "|nutanix_ahv|ahv|openstack|nova|aws|azure_arm|gce|aliyun|ibm_vpc|ibm_powervs"
-              + "|hetzner_cloud|ecloud|ovh_cloud_rest)");
-
   /** For less a machine stands still when it is moved live or a snapshot of it is taken. */
   private static final Duration ENOUGH = Duration.ofSeconds(5);
-
-  /** Agents whose device is one node's own, by what {@code address} says. */
-  private static final Pattern CONTROLLERS =
-      Pattern.compile("ipmi|fence_(ipmilan|ilo(?!_moonshot).*|idrac|imm|redfish)");
-
-  private static final AgentRef O2CB = AgentRef.builtIn("o2cb");
-
-  private static final String DEAD_AFTER = "dead-after";
 
   /** What O2CB waits where nobody says otherwise. */
   private static final Duration USUAL_DEAD_AFTER = Duration.ofSeconds(60);
@@ -67,7 +53,7 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
     if (definitions.clusterOptionWithoutRule(OptionNames.Cluster.FENCING).equals("true")) {
       nodes();
       definitions.primitives().stream()
-          .filter(p -> p.agent().equals(O2CB))
+          .filter(p -> p.agent().has(AgentTrait.DISK_HEARTBEAT))
           .forEach(this::deadAfter);
     } else {
       off();
@@ -88,26 +74,34 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
             .collect(Collectors.joining(" and "));
     first.ifPresent(node ->
         findings.warning(
+            FindingCode.CONFIG_FENCING_DISABLED,
             context.clusterPlaces.getOrDefault(OptionNames.Cluster.FENCING, node.position()),
-            "fencing is off: what ran on a lost node stays down until that node is back or an"
-                + " operator vouches for it",
-            "fencing, and a fence device for each node",
+            "fencing is disabled: the resources of a lost node stay down until the node"
+                + " returns or an administrator confirms that it is off",
+            "fencing enabled, with a fence device for each node",
             bare.isEmpty()
                 ? "remove fencing: false"
-                : "define a device for each node under fence-devices and write fence: [NAME] at "
+                : "define a device for each node under fence-devices, add fence: [NAME] to "
                     + bare
-                    + "; then remove fencing: false"));
+                    + ", and remove fencing: false"));
   }
 
   private void nodes() {
     boolean needed = definitions.resources().values().stream().anyMatch(r -> needs(r, true));
     for (NodeDefinition node : unfenced()) {
-      String message = "nothing can fence node '" + node.name() + "'";
+      String message = "node '" + node.name() + "' has no fence device";
       String fix =
-          "define a device under fence-devices and write fence: [NAME] here"
-              + (needed ? "; or requires: quorum on resources that share nothing" : "");
-      String why = needed ? ", since resources wait for the node to be off" : "";
-      findings.add(needed, node.position(), message, "a fence device" + why, fix);
+          "define a device under fence-devices and add fence: [NAME] to this node"
+              + (needed ? ", or set requires: quorum on resources that share no data" : "");
+      String why =
+          needed ? ", because resources fail over only after a lost node is confirmed off" : "";
+      findings.add(
+          FindingCode.CONFIG_NO_FENCE_DEVICE,
+          needed,
+          node.position(),
+          message,
+          "a fence device" + why,
+          fix);
     }
   }
 
@@ -155,17 +149,17 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
       return;
     }
     for (FenceDeviceDefinition device : definitions.fenceDevices().values()) {
-      if (device.agent().equals("watchdog") && isUsed(device)) {
+      if (device.has(DeviceTrait.WATCHDOG) && isUsed(device)) {
         findings.error(
+            FindingCode.CONFIG_WATCHDOG_TWO_NODES,
             device.position(),
-            "with two nodes no one can count on watchdogs: when the nodes lose each other, both are"
+            "watchdog fencing does not work with two nodes: if they lose contact, both are"
                 + " reset",
-            "three nodes or more, a witness, or a device that switches off from outside (ipmi,"
-                + " fence_…)",
-            "take '"
+            "three or more nodes, a witness, or a power fencing device (ipmi, fence_…)",
+            "remove '"
                 + device.id()
-                + "' out of fence; 'watchdog' in had.yaml may stay, it resets a"
-                + " node whose daemon hangs");
+                + "' from fence; you can keep 'watchdog' in had.yaml, where it resets a node"
+                + " whose daemon hangs");
       }
     }
   }
@@ -178,15 +172,16 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
         continue;
       }
       findings.add(
+          FindingCode.CONFIG_UNRELIABLE_FENCE_AGENT,
           known.get().use() != Use.TESTS,
           device.position(),
           "fence device '"
               + device.id()
-              + "' does not prove that a node is off: "
+              + "' cannot confirm that a node is off: "
               + device.agent()
               + " "
               + known.get().why(),
-          "an agent that switches a node off and reads that it is off",
+          "an agent that powers a node off and verifies its power state",
           known.get().instead());
     }
   }
@@ -196,6 +191,7 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
     for (FenceDeviceDefinition device : definitions.fenceDevices().values()) {
       if (device.guessesItsSystem()) {
         findings.warning(
+            FindingCode.CONFIG_AMBIGUOUS_BMC,
             device.position(),
             "fence device '%s' has no systems-uri: fence_redfish then uses the last system that"
                     .formatted(device.id())
@@ -220,11 +216,12 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
       if (!context.usedDevices.contains(device.value())) {
         Optional<String> near = Spelling.nearest(device.value(), context.names.nodes);
         findings.warning(
+            FindingCode.CONFIG_NO_EFFECT,
             definitions.fenceDevices().get(device).position(),
-            "fence device '" + device + "' is used by no node",
-            "a node that names it under fence",
-            near.map(node -> "write fence: [" + device + "] at node '" + node + "'")
-                .orElse("name it at a node, or remove it"));
+            "fence device '" + device + "' is not used by any node",
+            "a node that lists it under fence",
+            near.map(node -> "add fence: [" + device + "] to node '" + node + "'")
+                .orElse("add it to a node's fence list, or remove it"));
       }
     }
   }
@@ -243,7 +240,7 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
     Duration detection = bounds.written() ? bounds.least() : definitions.cluster().detection();
     if (detection.compareTo(ENOUGH) < 0) {
       definitions.fenceDevices().values().stream()
-          .filter(device -> OF_MACHINES.matcher(device.agent()).matches() && isUsed(device))
+          .filter(device -> device.has(DeviceTrait.HYPERVISOR) && isUsed(device))
           .findFirst()
           .ifPresent(device -> tooHasty(device, detection));
     }
@@ -251,13 +248,15 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
 
   private void tooHasty(FenceDeviceDefinition device, Duration detection) {
     findings.warning(
+        FindingCode.CONFIG_VM_DETECTION_TOO_SHORT,
         device.position(),
         "'"
             + device.id()
-            + "' switches a virtual machine, which may stand still for longer than "
+            + "' fences a virtual machine; a live migration or snapshot can pause the VM for"
+            + " longer than the failure detection timeout ("
             + Durations.text(detection)
-            + " (detection) while it is moved or saved, and is fenced for it",
-        "detection of " + Durations.text(ENOUGH) + " or more where nodes are virtual machines",
+            + ") and get it fenced",
+        "a detection of at least " + Durations.text(ENOUGH) + " if nodes are virtual machines",
         "write detection: 10s under cluster");
   }
 
@@ -272,10 +271,14 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
         levels(device).flatMap(FencingChecks::node).forEach(nodes::add);
         if (nodes.size() > 1 && !before) {
           findings.error(
+              FindingCode.CONFIG_AMBIGUOUS_BMC,
               device.position(),
-              "the controller at " + address.get() + " is to switch off " + nodes,
-              "a controller of its own for each node",
-              "write the address of each node's own one");
+              "the BMC at "
+                  + address.get()
+                  + " is configured as the fence device of several nodes: "
+                  + nodes,
+              "a separate BMC for each node",
+              "give each device the address of its own node's BMC");
         }
       }
     }
@@ -288,7 +291,7 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
   /** Address of a device that belongs to one machine, and what tells machines behind one apart. */
   private static Optional<String> controller(FenceDeviceDefinition device) {
     Map<String, String> given = device.parameters();
-    if (!CONTROLLERS.matcher(device.agent()).matches() || given.containsKey("host-map")) {
+    if (!device.has(DeviceTrait.ONE_NODE_PER_ADDRESS) || given.containsKey("host-map")) {
       return Optional.empty();
     }
     String port =
@@ -305,7 +308,8 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
    * device is dead as well, that lasts until a person has looked (seen in the lab).
    */
   private void deadAfter(Primitive stack) {
-    Optional<String> written = AttributeSet.withoutRule(stack.parameters(), DEAD_AFTER);
+    Optional<String> written = AgentTrait.DISK_HEARTBEAT.parameter(stack);
+    String key = AgentTrait.DISK_HEARTBEAT.argument(stack.agent().toString()).orElseThrow();
     Duration waits = written.flatMap(Durations::read).orElse(USUAL_DEAD_AFTER);
     Duration detection = definitions.cluster().range().most();
     Duration delay = definitions.cluster().fenceDelay();
@@ -313,12 +317,13 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
     Duration fenced = detection.plus(delay).plus(fencing);
     if (waits.compareTo(fenced.plus(PERSON)) < 0) {
       findings.warning(
+          FindingCode.CONFIG_OCFS2_TIMEOUT,
           stack.position(),
-          "a node that waits for the other to be off resets itself after "
+          "a node resets itself if it waits longer than "
               + written.orElse(Durations.text(USUAL_DEAD_AFTER))
               + " ("
-              + DEAD_AFTER
-              + "): fencing may take "
+              + key
+              + ") for its peer to be fenced; fencing can take "
               + Durations.text(fenced)
               + " (detection "
               + Durations.text(detection)
@@ -326,9 +331,9 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
               + Durations.text(delay)
               + ", fence-timeout "
               + Durations.text(fencing)
-              + "), and a person who has to confirm it more",
-          "a long " + DEAD_AFTER + "; OCFS2 does not wait for it once a node is off for certain",
-          "write dead-after: 24h here");
+              + "), and longer if an administrator must confirm it",
+          "a long " + key + ", which does not delay recovery after a node is confirmed off",
+          "set " + key + ": 24h in this resource's parameters");
     }
   }
 

@@ -1,5 +1,4 @@
 package ha.model.yaml.check;
-import ha.model.yaml.syntax.Findings;
 
 import static ha.model.yaml.read.ConstraintReader.START;
 
@@ -7,6 +6,8 @@ import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.definition.Constraint.Reference;
 import ha.model.definition.Foundation;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 /** Whether each resource starts after what it stands on, and on the same node. */
 final class FoundationChecks {
   private static final String PROMOTE = "promote";
-  private static final String REVERSED = " in place of the one the other way round";
+  private static final String REVERSED = " instead of the reversed constraint";
 
   private final ConstraintGraph graph;
   private final Findings findings;
@@ -54,8 +55,8 @@ final class FoundationChecks {
             foundation,
             provider,
             "starts before it in their group",
-            "'" + provider + "' to be the first of the two",
-            "write '" + provider + "' above '" + resource + "'");
+            "'" + provider + "' to start first",
+            "move '" + provider + "' above '" + resource + "'");
       }
       return;
     }
@@ -70,8 +71,11 @@ final class FoundationChecks {
           foundation,
           provider,
           gaps.stream().map(Gap::what).collect(Collectors.joining(" and ")),
-          "it to follow '" + base + "'" + (promoted ? " where that is promoted" : ""),
-          "write under constraints: "
+          "ordering and colocation with "
+              + (promoted ? "the promoted instance of '" : "'")
+              + base
+              + "'",
+          "add under constraints: "
               + gaps.stream().map(Gap::line).collect(Collectors.joining(" and ")));
     }
   }
@@ -147,12 +151,12 @@ final class FoundationChecks {
             + (promoted ? ".promoted" : "")
             + "]";
     if (isBeside(provider, ConstraintGraph.anywhere(graph.whole(resource)))) {
-      return Optional.of(new Gap("is followed by it", line + REVERSED));
+      return Optional.of(new Gap("their colocation constraint is reversed", line + REVERSED));
     }
     return Optional.of(
         new Gap(
             isBeside(resource, anyCopy)
-                ? "may run with a copy that is not promoted"
+                ? "may run with an unpromoted instance"
                 : "may run on another node",
             line));
   }
@@ -160,12 +164,13 @@ final class FoundationChecks {
   private void tell(
       Foundation foundation, ResourceId provider, String what, String expected, String fix) {
     findings.warning(
+        FindingCode.CONFIG_MISSING_DEPENDENCY,
         foundation.of().position(),
         "'"
             + foundation.of().id()
-            + "' stands on '"
+            + "' depends on '"
             + provider
-            + (foundation.providers().size() > 1 ? "' or one like it (" : "' (")
+            + (foundation.providers().size() > 1 ? "' or a similar resource (" : "' (")
             + foundation.through()
             + "), but "
             + what,

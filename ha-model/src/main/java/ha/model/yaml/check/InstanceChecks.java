@@ -1,5 +1,4 @@
 package ha.model.yaml.check;
-import ha.model.yaml.syntax.Findings;
 
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
@@ -7,6 +6,8 @@ import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Bundle;
 import ha.model.definition.ResourceDefinition.Clone;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -50,6 +51,7 @@ final class InstanceChecks {
       Optional<String> excess = totals.add(resource);
       if (excess.isPresent()) {
         findings.error(
+            FindingCode.CONFIG_TOO_LARGE,
             resource.position(),
             excess.get(),
             "",
@@ -63,7 +65,7 @@ final class InstanceChecks {
   private Optional<String> add(ResourceDefinition resource) {
     long copies = copies(resource);
     if (copies > MAX_COPIES) {
-      return Optional.of("this clone has more than " + MAX_COPIES + " copies");
+      return Optional.of("this clone has more than " + MAX_COPIES + " instances");
     }
     long added =
         copies * (resource instanceof Bundle ? PARTS_OF_REPLICA : resource.primitives().size());

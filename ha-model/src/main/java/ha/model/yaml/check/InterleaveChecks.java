@@ -1,5 +1,4 @@
 package ha.model.yaml.check;
-import ha.model.yaml.syntax.Findings;
 
 import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
@@ -13,6 +12,8 @@ import ha.model.definition.Foundation;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Clone;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -74,13 +75,13 @@ final class InterleaveChecks {
               .anyMatch(other -> !other.id().equals(clone.id()));
       if (onOthers && !interleaves(clone) && told.add(clone.id())) {
         findings.warning(
+            FindingCode.CONFIG_CLONE_NOT_INTERLEAVED,
             clone.position(),
-            "when a copy of what '"
+            "'"
                 + clone.child().id()
-                + "' waits for starts or stops on one node, '"
-                + clone.child().id()
-                + "' restarts on all",
-            "copies that depend on their own node only",
+                + "' restarts on all nodes whenever a clone that it depends on starts or stops"
+                + " on one node",
+            "instances that depend only on the instances on their own node",
             "write "
                 + (AgentChecks.isPromoted(clone) ? "promotable" : "clone")
                 + ": {interleave: true}");

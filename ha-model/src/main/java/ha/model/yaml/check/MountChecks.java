@@ -1,5 +1,4 @@
 package ha.model.yaml.check;
-import ha.model.yaml.syntax.Findings;
 
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
@@ -14,6 +13,8 @@ import ha.model.definition.DrbdVolumes;
 import ha.model.definition.MountedFileSystem;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -115,20 +116,21 @@ final class MountChecks {
       return;
     }
     findings.error(
+        FindingCode.CONFIG_DUPLICATE_MOUNT,
         mount.resource().position(),
         "'"
             + mount.resource().id()
-            + "' is mounted on "
-            + mount.directory()
-            + ", and so is '"
+            + "' and '"
             + other.resource().id()
-            + "'; on one node only one of them can be there",
-        "a directory of its own for each",
+            + "' are both mounted on "
+            + mount.directory()
+            + ", so they cannot run on the same node",
+        "a separate mount point for each",
         "write directory: "
             + mount.directory()
             + "-"
             + mount.resource().id()
-            + "; or, if they never share a node, under constraints: - apart: ["
+            + ", or keep them on different nodes with the constraint - apart: ["
             + other.resource().id()
             + ", "
             + mount.resource().id()
@@ -142,16 +144,19 @@ final class MountChecks {
       return false;
     }
     findings.error(
+        FindingCode.CONFIG_DUPLICATE_MOUNT,
         mount.resource().position(),
         "'"
             + mount.resource().id()
-            + "' mounts "
-            + mount.device()
-            + ", and so does '"
+            + "' and '"
             + other.resource().id()
-            + "'; mounted on two nodes at once, what is on it is destroyed",
+            + "' both mount "
+            + mount.device()
+            + "; mounting it on two nodes at the same time destroys its data",
         "one resource for each device",
-        "write the device that is meant, or remove one of the two; the other one stands at "
+        "correct the device, or remove one of the resources; '"
+            + other.resource().id()
+            + "' is defined at "
             + other.resource().position());
     return true;
   }

@@ -1,12 +1,13 @@
 package ha.model.yaml.check;
-import ha.model.yaml.read.NodeReader;
-import ha.model.yaml.read.LinkAddresses;
-import ha.model.yaml.syntax.Findings;
 
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.OptionNames;
 import ha.model.definition.SourcePosition;
+import ha.model.yaml.read.LinkAddresses;
+import ha.model.yaml.read.NodeReader;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ record NodeChecks(
       boolean tooMany = node.links().size() > NodeReader.MOST_LINKS;
       if (node.links().size() != model.links().size() && !tooMany) {
         findings.error(
+            FindingCode.CONFIG_LINKS_MISMATCH,
             node.position(),
             "node '"
                 + node.name()
@@ -51,7 +53,7 @@ record NodeChecks(
                 + "' has "
                 + count(model.links().size()),
             "the same number of links on every node, in the same order",
-            "add the missing address, or remove the surplus one");
+            "add the missing address, or remove the extra one");
       }
     }
   }
@@ -70,13 +72,14 @@ record NodeChecks(
         List<String> links = new ArrayList<>(node.links());
         Collections.swap(links, i, j);
         findings.warning(
+            FindingCode.CONFIG_LINKS_MISMATCH,
             node.position(),
             "node '"
                 + node.name()
-                + "' has its links in another order than '"
+                + "' lists its links in a different order than '"
                 + model.name()
-                + "', so they lead into different networks",
-            "the same network at the same place on every node",
+                + "', so each link would connect different networks",
+            "the networks in the same order on every node",
             "write links: [" + String.join(", ", links) + "]");
         return;
       }
@@ -100,9 +103,10 @@ record NodeChecks(
   private void votes(List<NodeDefinition> members) {
     if (members.stream().allMatch(node -> node.votes() == 0)) {
       findings.error(
+          FindingCode.CONFIG_INVALID_VOTES,
           members.getFirst().position(),
-          "no node has a vote, so there is never quorum",
-          "votes above zero on at least one node",
+          "no node has a vote, so the cluster can never have quorum",
+          "at least one node with a vote",
           "remove votes: 0");
     }
   }
@@ -117,13 +121,15 @@ record NodeChecks(
     NodeDefinition witness = witnesses.getLast();
     if (witnesses.size() > 1) {
       findings.error(
+          FindingCode.CONFIG_INVALID_VOTES,
           witness.position(),
           "there is more than one witness",
-          "one witness at most",
+          "at most one witness",
           "remove '" + witness.name() + "'");
     }
     if (witness.votes() != 1) {
       findings.error(
+          FindingCode.CONFIG_INVALID_VOTES,
           witness.position(),
           "witness '" + witness.name() + "' has " + witness.votes() + " votes",
           "votes: 1",
@@ -131,9 +137,10 @@ record NodeChecks(
     }
     if (all.size() - witnesses.size() < 2) {
       findings.error(
+          FindingCode.CONFIG_INVALID_VOTES,
           witness.position(),
-          "a witness needs two nodes between which it decides",
-          "two nodes that are no witness",
+          "a witness needs at least two other nodes",
+          "",
           "remove kind: witness, or add a node");
     }
   }
@@ -142,24 +149,28 @@ record NodeChecks(
     SourcePosition place = members.getFirst().position();
     if (members.stream().allMatch(node -> node.links().size() == 1)) {
       findings.warning(
+          FindingCode.CONFIG_SINGLE_LINK,
           place,
-          "two nodes with one link: when it breaks, each takes the other for dead",
-          "two links over different hardware",
+          "the two nodes have only one link: if it fails, each node considers the other"
+              + " lost and tries to fence it",
+          "two links on separate hardware",
           "add a second address to each node, for example on the cable that DRBD uses");
     }
     if (definitions.cluster().fenceDelay().isZero()) {
       findings.warning(
+          FindingCode.CONFIG_UNSAFE_TWO_NODES,
           clusterPlaces.getOrDefault("fence-delay", place),
-          "two nodes without fence-delay may switch each other off at the same moment",
-          "a fence-delay well above the time that a BMC takes to cut the power",
+          "without a fence-delay, two nodes can power each other off at the same time",
+          "a fence-delay that is well above the time that a BMC needs to cut the power",
           "remove fence-delay to use the default");
     }
     String policy = definitions.clusterOptionWithoutRule(OptionNames.Cluster.NO_QUORUM_POLICY);
     if (policy.equals("ignore")) {
       findings.warning(
+          FindingCode.CONFIG_UNSAFE_TWO_NODES,
           clusterPlaces.getOrDefault(OptionNames.Cluster.NO_QUORUM_POLICY, place),
-          "no-quorum-policy: ignore is not needed with two nodes, and takes a safeguard away",
-          "stop: a survivor that has confirmed the other off has quorum",
+          "no-quorum-policy: ignore is not needed with two nodes, and it disables a" + " safeguard",
+          "the default, stop; the surviving node has quorum once its peer is confirmed" + " off",
           "remove no-quorum-policy");
     }
   }

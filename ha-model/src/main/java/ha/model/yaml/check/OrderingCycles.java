@@ -1,5 +1,4 @@
 package ha.model.yaml.check;
-import ha.model.yaml.syntax.Findings;
 
 import static ha.model.yaml.read.ConstraintReader.START;
 
@@ -11,6 +10,8 @@ import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.ResourceSet;
 import ha.model.definition.Definitions;
 import ha.model.yaml.check.Digraph.Edge;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -94,9 +95,12 @@ record OrderingCycles(ConstraintGraph graph, Findings findings) {
     List<String> cycle = new ArrayList<>(steps);
     cycle.add(cycle.getFirst());
     findings.error(
+        FindingCode.CONFIG_CYCLE,
         wait.position(),
-        "these wait for each other without end: " + String.join(" → ", cycle),
-        "an order with a beginning",
-        "remove this order or one of the others in the cycle");
+        "the ordering constraints form a cycle, so these resources would wait for each"
+            + " other forever: "
+            + String.join(" → ", cycle),
+        "",
+        "remove this ordering constraint or another one in the cycle");
   }
 }

@@ -1,10 +1,11 @@
 package ha.model.yaml.check;
-import ha.model.yaml.syntax.Findings;
 
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Selector;
 import ha.model.definition.Definitions;
 import ha.model.definition.NamePattern;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -31,6 +32,7 @@ final class PatternChecks {
           && location.resources() instanceof Selector.Pattern selector
           && NamePattern.compile(selector.expression()).filter(checks::isTooSlow).isPresent()) {
         findings.error(
+            FindingCode.CONFIG_TOO_LARGE,
             location.position(),
             "matching '" + selector.expression() + "' with the resource names takes too long",
             "a regular expression without nested repetition",

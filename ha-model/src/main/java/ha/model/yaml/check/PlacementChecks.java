@@ -1,6 +1,4 @@
 package ha.model.yaml.check;
-import ha.model.yaml.write.ResourceWriter;
-import ha.model.yaml.read.ReadContext;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -15,6 +13,9 @@ import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.SourcePosition;
 import ha.model.yaml.check.Digraph.Edge;
+import ha.model.yaml.read.ReadContext;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.write.ResourceWriter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -93,13 +94,14 @@ final class PlacementChecks {
     if (left.isEmpty() && bound.stream().noneMatch(told::contains)) {
       told.addAll(bound);
       context.findings.error(
+          FindingCode.CONFIG_NO_ALLOWED_NODE,
           place,
           guilty.size() == 1
-              ? guilty.getFirst() + " may run on no node: never is said of each"
+              ? guilty.getFirst() + " cannot run: it is banned from every node"
               : String.join(" and ", guilty)
-                  + " must be together, but never is said of each node for one of them",
-          "at least one node that is allowed",
-          "write a number instead of never for one of the nodes");
+                  + " must run on the same node, but every node is banned for one of them",
+          "at least one allowed node",
+          "replace never with a number for one of the nodes");
     }
   }
 
@@ -113,9 +115,10 @@ final class PlacementChecks {
             .anyMatch(dependent -> dependent.equals(name) || dependent.equals(resource.id()));
     if (!named && !patterns && !bound && definitions.tags().isEmpty()) {
       context.findings.error(
+          FindingCode.CONFIG_NO_ALLOWED_NODE,
           resource.position(),
-          "'" + name + "' may run on no node: symmetric is false and nothing names a node for it",
-          "prefers, or a location",
+          "'" + name + "' cannot run: symmetric is false, and no constraint allows a node for it",
+          "prefers, or a location constraint",
           "write prefers: {NODE: 100}, or remove symmetric: false");
     }
   }
@@ -174,14 +177,15 @@ final class PlacementChecks {
               String names =
                   path.stream().map(ResourceId::value).collect(Collectors.joining(" → "));
               context.findings.error(
+                  FindingCode.CONFIG_CYCLE,
                   together.position(),
-                  "each of these follows the other, so none can be placed first: "
+                  "the colocation constraints form a cycle, so no resource can be placed first: "
                       + names
                       + " → "
                       + path.getFirst(),
-                  "a first one that the others follow",
-                  "remove one of them; together counts both ways where neither can run without the"
-                      + " other");
+                  "",
+                  "remove one of these constraints; one direction is enough to keep the"
+                      + " resources on the same node");
             });
   }
 
@@ -197,10 +201,15 @@ final class PlacementChecks {
       boolean bound = single(a) && single(b) && root(a.resource()).equals(root(b.resource()));
       if (bound || together.contains(pair(apart))) {
         context.findings.error(
+            FindingCode.CONFIG_NO_ALLOWED_NODE,
             apart.position(),
-            "'" + a.resource() + "' and '" + b.resource() + "' must be together and apart",
-            "one of the two",
-            "remove this, or what keeps them together");
+            "'"
+                + a.resource()
+                + "' and '"
+                + b.resource()
+                + "' must run both on the same node and on different nodes",
+            "either together or apart",
+            "remove this constraint, or the group or constraint that keeps them together");
       }
     }
   }

@@ -1,8 +1,6 @@
 package ha.model.yaml.check;
-import ha.model.yaml.read.LinkAddresses;
-import ha.model.yaml.syntax.Findings;
 
-import ha.model.definition.AgentRef;
+import ha.model.definition.AgentTrait;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
@@ -12,6 +10,9 @@ import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.yaml.read.LinkAddresses;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,28 +24,16 @@ import java.util.stream.Stream;
 
 /** What several would use at once that bears only one: a disk, a machine, an address. */
 record SharingChecks(Definitions definitions, Findings findings) {
-  private static final Set<String> MACHINES =
-      Set.of("xen", "ocf:heartbeat:Xen", "ocf:heartbeat:VirtualDomain");
 
   /** Kinds that know of nobody else; {@code auto} may be one. */
   private static final Set<String> OF_ONE_NODE =
       Set.of("auto", "ext2", "ext3", "ext4", "xfs", "btrfs", "f2fs", "jfs", "reiserfs");
-
-  private static final AgentRef ADDRESS = AgentRef.builtIn("ip");
 
   /** Interfaces on which an address is heard of by nobody else, as servers behind a balancer do. */
   private static final Pattern OF_NO_NETWORK = Pattern.compile("lo|dummy.*");
 
   /** Options with which nothing is written, or no device mounted. */
   private static final Set<String> HARMLESS = Set.of("ro", "bind", "rbind");
-
-  /** Agents that move an address, and the parameter that names it. */
-  private static final Map<String, String> ADDRESS_PARAMETERS =
-      Map.of(
-          "ip", "address",
-          "ocf:heartbeat:IPaddr2", "ip",
-          "ocf:heartbeat:IPaddr", "ip",
-          "ocf:heartbeat:IPv6addr", "ipv6addr");
 
   void run() {
     definitions.resources().values().forEach(this::resource);
@@ -63,18 +52,18 @@ record SharingChecks(Definitions definitions, Findings findings) {
   }
 
   private void copied(Primitive primitive) {
-    String agent = primitive.agent().toString();
-    if (MACHINES.contains(agent)) {
+
+    if (primitive.agent().has(AgentTrait.VIRTUAL_MACHINE)) {
       findings.warning(
+          FindingCode.CONFIG_UNSAFE_CLONE,
           primitive.position(),
-          "machine '"
+          "virtual machine '"
               + primitive.id()
-              + "' runs on several nodes at once; if they share its disk"
-              + ", it is destroyed by that",
-          "a resource that runs once",
-          "take clone out, unless each node has a disk of its own for it");
+              + "' is cloned; if its instances share a disk, they will destroy the data on it",
+          "a resource that runs on one node",
+          "remove clone, unless each node has a separate disk for the VM");
     }
-    if (primitive.agent().equals(ADDRESS)) {
+    if (primitive.agent().has(AgentTrait.EXCLUSIVE_IP)) {
       address(primitive);
     }
     MountedFileSystem.of(primitive).ifPresent(this::mounted);
@@ -85,14 +74,14 @@ record SharingChecks(Definitions definitions, Findings findings) {
     boolean byRule = primitive.parameters().stream().anyMatch(set -> set.rule().isPresent());
     if (!byRule && !OF_NO_NETWORK.matcher(given.getOrDefault("interface", "")).matches()) {
       findings.warning(
+          FindingCode.CONFIG_UNSAFE_CLONE,
           primitive.position(),
-          "address "
-              + given.getOrDefault("address", "")
-              + " of '"
+          "'"
               + primitive.id()
-              + "' is on several nodes at once, so each of them answers for it",
-          "an address that one node has",
-          "take clone out; or write interface: lo, if a balancer sends to all of them");
+              + "' is cloned, so several nodes will answer for the address "
+              + AgentTrait.VIRTUAL_IP.parameter(primitive).orElse(""),
+          "a virtual IP that is on one node at a time",
+          "remove clone, or set interface: lo if a load balancer sends traffic to all" + " nodes");
     }
   }
 
@@ -101,14 +90,15 @@ record SharingChecks(Definitions definitions, Findings findings) {
     if (OF_ONE_NODE.contains(type) && mount.options().stream().noneMatch(HARMLESS::contains)) {
       // A disk of each node's own may well be mounted on all of them.
       findings.add(
+          FindingCode.CONFIG_UNSAFE_CLONE,
           mount.device().startsWith("/dev/drbd") && !type.equals("auto"),
           mount.resource().position(),
           mount.device()
-              + " is mounted on several nodes at once, and a file system of type "
-              + type
-              + " is destroyed by that if they share it",
+              + " is mounted on several nodes at the same time; if they share the device, this"
+              + " destroys a file system of type "
+              + type,
           "a cluster file system",
-          "write type: ocfs2 or gfs2, as the disk was formatted; or take clone out");
+          "remove clone, or set type: ocfs2 or gfs2 if the device has that file system");
     }
   }
 
@@ -125,21 +115,20 @@ record SharingChecks(Definitions definitions, Findings findings) {
       address(device).ifPresent(at -> owned.accept(at, "fence device '" + device.id() + "'"));
     }
     for (Primitive resource : definitions.primitives()) {
-      Optional<String> written =
-          Optional.ofNullable(ADDRESS_PARAMETERS.get(resource.agent().toString()))
-              .flatMap(name -> AttributeSet.withoutRule(resource.parameters(), name));
+      Optional<String> written = AgentTrait.VIRTUAL_IP.parameter(resource);
       Optional<String> owner = written.flatMap(LinkAddresses::read).map(owners::get);
       if (owner.isPresent()) {
         findings.error(
+            FindingCode.CONFIG_ADDRESS_CONFLICT,
             resource.position(),
-            "'"
-                + resource.id()
-                + "' would move "
+            "the virtual IP "
                 + written.get()
-                + ", which belongs to "
+                + " of '"
+                + resource.id()
+                + "' is already the address of "
                 + owner.get(),
-            "an address that belongs to no machine",
-            "write a free address of that network");
+            "an address that no node or device uses",
+            "use a free address in that network");
       }
     }
   }

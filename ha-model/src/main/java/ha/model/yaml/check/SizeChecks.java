@@ -1,11 +1,12 @@
 package ha.model.yaml.check;
-import ha.model.yaml.syntax.Findings;
 
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Bundle;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
 import java.util.List;
 
 /** Whether names and numbers stay within what every part of a cluster can hold. */
@@ -29,6 +30,7 @@ final class SizeChecks {
         .forEach(bundle -> name(bundle, LONGEST_BUNDLE_NAME, findings));
     if (primitives.size() > MOST_RESOURCES) {
       findings.error(
+          FindingCode.CONFIG_TOO_LARGE,
           primitives.get(MOST_RESOURCES).position(),
           "there are " + primitives.size() + " resources",
           "at most " + MOST_RESOURCES,
@@ -40,6 +42,7 @@ final class SizeChecks {
         definitions.nodes().values().stream().filter(NodeDefinition::hasLinks).toList();
     if (nodes.size() > MOST_NODES) {
       findings.error(
+          FindingCode.CONFIG_TOO_LARGE,
           nodes.get(MOST_NODES).position(),
           "there are " + nodes.size() + " nodes with links",
           "at most " + MOST_NODES,
@@ -51,9 +54,10 @@ final class SizeChecks {
     int length = resource.id().value().length();
     if (length > longest) {
       findings.error(
+          FindingCode.CONFIG_INVALID_NAME,
           resource.position(),
           "the name of this resource has " + length + " characters",
-          "at most " + longest + ", for files on the nodes are named after it",
+          "at most " + longest + ", because files on the nodes are named after it",
           "shorten it");
     }
   }

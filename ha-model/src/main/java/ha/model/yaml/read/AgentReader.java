@@ -1,10 +1,12 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
-import ha.model.yaml.syntax.MissingSpace;
 
 import ha.model.SecretNames;
 import ha.model.definition.AgentRef;
+import ha.model.definition.ParameterKeys;
 import ha.model.key.Spelling;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.MissingSpace;
+import ha.model.yaml.syntax.Yaml;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -32,7 +34,8 @@ record AgentReader(ReadContext context) {
     String[] parts = name.split(":", -1);
     for (String part : parts) {
       if (!PART.matcher(part).matches()) {
-        return refused(value, name, "its parts must not be empty nor hold other characters", "");
+        return refused(
+            value, name, "a part of the name is empty or contains an invalid character", "");
       }
     }
     String standard = parts[0];
@@ -40,7 +43,7 @@ record AgentReader(ReadContext context) {
       return refused(
           value,
           name,
-          "there is no standard '" + standard + "'",
+          "unknown agent class '" + standard + "'",
           Spelling.nearest(standard, STANDARDS)
               .map(near -> "write " + near + name.substring(standard.length()))
               .orElse(""));
@@ -51,7 +54,7 @@ record AgentReader(ReadContext context) {
           value,
           name,
           ocf ? "it needs a provider and a type" : "only ocf agents have a provider",
-          ocf ? "write it as in ocf:heartbeat:" + parts[parts.length - 1] : "");
+          ocf ? "use a name such as ocf:heartbeat:" + parts[parts.length - 1] : "");
     }
     return parts.length > 1 || builtIn(name, value);
   }
@@ -63,7 +66,7 @@ record AgentReader(ReadContext context) {
         || refused(
             value,
             name,
-            "no such agent is built in",
+            "there is no built-in agent with this name",
             context
                 .catalog
                 .map(known -> Spelling.meant(name, known.resourceAgents()))
@@ -73,7 +76,11 @@ record AgentReader(ReadContext context) {
 
   private boolean refused(Yaml value, String name, String why, String fix) {
     context.findings.error(
-        value.position(), "agent '" + name + "' is not valid: " + why, EXPECTED, fix);
+        FindingCode.CONFIG_INVALID_AGENT,
+        value.position(),
+        "invalid agent '" + name + "': " + why,
+        EXPECTED,
+        fix);
     return false;
   }
 
@@ -83,9 +90,12 @@ record AgentReader(ReadContext context) {
     if (!good && !MissingSpace.told(entry, context.findings)) {
       String repaired = entry.key().replaceAll("[^A-Za-z0-9_.-]", "_");
       context.findings.error(
+          FindingCode.CONFIG_INVALID_NAME,
           entry.position(),
-          "parameter name '" + entry.key() + "' cannot become part of a variable's name",
-          "letters, digits, _ . and -, not beginning with a digit",
+          "parameter name '"
+              + entry.key()
+              + "' is not valid as part of an environment variable name",
+          "letters, digits, _ . and -, not starting with a digit",
           PARAMETER.matcher(repaired).matches() ? "write " + repaired : "rename it");
     }
     return good;
@@ -98,9 +108,11 @@ record AgentReader(ReadContext context) {
     }
     if (SecretNames.isSecret(entry.key())) {
       context.findings.warning(
+          FindingCode.CONFIG_CONTAINS_SECRET,
           entry.position(),
-          "'" + entry.key() + "' is a secret, and whoever may see this file sees it",
-          "the name of a file on each node that holds it, readable by root only",
+          "'" + entry.key() + "' is a secret, and anyone who can read the configuration can see it",
+          "the path of a file on each node that contains the secret and that only root"
+              + " can read",
           "write " + entry.key() + "-file: secrets/NAME");
     }
     return context.text(entry.value(), entry.key());
@@ -114,7 +126,8 @@ record AgentReader(ReadContext context) {
   }
 
   private void check(AgentRef agent, AgentSchema known, Yaml.Entry entry, String value) {
-    Optional<AgentSchema.Parameter> parameter = known.find(entry.key());
+    Optional<AgentSchema.Parameter> parameter =
+        known.find(ParameterKeys.ofAgent(agent).currentName(entry.key()));
     if (parameter.isEmpty() && (known.binding() || !OF_ALL_SCRIPTS.contains(entry.key()))) {
       unknown(agent, known, entry);
     }
@@ -122,6 +135,7 @@ record AgentReader(ReadContext context) {
         .flatMap(declared -> declared.check().apply(value))
         .ifPresent(wrong ->
             context.findings.add(
+                FindingCode.CONFIG_INVALID_VALUE,
                 known.binding(),
                 entry.value().position(),
                 "'" + entry.key() + "' is " + entry.value().kind(),
@@ -133,11 +147,12 @@ record AgentReader(ReadContext context) {
     List<String> names = known.writableNames();
     String all =
         names.isEmpty()
-            ? "no parameters at all"
+            ? "no parameters"
             : names.size() > Fields.MOST_LISTED
-                ? "one of its " + names.size() + " parameters; hactl agents show " + agent
+                ? "one of its " + names.size() + " parameters (see hactl agents show " + agent + ")"
                 : "one of " + String.join(", ", names);
     context.findings.add(
+        FindingCode.CONFIG_UNKNOWN_PARAMETER,
         known.binding(),
         entry.position(),
         "agent '" + agent + "' has no parameter '" + entry.key() + "'",

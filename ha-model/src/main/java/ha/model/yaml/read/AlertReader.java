@@ -1,5 +1,4 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
 
 import ha.model.Durations;
 import ha.model.definition.AlertDefinition;
@@ -8,6 +7,8 @@ import ha.model.definition.DefinitionKeys;
 import ha.model.key.Keys;
 import ha.model.key.Kind;
 import ha.model.key.Spelling;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Yaml;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -52,12 +53,12 @@ record AlertReader(ReadContext context) {
     if (named.size() != 1) {
       fields.checked(); // What it was to say may be misspelt.
       fields.error(
-          owner
-              + (named.isEmpty()
-                  ? " does not say where it goes"
-                  : " has " + String.join(" and ", named)),
+          named.isEmpty() ? FindingCode.CONFIG_MISSING_KEY : FindingCode.CONFIG_CONFLICTING_KEYS,
+          owner + (named.isEmpty() ? " has no destination" : " has " + String.join(" and ", named)),
           "one of " + String.join(", ", CHANNELS),
-          named.isEmpty() ? "write it as " + ANY.example() : "write one alert for each");
+          named.isEmpty()
+              ? "use the form " + ANY.example()
+              : "define a separate alert for each destination");
       return Optional.empty();
     }
 
@@ -68,17 +69,18 @@ record AlertReader(ReadContext context) {
           default -> new WebhookReader(context.fields(mapping, owner, WEBHOOK.and(ANY))).read();
         };
     List<AlertKind> kinds =
-        list(fields, "kinds", one -> context.plain(one, "a kind of alert", KINDS)).stream()
+        list(fields, "kinds", one -> context.plain(one, "an alert kind", KINDS)).stream()
             .map(word -> Spelling.constant(AlertKind.class, word))
             .toList();
     List<String> attributes =
-        list(fields, "attributes", one -> context.text(one, "an attribute's name"));
+        list(fields, "attributes", one -> context.text(one, "an attribute name"));
     if (!attributes.isEmpty() && !kinds.contains(AlertKind.ATTRIBUTE)) {
       fields.refuse(
+          FindingCode.CONFIG_CONFLICTING_KEYS,
           "attributes",
-          owner + " names attributes, and is not told of any",
-          "attribute among its kinds",
-          "write kinds: [attribute], with the others that it is to be told");
+          owner + " lists attributes, but its kinds do not include attribute",
+          "",
+          "add attribute to kinds, for example kinds: [error, attribute]");
     }
     return Optional.of(
         new AlertDefinition(
@@ -87,16 +89,17 @@ record AlertReader(ReadContext context) {
             attributes,
             Durations.parse(fields.text("after")),
             Durations.parse(fields.text("timeout")),
-            Durations.parse(fields.text("give-up"))));
+            Durations.parse(fields.text("retry-for"))));
   }
 
   private List<String> list(Fields fields, String key, Function<Yaml, Optional<String>> read) {
     Optional<Yaml> value = fields.take(key);
     if (value.isPresent() && value.get() instanceof Yaml.Sequence list && list.items().isEmpty()) {
       context.findings.error(
+          FindingCode.CONFIG_INVALID_VALUE,
           list.position(),
           key + " is an empty list",
-          "one at least",
+          "at least one element",
           "write " + key + ": " + ALL.get(key).example());
     }
     return value.map(all -> context.each(all, read)).orElse(List.of());
@@ -111,10 +114,11 @@ record AlertReader(ReadContext context) {
             .ifPresent(text -> parameters.put(entry.key(), text));
       } else {
         context.findings.error(
+            FindingCode.CONFIG_INVALID_NAME,
             entry.position(),
-            "an agent cannot be given a variable '" + entry.key() + "'",
-            "letters, digits, _ and -, and no name that begins with CRM_alert_",
-            "name it as the agent does");
+            "'" + entry.key() + "' is not a valid variable name for an alert agent",
+            "letters, digits, _ and -, not starting with CRM_alert_",
+            "use the name that the agent documents");
       }
     }
     return new AlertDefinition.ByAgent(
@@ -136,18 +140,18 @@ record AlertReader(ReadContext context) {
   private Optional<String> program(Fields fields, String key) {
     return fields
         .take(key)
-        .flatMap(value -> formed(value, key, PROGRAM, "the whole path of a program"));
+        .flatMap(value -> formed(value, key, PROGRAM, "the absolute path of a program"));
   }
 
   private String user(Fields fields) {
     return fields
         .take("user")
-        .flatMap(value -> formed(value, "user", USER, "a user's name"))
+        .flatMap(value -> formed(value, "user", USER, "a user name"))
         .orElseGet(() -> ALL.get("user").standard());
   }
 
   private Optional<String> address(Yaml value, String key) {
-    return formed(value, key, ADDRESS, "an address of mail, and nothing around it");
+    return formed(value, key, ADDRESS, "an email address without a display name");
   }
 
   private Optional<String> formed(Yaml value, String key, Pattern form, String expected) {

@@ -1,5 +1,4 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
 
 import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
@@ -13,6 +12,8 @@ import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
 import ha.model.key.Keys;
 import ha.model.key.Kind;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Yaml;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -26,7 +27,7 @@ public record BundleReader(ReadContext context, Function<Yaml.Entry, Optional<Pr
   public static final String CONTAINERS = "containers";
   public static final String RUN = "run";
 
-  private static final String HAS = "containers, run, and options of resources";
+  private static final String HAS = "containers, run, or resource options";
   private static final Keys INSIDE = DefinitionKeys.of("containers");
   private static final Keys MOUNT = DefinitionKeys.of("mount");
   private static final List<String> NETWORK =
@@ -35,22 +36,28 @@ public record BundleReader(ReadContext context, Function<Yaml.Entry, Optional<Pr
       Kind.Form.of(
           LinkAddresses::good,
           "an IPv4 or IPv6 address",
-          "192.168.9.10; netmask has a key of its own");
+          "192.168.9.10, and set netmask separately");
   private static final Kind PORT =
       Kind.Form.of(
           text -> text.matches("\\d{1,5}(-\\d{1,5})?(:\\d{1,5}(-\\d{1,5})?)?"),
-          "a port or range of the host, and of the container where it differs",
+          "a host port or port range, optionally followed by a colon and the container port",
           "80, 8080:80 or 8000-8010");
 
   /** The bundle, or empty after a finding. */
   Optional<Bundle> read(String name, Fields fields, SourcePosition position) {
     for (String key : List.of("agent", "template", "operations", "utilization", "with", "group")) {
-      fields.refuse(key, "a bundle has no '" + key + "'", HAS, "move it to the resource under run");
+      fields.refuse(
+          FindingCode.CONFIG_MISPLACED_KEY,
+          key,
+          "a bundle cannot have '" + key + "'",
+          HAS,
+          "move it to the resource under run");
     }
     for (String key : List.of("clone", CloneReader.PROMOTABLE)) {
       fields.refuse(
+          FindingCode.CONFIG_MISPLACED_KEY,
           key,
-          "a bundle has no '" + key + "'",
+          "a bundle cannot have '" + key + "'",
           HAS,
           "write replicas or promoted-max under containers");
     }
@@ -68,9 +75,13 @@ public record BundleReader(ReadContext context, Function<Yaml.Entry, Optional<Pr
       inside
           .get()
           .error(
-              "what runs in the containers of '" + name + "' cannot be reached",
+              FindingCode.CONFIG_MISSING_KEY,
+              "the cluster has no way to connect to the resource in the containers of '"
+                  + name
+                  + "'",
               "first-address or control-port",
-              "write first-address: 192.168.9.10, from which each container gets its own");
+              "add first-address: 192.168.9.10; the containers get consecutive addresses"
+                  + " from there");
     }
     return Optional.of(
         new Bundle(new ResourceId(name), container, network, mounts, child, options, position));
@@ -79,10 +90,11 @@ public record BundleReader(ReadContext context, Function<Yaml.Entry, Optional<Pr
   private Optional<Primitive> child(String name, Yaml.Mapping run) {
     if (run.entries().size() != 1) {
       context.findings.error(
+          FindingCode.CONFIG_INVALID_VALUE,
           run.position(),
-          run.entries().size() + " resources are to run in the containers of '" + name + "'",
-          "one resource, by its name",
-          "remove run where nothing is managed inside the containers");
+          "bundle '" + name + "' has " + run.entries().size() + " resources under run",
+          "exactly one named resource",
+          "remove run if the cluster manages nothing inside the containers");
       return Optional.empty();
     }
     return member.apply(run.entries().getFirst());
@@ -132,10 +144,12 @@ public record BundleReader(ReadContext context, Function<Yaml.Entry, Optional<Pr
     Optional<String> own = fields.given("own");
     if (shared.isPresent() == own.isPresent()) {
       fields.error(
+          shared.isPresent() ? FindingCode.CONFIG_CONFLICTING_KEYS : FindingCode.CONFIG_MISSING_KEY,
           shared.isPresent()
               ? "a mount has both 'from' and 'own'"
-              : "a mount lacks 'from' or 'own'",
-          "from: the same directory for all, or own: one in which each container has its own",
+              : "a mount has neither 'from' nor 'own'",
+          "either from (a directory that all containers share) or own (a subdirectory"
+              + " for each container)",
           "write from: /srv/web");
       return Optional.empty();
     }

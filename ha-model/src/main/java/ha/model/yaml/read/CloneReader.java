@@ -1,5 +1,4 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
 
 import ha.model.ResourceId;
 import ha.model.Score;
@@ -9,6 +8,8 @@ import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.key.Keys;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Yaml;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,10 +42,11 @@ public record CloneReader(ReadContext context) {
   Cloning cloning(Fields fields) {
     if (fields.has("clone") && fields.has(PROMOTABLE)) {
       fields.refuse(
+          FindingCode.CONFIG_CONFLICTING_KEYS,
           PROMOTABLE,
           fields.owner() + " has both clone and promotable",
-          "one of them; promotable means a clone that can be promoted",
-          "move what is under clone to promotable");
+          "only one of them; promotable already implies clone",
+          "move the options from clone to promotable, and remove clone");
     }
     SortedMap<String, String> beside = OptionReader.beside(fields, BESIDE);
     Optional<Yaml.Entry> entry = fields.entry(PROMOTABLE).or(() -> fields.entry("clone"));
@@ -57,13 +59,14 @@ public record CloneReader(ReadContext context) {
   private static void refuse(Fields fields, String option) {
     boolean promoting = PROMOTING.contains(option);
     fields.refuse(
+        FindingCode.CONFIG_MISPLACED_KEY,
         option,
         "'"
             + option
-            + "' stands on a resource that is "
-            + (promoting ? "not promotable" : "no clone"),
-        promoting ? "it beside promotable" : "it beside clone or promotable",
-        promoting ? "add promotable: true, or remove it" : "add clone: true, or remove it");
+            + "' is set on a resource that is "
+            + (promoting ? "not promotable" : "not a clone"),
+        promoting ? "a promotable clone" : "a clone",
+        (promoting ? "add promotable: true" : "add clone: true") + ", or remove " + option);
   }
 
   /** The resource as it is, or the clone of it. */
@@ -92,9 +95,10 @@ public record CloneReader(ReadContext context) {
     for (Map.Entry<String, String> option : beside.entrySet()) {
       if (plain.putIfAbsent(option.getKey(), option.getValue()) != null) {
         context.findings.error(
+            FindingCode.CONFIG_DUPLICATE_KEY,
             entry.position(),
-            "'" + option.getKey() + "' stands both beside " + entry.key() + " and under it",
-            "it once",
+            "'" + option.getKey() + "' is set both on the resource and under " + entry.key(),
+            "each option only once",
             "remove one of them");
       }
     }
@@ -103,7 +107,7 @@ public record CloneReader(ReadContext context) {
     }
     needPromotable(fields, plain, entry);
     List<AttributeSet> listed = OptionReader.listed(fields, id + "-options", OPTIONS);
-    List<AttributeSet> parameters = OptionReader.parameters(fields, id);
+    List<AttributeSet> parameters = OptionReader.parameters(fields, id, child.primitives());
     if (!context.isName(id, entry.position(), "clone")) {
       return Optional.empty();
     }
@@ -120,10 +124,11 @@ public record CloneReader(ReadContext context) {
     for (String option : PROMOTING) {
       if (plain.containsKey(option) && !"true".equals(plain.get(PROMOTABLE))) {
         context.findings.error(
+            FindingCode.CONFIG_MISPLACED_KEY,
             fields.entry(option).map(Yaml.Entry::position).orElse(entry.position()),
-            "'" + option + "' stands on a clone that is not promotable",
-            "it beside promotable",
-            "write promotable instead of clone, or remove it");
+            "'" + option + "' is set on a clone that is not promotable",
+            "a promotable clone",
+            "write promotable instead of clone, or remove " + option);
       }
     }
   }

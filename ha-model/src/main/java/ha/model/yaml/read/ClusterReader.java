@@ -1,13 +1,17 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
 
 import ha.model.Durations;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.ClusterSettings;
 import ha.model.definition.DefinitionKeys;
 import ha.model.definition.DetectionBounds;
+import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.SourcePosition;
 import ha.model.key.Keys;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Yaml;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,11 +29,13 @@ public final class ClusterReader {
 
   private ClusterReader() {}
 
-  static ClusterSettings settings(Optional<Fields> written) {
+  static ClusterSettings settings(
+      Optional<Fields> written, Collection<FenceDeviceDefinition> devices) {
     if (written.isEmpty()) {
       return ClusterSettings.named(NAMELESS);
     }
-    ClusterSettings settings = ClusterSettings.of(name(written.get()), written.get()::given);
+    ClusterSettings settings =
+        ClusterSettings.of(name(written.get()), written.get()::given).limitedBy(devices);
     ClusterSettings.MAXIMUM.forEach((key, maximum) -> tooLong(key, maximum, written.get()));
     times(settings, written.get());
     return settings;
@@ -40,8 +46,9 @@ public final class ClusterReader {
     if (fields.given(key).map(Durations::parse).filter(t -> t.compareTo(maximum) > 0).isPresent()) {
       String limit = Durations.text(maximum);
       fields.context.findings.warning(
+          FindingCode.CONFIG_INVALID_TIMING,
           fields.take(key).orElseThrow().position(),
-          key + " is too long, so " + limit + " is used",
+          fields.writtenName(key) + " is too long, so " + limit + " is used",
           "at most " + limit,
           "check the unit");
     }
@@ -83,12 +90,19 @@ public final class ClusterReader {
           "heartbeat",
           "detection ("
               + detection
-              + ") is less than five heartbeats of "
+              + ") is shorter than five heartbeats of "
               + Durations.text(settings.heartbeat()),
-          "detection of at least five heartbeats, so that one lost packet kills nobody",
+          "at least five heartbeats, so that a lost packet does not get a node fenced",
           "write detection: " + Durations.text(least));
     }
     bounds(settings, fields);
+    if (settings.leaseInFormat4().isPresent()
+        && settings.detection().compareTo(ClusterSettings.LEASE_IN_FORMAT_4) <= 0) {
+      fields.context.findings.needsUpgrade(
+          position(fields, "detection"),
+          "a detection of " + detection + " without a lease",
+          "add lease: " + Durations.text(settings.lease()));
+    }
     if (settings.lease().compareTo(settings.detection()) >= 0) {
       error(
           fields,
@@ -98,7 +112,7 @@ public final class ClusterReader {
               + ") is not shorter than detection ("
               + detection
               + ")",
-          "a node to know that it is out before the others act",
+          "a shorter lease, so that a disconnected node stops acting before the others take over",
           "write lease: " + Durations.text(settings.detection().multipliedBy(4).dividedBy(5)));
     } else if (settings.detection().compareTo(least) >= 0) {
       shortLease(settings, fields);
@@ -111,10 +125,11 @@ public final class ClusterReader {
     if (settings.lease().compareTo(needed) <= 0) {
       Optional<Yaml> key = fields.take("lease").or(() -> fields.take("heartbeat"));
       fields.context.findings.warning(
+          FindingCode.CONFIG_INVALID_TIMING,
           key.map(Yaml::position).orElse(fields.position()),
           "lease (%s) is too short for a heartbeat of %s, so healthy nodes will keep losing quorum"
               .formatted(Durations.text(settings.lease()), Durations.text(settings.heartbeat())),
-          "a lease of more than four and a half heartbeats",
+          "a lease of more than 4.5 heartbeats",
           "write heartbeat: " + Durations.text(settings.lease().dividedBy(8)));
     }
   }
@@ -124,22 +139,26 @@ public final class ClusterReader {
     DetectionBounds bounds = settings.range();
     Duration detection = settings.detection();
     Duration beats = settings.heartbeat().multipliedBy(LEAST_BEATS);
-    if (bounds.least().compareTo(bounds.most()) > 0 && fields.has("detection-least")) {
+    if (bounds.least().compareTo(bounds.most()) > 0 && fields.has("detection-min")) {
       notWithin(
-          fields, "detection-least", bounds.least(), "longer than detection-most", bounds.most());
+          fields,
+          "detection-min",
+          bounds.least(),
+          "longer than " + fields.writtenName("detection-max"),
+          bounds.most());
     } else if (bounds.least().compareTo(detection) > 0) {
-      notWithin(fields, "detection-least", bounds.least(), "longer than detection", detection);
+      notWithin(fields, "detection-min", bounds.least(), "longer than detection", detection);
     } else if (bounds.most().compareTo(detection) < 0) {
-      notWithin(fields, "detection-most", bounds.most(), "shorter than detection", detection);
+      notWithin(fields, "detection-max", bounds.most(), "shorter than detection", detection);
     } else if (bounds.least().compareTo(beats) < 0 && detection.compareTo(beats) >= 0) {
-      notWithin(fields, "detection-least", bounds.least(), "shorter than five heartbeats", beats);
+      notWithin(fields, "detection-min", bounds.least(), "shorter than five heartbeats", beats);
     }
     if (bounds.leaveChoice() && fields.has("lease")) {
       error(
           fields,
           "lease",
-          "lease is written, but the cluster chooses its detection",
-          "no lease beside detection-least or detection-most: it is four fifths of what is chosen",
+          "lease cannot be set when the cluster adjusts detection automatically",
+          "either lease, or detection-min and detection-max",
           "remove lease");
     }
   }
@@ -149,17 +168,24 @@ public final class ClusterReader {
     error(
         fields,
         key,
-        "%s (%s) is %s (%s)".formatted(key, Durations.text(is), how, Durations.text(limit)),
-        "five heartbeats, detection-least, detection and detection-most, none shorter than the one"
-            + " before",
-        "write " + key + ": " + Durations.text(limit));
+        "%s (%s) is %s (%s)"
+            .formatted(fields.writtenName(key), Durations.text(is), how, Durations.text(limit)),
+        "five heartbeats <= detection-min <= detection <= detection-max",
+        "write " + fields.writtenName(key) + ": " + Durations.text(limit));
   }
 
-  /** Told where the time stands, or else {@code detection}, which it depends on. */
   private static void error(
       Fields fields, String key, String message, String expected, String fix) {
-    Optional<Yaml> time = fields.take(key).or(() -> fields.take("detection"));
     fields.context.findings.error(
-        time.map(Yaml::position).orElse(fields.position()), message, expected, fix);
+        FindingCode.CONFIG_INVALID_TIMING, position(fields, key), message, expected, fix);
+  }
+
+  /** The position of the key's value, or else of {@code detection}, on which it depends. */
+  private static SourcePosition position(Fields fields, String key) {
+    return fields
+        .take(key)
+        .or(() -> fields.take("detection"))
+        .map(Yaml::position)
+        .orElse(fields.position());
   }
 }

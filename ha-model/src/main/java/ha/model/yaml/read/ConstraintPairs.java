@@ -1,7 +1,8 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
-import ha.model.yaml.syntax.Findings;
 
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
+import ha.model.yaml.syntax.Yaml;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ public final class ConstraintPairs {
       pairs += counter.pairs(constraint);
       if (pairs > MAX_PAIRS) {
         findings.error(
+            FindingCode.CONFIG_TOO_LARGE,
             constraint.position(),
             "the constraints up to this one relate more than " + MAX_PAIRS + " pairs of resources",
             "",

@@ -1,5 +1,4 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
 
 import ha.model.Score;
 import ha.model.definition.Constraint;
@@ -13,6 +12,8 @@ import ha.model.definition.DefinitionKeys;
 import ha.model.key.Spelling;
 import ha.model.yaml.read.References.Suffix;
 import ha.model.yaml.read.References.Target;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,10 +60,11 @@ public record ConstraintReader(ReadContext context, List<Constraint> constraints
 
     boolean none = kinds.isEmpty();
     context.findings.error(
+        none ? FindingCode.CONFIG_MISSING_KEY : FindingCode.CONFIG_CONFLICTING_KEYS,
         mapping.entries().isEmpty() ? mapping.position() : mapping.entries().getFirst().position(),
         none
-            ? "a constraint of no known kind"
-            : "a constraint of two kinds, " + kinds.get(0) + " and " + kinds.get(1),
+            ? "unknown type of constraint"
+            : "a constraint has both '" + kinds.get(0) + "' and '" + kinds.get(1) + "'",
         "one of the keys " + String.join(", ", KINDS),
         none ? meant(mapping, KINDS).orElse("") : "write them as two constraints");
   }
@@ -76,10 +78,11 @@ public record ConstraintReader(ReadContext context, List<Constraint> constraints
     List<Yaml> items = list.get().items();
     if (items.size() < 2) {
       context.findings.error(
+          FindingCode.CONFIG_INVALID_VALUE,
           list.get().position(),
-          key + " names " + (items.isEmpty() ? "nothing" : "one resource only"),
-          "two resources or more",
-          "write it as " + key + ": [disk, web]");
+          key + " lists " + (items.isEmpty() ? "no resources" : "only one resource"),
+          "at least two resources",
+          "use the form " + key + ": [disk, web]");
     }
     return items.stream().map(item -> new References(context).all(item, suffix)).toList();
   }
@@ -127,8 +130,9 @@ public record ConstraintReader(ReadContext context, List<Constraint> constraints
   private boolean sameTwice(Target second, boolean same) {
     if (same) {
       context.findings.error(
+          FindingCode.CONFIG_INVALID_VALUE,
           second.position(),
-          "'" + second.resource() + "' stands here against itself",
+          "the constraint relates '" + second.resource() + "' to itself",
           "two different resources",
           "remove one of them");
     }
@@ -161,7 +165,7 @@ public record ConstraintReader(ReadContext context, List<Constraint> constraints
     List<Pair> pairs = neighbours(places(fields, "together", Suffix.ROLE));
     Score score = fields.score("score");
     if (score.compareTo(Score.ZERO) < 0) {
-      fields.wrong("score", "a score from 0 on", "write apart instead of together");
+      fields.wrong("score", "a score of 0 or more", "write apart instead of together");
     }
     pairs(fields, "together", pairs, score);
   }
@@ -176,7 +180,8 @@ public record ConstraintReader(ReadContext context, List<Constraint> constraints
     }
     Score score = fields.score("score");
     if (score.compareTo(Score.ZERO) <= 0) {
-      fields.wrong("score", "a score above zero: how much they avoid each other", "");
+      fields.wrong(
+          "score", "a score greater than 0; a higher score separates them more strongly", "");
     }
     crowded(fields, all);
     pairs(fields, "apart", pairs, score.negated());
@@ -186,10 +191,14 @@ public record ConstraintReader(ReadContext context, List<Constraint> constraints
     int nodes = context.names.nodes.size();
     if (nodes > 0 && all.size() > nodes && !fields.has("score")) {
       context.findings.warning(
+          FindingCode.CONFIG_NO_ALLOWED_NODE,
           all.getFirst().position(),
-          all.size() + " resources are to be apart on " + nodes + " nodes, so one never runs",
+          all.size()
+              + " resources must run on different nodes, but there are only "
+              + nodes
+              + " nodes, so at least one can never run",
           "no more resources than nodes",
-          "add score: 1000, so that they are apart as far as possible");
+          "add score: 1000 to keep them apart only when possible");
     }
   }
 

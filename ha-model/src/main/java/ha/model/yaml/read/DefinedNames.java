@@ -1,10 +1,12 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
-import ha.model.yaml.syntax.Findings;
 
 import ha.model.Name;
+import ha.model.definition.AgentTrait;
 import ha.model.definition.OptionNames;
 import ha.model.definition.SourcePosition;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
+import ha.model.yaml.syntax.Yaml;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -19,8 +21,6 @@ import java.util.stream.Stream;
  * still known by name, so that one mistake is told of once.
  */
 public final class DefinedNames {
-  /** Resources of this agent are connections to nodes of their name. */
-  public static final String REMOTE_AGENT = "ocf:pacemaker:remote";
 
   public final Set<String> nodes = new LinkedHashSet<>();
   final Set<String> devices = new LinkedHashSet<>();
@@ -98,7 +98,7 @@ public final class DefinedNames {
 
   /** Nodes that come with a resource: one reached through it, or a guest in it. */
   private void remoteNodes(String name, Yaml resource) {
-    if (resource.text("agent").equals(Optional.of(REMOTE_AGENT))) {
+    if (resource.text("agent").flatMap(AgentTrait.REMOTE_NODE::argument).isPresent()) {
       remoteNodes.add(name);
     }
     resource.text(OptionNames.Resource.REMOTE_NODE).ifPresent(remoteNodes::add);
@@ -114,9 +114,10 @@ public final class DefinedNames {
     SourcePosition earlier = resources.putIfAbsent(name, position);
     if (earlier != null) {
       findings.error(
+          FindingCode.CONFIG_DUPLICATE_NAME,
           position,
-          "name '" + name + "' is taken by the resource on line " + earlier.line(),
-          "a name that no other resource, group member or clone has",
+          "the name '" + name + "' is already used by the resource on line " + earlier.line(),
+          "a unique name for each resource, group member and clone",
           "rename one of them");
     }
   }
@@ -125,9 +126,10 @@ public final class DefinedNames {
     targets.add(entry.key());
     if (resources.containsKey(entry.key()) || templates.contains(entry.key())) {
       findings.error(
+          FindingCode.CONFIG_DUPLICATE_NAME,
           entry.position(),
-          "tag '" + entry.key() + "' has the name of a resource or template",
-          "a name of its own",
+          "tag '" + entry.key() + "' has the same name as a resource or template",
+          "a unique name",
           "rename the tag");
     }
   }

@@ -1,11 +1,9 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
 
 import ha.model.DeviceId;
 import ha.model.ResourceId;
 import ha.model.definition.AccessRole;
 import ha.model.definition.AttributeSet;
-import ha.model.definition.ClusterSettings;
 import ha.model.definition.Constraint;
 import ha.model.definition.DefinitionKeys;
 import ha.model.definition.Definitions;
@@ -14,6 +12,7 @@ import ha.model.definition.FencingLevel;
 import ha.model.definition.ResourceDefinition;
 import ha.model.key.Keys;
 import ha.model.key.Spelling;
+import ha.model.yaml.syntax.Yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +39,7 @@ public final class DefinitionsReader {
   /** What was read, as far as it could be. */
   public static Optional<Definitions> read(ReadContext context, Yaml root) {
     return context
-        .mapping(root, "the file", "cluster:, nodes:, resources: and so on")
+        .mapping(root, "the file", FILE.example())
         .map(
             file -> sections(context, context.fields(withoutEmpty(file), Fields.WHOLE_FILE, FILE)));
   }
@@ -59,7 +58,7 @@ public final class DefinitionsReader {
   private static Definitions sections(ReadContext context, Fields file) {
     Optional<Fields> cluster =
         file.take("cluster").flatMap(v -> context.fields(v, "cluster", ClusterReader.KEYS));
-    ClusterSettings settings = ClusterReader.settings(cluster);
+
     List<AttributeSet> options = cluster.map(ClusterReader::options).orElse(List.of());
     DeviceReader fencing = new DeviceReader(context);
     NodeReader nodes = new NodeReader(context, fencing);
@@ -74,7 +73,7 @@ public final class DefinitionsReader {
     file.items("constraints").forEach(new ConstraintReader(context, constraints)::read);
     Optional<Fields> defaults = file.inside("defaults", "defaults", DEFAULTS);
     return new Definitions(
-        settings,
+        ClusterReader.settings(cluster, devices.values()),
         options,
         nodes.nodes(),
         resources,
@@ -119,11 +118,14 @@ public final class DefinitionsReader {
   }
 
   private static Optional<String> who(ReadContext context, Yaml value) {
-    Optional<String> who = context.text(value, "who has this role");
+    Optional<String> who = context.text(value, "a member of this role");
     if (who.isPresent() && !WHO.matcher(who.get()).matches()) {
       boolean bare = WHO.matcher(AccessRole.USER + who.get()).matches();
-      String fix = bare ? "user:" + who.get() + " or group:" + who.get() : "it as in group:staff";
-      context.wrong(value, "who has this role", "user:NAME or group:NAME", "write " + fix);
+      String fix =
+          bare
+              ? "write user:" + who.get() + " or group:" + who.get()
+              : "use a value such as group:staff";
+      context.wrong(value, "a member of this role", "user:NAME or group:NAME", fix);
       return Optional.empty();
     }
     return who;

@@ -1,5 +1,4 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
 
 import ha.model.DeviceId;
 import ha.model.NodeName;
@@ -8,9 +7,12 @@ import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.FenceSuccessor;
 import ha.model.definition.FencingLevel;
 import ha.model.definition.FencingLevel.Target;
+import ha.model.definition.ParameterKeys;
 import ha.model.definition.SourcePosition;
 import ha.model.key.Keys;
 import ha.model.key.Spelling;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -48,9 +50,13 @@ record DeviceReader(ReadContext context) {
   }
 
   private Optional<FenceDeviceDefinition> device(Yaml.Entry entry, Fields fields) {
-    SortedMap<String, String> parameters = new TreeMap<>();
-    fields.entries("with").forEach(e -> parameter(e, parameters));
-    fields.others().forEach(e -> parameter(e, parameters));
+    List<Yaml.Entry> entries = new ArrayList<>(fields.entries("with"));
+    entries.addAll(fields.others());
+    Keys keys =
+        ParameterKeys.ofDevice(fields.entry("agent").flatMap(e -> e.value().asText()).orElse(""));
+    SortedMap<String, String> parameters =
+        OptionReader.plain(
+            entries, new OptionReader.ValueReader(context.findings, keys, this::parameter));
     DeviceId id = new DeviceId(entry.key());
     return fields
         .take("agent")
@@ -65,7 +71,7 @@ record DeviceReader(ReadContext context) {
           value,
           "agent",
           "ipmi, or the name of a fence agent",
-          successor(name, parameters).orElse("write it as in fence_xvm"));
+          successor(name, parameters).orElse("use a name such as fence_xvm"));
       return false;
     }
     Set<String> builtIn =
@@ -73,9 +79,10 @@ record DeviceReader(ReadContext context) {
     boolean unknown = !name.startsWith("fence_") && !builtIn.isEmpty() && !builtIn.contains(name);
     if (unknown) {
       context.findings.error(
+          FindingCode.CONFIG_INVALID_AGENT,
           value.position(),
           "there is no built-in fence agent '" + name + "'",
-          "a built-in one, or one whose name begins with fence_",
+          "a built-in agent, or an agent whose name starts with fence_",
           successor(name, parameters).orElseGet(() -> Spelling.meant(name, builtIn)));
     }
     return !unknown;
@@ -91,7 +98,7 @@ record DeviceReader(ReadContext context) {
           String renamed =
               parameters.stream()
                   .filter(p -> !known.parameters().getOrDefault(p, p).equals(p))
-                  .map(p -> ", " + known.parameters().get(p) + " in place of " + p)
+                  .map(p -> ", " + known.parameters().get(p) + " instead of " + p)
                   .collect(Collectors.joining());
           return known.agent() + renamed + (known.advice().isEmpty() ? "" : "; " + known.advice());
         })
@@ -99,22 +106,25 @@ record DeviceReader(ReadContext context) {
         .map(agent -> "write " + agent);
   }
 
-  private void parameter(Yaml.Entry entry, SortedMap<String, String> parameters) {
+  private Optional<String> parameter(Yaml.Entry entry) {
     if (SECRETS.contains(entry.key().toLowerCase(Locale.ROOT))) {
       context.findings.error(
+          FindingCode.CONFIG_CONTAINS_SECRET,
           entry.position(),
-          "'" + entry.key() + "' is a secret, and this file is shown and copied",
-          "the name of a file that holds it, readable by root only",
-          "write the secret into a file and name that: password-file: secrets/NAME");
-    } else if (new AgentReader(context).isParameterName(entry)) {
-      context.text(entry.value(), entry.key()).ifPresent(text -> parameters.put(entry.key(), text));
+          "'" + entry.key() + "' is a secret, and anyone who can read the configuration can see it",
+          "the path of a file that contains the secret and that only root can read",
+          "put the secret in a file, and write password-file: secrets/NAME");
+      return Optional.empty();
     }
+    return new AgentReader(context).isParameterName(entry)
+        ? context.text(entry.value(), entry.key())
+        : Optional.empty();
   }
 
   /** The value of a node's {@code fence}: a device, or a list with one level an element. */
   List<FencingLevel> levels(NodeName node, Yaml value) {
     if (value.items().size() > MOST_LEVELS) {
-      context.wrong(value, "fence", "at most " + MOST_LEVELS + " levels", "remove some");
+      context.wrong(value, "fence", "at most " + MOST_LEVELS + " levels", "remove some levels");
     }
     List<FencingLevel> levels = new ArrayList<>();
     for (Yaml item : value.items()) {
@@ -129,7 +139,7 @@ record DeviceReader(ReadContext context) {
 
   private Optional<DeviceId> name(Yaml value) {
     return context
-        .text(value, "a fence device's name")
+        .text(value, "a fence device name")
         .filter(name -> isDevice(name, value.position()))
         .map(DeviceId::new);
   }
@@ -164,9 +174,10 @@ record DeviceReader(ReadContext context) {
     long given = Stream.of(node, pattern, attribute).filter(Optional::isPresent).count();
     if (given != 1 || attribute.isPresent() != value.isPresent()) {
       fields.error(
-          "it is not clear which nodes this fencing level is for",
-          "node, or nodes-matching, or node-attribute with value",
-          "write it as in node: alice");
+          FindingCode.CONFIG_CONFLICTING_KEYS,
+          "a fencing level must select its nodes in exactly one way",
+          "one of node, nodes-matching, or node-attribute with value",
+          "use the form node: alice");
       return Optional.empty();
     }
     if (node.isPresent()) {

@@ -1,6 +1,4 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
-import ha.model.yaml.syntax.MissingSpace;
 
 import ha.model.Score;
 import ha.model.definition.DefinitionKeys;
@@ -8,6 +6,9 @@ import ha.model.definition.SourcePosition;
 import ha.model.key.Key;
 import ha.model.key.Keys;
 import ha.model.key.Spelling;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.MissingSpace;
+import ha.model.yaml.syntax.Yaml;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -43,29 +44,40 @@ public final class Fields {
   }
 
   boolean has(String key) {
-    return mapping.has(key);
+    return entry(key).isPresent();
   }
 
   public Optional<Yaml.Entry> entry(String key) {
-    return mapping.find(key);
+    return mapping
+        .find(key)
+        .or(() ->
+            Optional.ofNullable(keys.byName().get(key))
+                .filter(Key::isRenamed)
+                .flatMap(k -> mapping.find(k.releasedName())));
+  }
+
+  /** The name under which the key is written. */
+  String writtenName(String key) {
+    return entry(key).map(Yaml.Entry::key).orElse(key);
   }
 
   /** The value of a key; where it is required and missing, after a finding. */
   Optional<Yaml> take(String key) {
     Key declared = keys.get(key);
-    Optional<Yaml> value = mapping.get(key);
+    Optional<Yaml> value = declared.lookUp(mapping::get);
     if (value.isEmpty() && declared.required()) {
       error(
-          owner + " lacks '" + key + "'",
-          "the key " + key,
-          "write " + key + ": " + declared.example());
+          FindingCode.CONFIG_MISSING_KEY,
+          owner + " is missing the required key '" + key + "'",
+          "",
+          "add " + key + ": " + declared.example());
     }
     return value;
   }
 
   /** The single value that is written, as it is kept. */
   public Optional<String> given(String key) {
-    return take(key).flatMap(value -> context.plain(value, key, keys.get(key).kind()));
+    return take(key).flatMap(value -> context.plain(value, writtenName(key), keys.get(key).kind()));
   }
 
   /** The single value that is written, or the one that usually holds. */
@@ -123,18 +135,19 @@ public final class Fields {
   }
 
   /** Tells of what is wrong with the mapping as a whole. */
-  void error(String message, String expected, String fix) {
-    context.findings.error(position(), message, expected, fix);
+  void error(FindingCode code, String message, String expected, String fix) {
+    context.findings.error(code, position(), message, expected, fix);
   }
 
   /** Tells of a value that is wrong in a way that its declaration does not know. */
   public void wrong(String key, String expected, String fix) {
-    entry(key).ifPresent(entry -> context.wrong(entry.value(), key, expected, fix));
+    entry(key).ifPresent(entry -> context.wrong(entry.value(), entry.key(), expected, fix));
   }
 
   /** Tells of a key that is declared, but must not stand here. */
-  void refuse(String key, String message, String expected, String fix) {
-    entry(key).ifPresent(entry -> context.findings.error(entry.position(), message, expected, fix));
+  void refuse(FindingCode code, String key, String message, String expected, String fix) {
+    entry(key)
+        .ifPresent(entry -> context.findings.error(code, entry.position(), message, expected, fix));
   }
 
   /** The keys of the mapping under {@code key}. */
@@ -174,16 +187,18 @@ public final class Fields {
 
   /** Tells of keys that are not declared. */
   Fields checked() {
+    Aliases.check(mapping.entries(), keys, context.findings);
     for (Yaml.Entry entry : others()) {
       if (MissingSpace.told(entry, context.findings)) {
         continue;
       }
       context.findings.error(
+          FindingCode.CONFIG_UNKNOWN_KEY,
           entry.position(),
           "unknown key '" + entry.key() + "' in " + owner,
           keys.names().size() <= MOST_LISTED || owner.equals(WHOLE_FILE)
               ? "one of " + String.join(", ", keys.names())
-              : "a key that docs/CONFIGURATION.md lists for it",
+              : "a key that is listed in docs/CONFIGURATION.md",
           fix(entry));
     }
     return this;
@@ -200,7 +215,7 @@ public final class Fields {
             && !unknown.key().startsWith(Keys.OWN_PREFIX);
     return belongs && unknown.value() instanceof Yaml.Scalar value
         ? Optional.of(
-            "write it at the operation that is meant, as in operations: {monitor: {"
+            "set it on an operation, for example operations: {monitor: {"
                 + unknown.key()
                 + ": "
                 + value.text()

@@ -1,7 +1,8 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Findings;
 
 import ha.model.definition.SourcePosition;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -20,8 +21,9 @@ final class Ids {
   boolean claim(String id, SourcePosition position) {
     if (!DefinedNames.good(id, 255)) {
       findings.error(
+          FindingCode.CONFIG_INVALID_NAME,
           position,
-          "id '" + id + "' holds characters that no name may have",
+          "id '" + id + "' is too long or contains invalid characters",
           "letters, digits and ._-:@",
           "write " + DefinedNames.repaired(id));
       return false;
@@ -29,10 +31,14 @@ final class Ids {
     SourcePosition earlier = taken.putIfAbsent(id, position);
     if (earlier != null) {
       findings.error(
+          FindingCode.CONFIG_DUPLICATE_NAME,
           position,
-          "id '" + id + "' is taken" + (earlier.line() > 0 ? " on line " + earlier.line() : ""),
-          "an id that nothing else has",
-          "write another, or leave it out");
+          "id '"
+              + id
+              + "' is already used"
+              + (earlier.line() > 0 ? " on line " + earlier.line() : ""),
+          "a unique id",
+          "change the id, or remove it");
       return false;
     }
     return true;

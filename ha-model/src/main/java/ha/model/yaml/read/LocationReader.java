@@ -1,5 +1,4 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -15,6 +14,8 @@ import ha.model.definition.DefinitionKeys;
 import ha.model.definition.Rule;
 import ha.model.key.Keys;
 import ha.model.key.Spelling;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +64,7 @@ public record LocationReader(ReadContext context) {
           mapping,
           "location",
           "a resource, a list of resources, {matching: …} or {not-matching: …}",
-          "write it as in location: web");
+          "use the form location: web");
       return Optional.empty();
     }
     return fields
@@ -78,11 +79,12 @@ public record LocationReader(ReadContext context) {
     long given = List.of(node, rule, several).stream().filter(Optional::isPresent).count();
     if (given != 1) {
       fields.error(
+          given == 0 ? FindingCode.CONFIG_MISSING_KEY : FindingCode.CONFIG_CONFLICTING_KEYS,
           given == 0
-              ? "a location says nothing of nodes"
-              : "a location has more than one of node, rule and rules",
+              ? "a location constraint selects no nodes"
+              : "a location constraint has more than one of node, rule and rules",
           "one of node, rule, rules",
-          "write it as in {location: web, node: alice, score: 50}");
+          "use the form {location: web, node: alice, score: 50}");
       return Optional.empty();
     }
     if (node.isPresent()) {
@@ -103,9 +105,10 @@ public record LocationReader(ReadContext context) {
   private static void refuse(Fields fields, String beside, List<String> keys) {
     for (String key : keys) {
       fields.refuse(
+          FindingCode.CONFIG_CONFLICTING_KEYS,
           key,
-          "'" + key + "' means nothing beside '" + beside + "'",
-          "it beside rule",
+          "'" + key + "' cannot be used together with '" + beside + "'",
+          "",
           "remove it");
     }
   }
@@ -117,7 +120,11 @@ public record LocationReader(ReadContext context) {
 
   private Optional<Score> neededScore(Fields fields) {
     if (!fields.has("score")) {
-      fields.error(fields.owner() + " lacks 'score'", "the key score", "write score: 100");
+      fields.error(
+          FindingCode.CONFIG_MISSING_KEY,
+          fields.owner() + " is missing the required key 'score'",
+          "",
+          "add score: 100");
     }
     return fields.given("score").map(Score::parse);
   }

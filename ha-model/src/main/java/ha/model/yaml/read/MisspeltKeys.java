@@ -1,9 +1,10 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
-import ha.model.yaml.syntax.Findings;
 
 import ha.model.Nearest;
 import ha.model.key.Keys;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
+import ha.model.yaml.syntax.Yaml;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -38,9 +39,10 @@ public record MisspeltKeys(Keys keys, Findings findings) {
             .filter(key -> !key.equals("options") && !resource.value().has(key));
     meant.ifPresent(key ->
         findings.error(
+            FindingCode.CONFIG_UNKNOWN_KEY,
             entry.position(),
             "unknown key '" + entry.key() + "' in resource '" + resource.key() + "'",
-            "a key that docs/CONFIGURATION.md lists for it",
+            "a key that is listed in docs/CONFIGURATION.md",
             "write " + key));
     return new Yaml.Entry(meant.orElse(entry.key()), entry.position(), entry.value());
   }

@@ -1,5 +1,4 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
 
 import ha.model.NodeName;
 import ha.model.definition.DefinitionKeys;
@@ -8,6 +7,8 @@ import ha.model.definition.NodeDefinition;
 import ha.model.definition.SourcePosition;
 import ha.model.key.Keys;
 import ha.model.key.Kind;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Yaml;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -74,7 +75,7 @@ public final class NodeReader {
         links(fields, kind),
         fields.number("votes"),
         fields.number("preference"),
-        OptionReader.under(fields, "attributes", name.value(), this::attribute),
+        OptionReader.under(fields, "attributes", name.value(), Keys.NONE, this::attribute),
         OptionReader.utilization(fields, name.value()),
         position);
   }
@@ -85,8 +86,9 @@ public final class NodeReader {
         DefinedNames.good(name, LONGEST_NAME) && name.indexOf(':') < 0 && name.indexOf('@') < 0;
     if (!good) {
       context.findings.error(
+          FindingCode.CONFIG_INVALID_NAME,
           entry.position(),
-          "node name '" + name + "' holds characters that no node's name may have, or too many",
+          "node name '" + name + "' is too long or contains invalid characters",
           "1 to 63 letters, digits or ._-",
           "write " + DefinedNames.repaired(name).replace(':', '-').replace('@', '-'));
     }
@@ -108,14 +110,15 @@ public final class NodeReader {
     List<Yaml> items = list.get().items();
     if (items.size() > MOST_LINKS || (items.isEmpty() && kind != NodeDefinition.Kind.REMOTE)) {
       context.findings.error(
+          FindingCode.CONFIG_LINKS_MISMATCH,
           list.get().position(),
           fields.owner() + " has " + items.size() + " links",
           "1 to " + MOST_LINKS + " addresses",
-          items.isEmpty() ? "write its address on each link" : "remove some");
+          items.isEmpty() ? "add the node's address on each link" : "remove some links");
     }
     List<String> links = new ArrayList<>();
     for (Yaml item : items) {
-      Optional<String> address = context.plain(item, "a link's address", ADDRESS);
+      Optional<String> address = context.plain(item, "a link address", ADDRESS);
       address.ifPresent(good -> claim(good, item));
       links.add(address.orElse("")); // Wrong ones count, so that they are told of once.
     }
@@ -125,16 +128,18 @@ public final class NodeReader {
   private void claim(String address, Yaml value) {
     if (LinkAddresses.isName(address)) {
       context.findings.warning(
+          FindingCode.CONFIG_LINK_HOSTNAME,
           value.position(),
-          "'" + address + "' is a name: without an answer of the name service had cannot start",
-          "an address",
-          "write the address, as in 10.0.0.1");
+          "'" + address + "' is a host name, so had cannot start while name resolution fails",
+          "an IP address",
+          "use the IP address, such as 10.0.0.1");
     }
     SourcePosition earlier = addresses.putIfAbsent(address, value.position());
     if (earlier != null) {
       context.findings.error(
+          FindingCode.CONFIG_ADDRESS_CONFLICT,
           value.position(),
-          "address " + address + " is taken on line " + earlier.line(),
+          "address " + address + " is already used on line " + earlier.line(),
           "a different address for each link of each node",
           "");
     }

@@ -1,5 +1,4 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
 
 import static ha.model.definition.OperationDefinition.NAMES;
 import static ha.model.definition.OperationDefinition.standardId;
@@ -14,6 +13,8 @@ import ha.model.definition.OptionNames;
 import ha.model.definition.SourcePosition;
 import ha.model.key.Keys;
 import ha.model.key.Spelling;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Yaml;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,7 +50,7 @@ public record OperationReader(ReadContext context) {
           case Yaml.Sequence list -> listed(list, owner);
           case Yaml.Scalar scalar -> {
             context.wrong(
-                scalar, "operations", "a mapping", "write it as {monitor: {interval: 10s}}");
+                scalar, "operations", "a mapping", "use the form {monitor: {interval: 10s}}");
             yield List.of();
           }
         };
@@ -120,17 +121,19 @@ public record OperationReader(ReadContext context) {
     Optional<String> near = Spelling.nearest(name, NAMES);
     if (near.isPresent() || !NAME.matcher(name).matches()) {
       context.findings.error(
+          FindingCode.CONFIG_UNKNOWN_OPERATION,
           position,
-          "there is no operation '" + name + "'",
+          "unknown operation '" + name + "'",
           "one of " + String.join(", ", NAMES),
           near.map(known -> "write " + known).orElse(""));
       return false;
     }
     context.findings.warning(
+        FindingCode.CONFIG_UNKNOWN_OPERATION,
         position,
-        "operation '" + name + "' is none that the cluster runs",
+        "'" + name + "' is not a standard operation, so it runs only if it has an interval",
         "one of " + String.join(", ", NAMES),
-        "remove it unless the agent has it and it shall run by interval");
+        "remove it, unless the agent supports it and you want it to recur");
     return true;
   }
 
@@ -144,9 +147,7 @@ public record OperationReader(ReadContext context) {
     SortedMap<String, String> plain = OptionReader.beside(fields, DefinitionKeys.OPERATION_OPTIONS);
     List<AttributeSet> listed =
         OptionReader.listed(fields, id + "-options", DefinitionKeys.OPERATION_OPTIONS);
-    List<AttributeSet> parameters =
-        OptionReader.under(
-            fields, "with", id, entry -> new AgentReader(context).parameter(owner.agent(), entry));
+    List<AttributeSet> parameters = OptionReader.parameters(fields, id, owner.agent());
     role(plain, owner, position);
     stay(name, plain, position);
     return interval.map(time ->
@@ -163,9 +164,10 @@ public record OperationReader(ReadContext context) {
     String role = options.getOrDefault(OptionNames.Operation.ROLE, "started");
     if (!owner.promotable() && (role.equals("promoted") || role.equals("unpromoted"))) {
       context.findings.warning(
+          FindingCode.CONFIG_NOT_PROMOTABLE,
           position,
-          "this operation is for the role " + role + ", which the resource never has",
-          "role started or stopped, or none",
+          "this operation is for the role " + role + ", but the resource is not promotable",
+          "role started or stopped, or no role",
           "remove role, or make the resource promotable");
     }
   }
@@ -173,10 +175,11 @@ public record OperationReader(ReadContext context) {
   private void stay(String name, SortedMap<String, String> options, SourcePosition position) {
     if ("stay".equals(options.get(OptionNames.Operation.ON_FAIL)) && !name.equals("migrate_to")) {
       context.findings.error(
+          FindingCode.CONFIG_INVALID_VALUE,
           position,
-          "on-fail: stay is for the operation migrate_to",
-          "what a failure of " + name + " leads to: ignore, block, stop, restart, standby or fence",
-          "write one of them, or none");
+          "on-fail: stay is valid only for the operation migrate_to",
+          "ignore, block, stop, restart, standby or fence for " + name,
+          "use one of these values, or remove on-fail");
     }
   }
 
@@ -189,17 +192,24 @@ public record OperationReader(ReadContext context) {
             .filter(role -> !role.equals(Optional.of("stopped")))
             .toList();
     if (roles.isEmpty() && written instanceof Yaml.Sequence && !operations.isEmpty()) {
-      warn(written, "nobody watches " + owner.name() + ": it has operations, but no monitor", "");
+      warn(
+          written,
+          "'" + owner.name() + "' is not monitored: its operations include no recurring monitor",
+          "");
     } else if (!roles.isEmpty() && owner.promotable() && !roles.contains(Optional.of("promoted"))) {
-      warn(written, "nobody watches " + owner.name() + " where it is promoted", ", role: promoted");
+      warn(
+          written,
+          "'" + owner.name() + "' is not monitored while it is promoted",
+          ", role: promoted");
     }
   }
 
   private void warn(Yaml written, String problem, String role) {
     context.findings.warning(
+        FindingCode.CONFIG_NO_MONITOR,
         written.position(),
         problem,
-        "a monitor for every role that runs",
+        "a monitor for each role in which the resource runs",
         "add {name: monitor, interval: 10s" + role + "}");
   }
 
@@ -210,14 +220,15 @@ public record OperationReader(ReadContext context) {
           seen.putIfAbsent(operation.name() + " " + operation.interval(), operation.position());
       if (earlier != null) {
         context.findings.error(
+            FindingCode.CONFIG_DUPLICATE_OPERATION,
             operation.position(),
             "two "
                 + operation.name()
                 + " operations have the interval "
                 + Durations.text(operation.interval())
-                + ", the first on line "
+                + "; the first is on line "
                 + earlier.line(),
-            "a different interval for each, also where their roles differ",
+            "a different interval for each, even if their roles differ",
             operation.interval().isZero()
                 ? "remove one"
                 : "write interval: "

@@ -1,21 +1,27 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
-import ha.model.yaml.syntax.MissingSpace;
 
 import ha.model.Score;
+import ha.model.definition.AgentRef;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.DefinitionKeys;
 import ha.model.definition.OptionNames;
+import ha.model.definition.ParameterKeys;
+import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.key.Key;
 import ha.model.key.Keys;
 import ha.model.key.Kind;
 import ha.model.key.Spelling;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
+import ha.model.yaml.syntax.MissingSpace;
+import ha.model.yaml.syntax.Yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads options, parameters and the like: plain values, or sets with priorities and rules. */
@@ -32,12 +38,13 @@ public final class OptionReader {
 
   private OptionReader() {}
 
-  /** How the values of a set are read. */
-  @FunctionalInterface
-  interface ValueReader {
-    /** The value's text, or empty after a finding. */
-    Optional<String> read(Yaml.Entry entry);
-  }
+  /**
+   * How the values of a set are read.
+   *
+   * @param keys the known keys, for their aliases
+   * @param read returns the value's text, or empty after a finding
+   */
+  record ValueReader(Findings findings, Keys keys, Function<Yaml.Entry, Optional<String>> read) {}
 
   /** The options of a mapping: those that stand among its keys, then its list of sets. */
   static List<AttributeSet> options(Fields fields, String id, Keys beside, Keys listed) {
@@ -54,7 +61,10 @@ public final class OptionReader {
     Optional<String> advice =
         fields.entry("options").flatMap(e -> PlainOptions.advice("options", e.value(), options));
     if (advice.isPresent()) {
-      fields.wrong("options", "a list of sets; what always holds stands beside", advice.get());
+      fields.wrong(
+          "options",
+          "a list of rule-based sets; other options go next to this key, not under it",
+          advice.get());
       return List.of();
     }
     return sets(
@@ -91,9 +101,25 @@ public final class OptionReader {
     return all;
   }
 
-  /** The key {@code with} of what holds resources of several agents. */
-  static List<AttributeSet> parameters(Fields fields, String owner) {
-    return under(fields, "with", owner, new AgentReader(fields.context)::parameter);
+  /** The key {@code with} of a group or clone that contains these resources. */
+  static List<AttributeSet> parameters(Fields fields, String owner, List<Primitive> members) {
+    return under(
+        fields,
+        "with",
+        owner,
+        ParameterKeys.ofAgents(members),
+        new AgentReader(fields.context)::parameter);
+  }
+
+  /** The key {@code with} of a resource or operation. */
+  static List<AttributeSet> parameters(Fields fields, String owner, AgentRef agent) {
+    AgentReader reader = new AgentReader(fields.context);
+    return under(
+        fields,
+        "with",
+        owner,
+        ParameterKeys.ofAgent(agent),
+        entry -> reader.parameter(agent, entry));
   }
 
   /** The key {@code utilization} of a node or resource: numbers, or sizes turned into bytes. */
@@ -102,11 +128,18 @@ public final class OptionReader {
         fields,
         "utilization",
         owner,
+        Keys.NONE,
         e -> fields.context.plain(e.value(), e.key(), new Kind.Capacity()));
   }
 
   /** What stands under {@code key}: plain values, which make one set, or a list of sets. */
-  static List<AttributeSet> under(Fields fields, String key, String owner, ValueReader reader) {
+  static List<AttributeSet> under(
+      Fields fields,
+      String key,
+      String owner,
+      Keys keys,
+      Function<Yaml.Entry, Optional<String>> read) {
+    ValueReader reader = new ValueReader(fields.context.findings, keys, read);
     String id = owner + "-" + key;
     return switch (fields.take(key).orElse(null)) {
       case null -> List.of();
@@ -120,10 +153,15 @@ public final class OptionReader {
     };
   }
 
-  private static SortedMap<String, String> plain(List<Yaml.Entry> entries, ValueReader reader) {
+  /** The values under their released names. */
+  static SortedMap<String, String> plain(List<Yaml.Entry> entries, ValueReader reader) {
+    Aliases.check(entries, reader.keys(), reader.findings());
     SortedMap<String, String> found = new TreeMap<>();
     for (Yaml.Entry entry : entries) {
-      reader.read(entry).ifPresent(text -> found.put(entry.key(), text));
+      reader
+          .read()
+          .apply(entry)
+          .ifPresent(text -> found.put(reader.keys().releasedName(entry.key()), text));
     }
     return found;
   }
@@ -163,26 +201,35 @@ public final class OptionReader {
 
   /** Reads these options in a set. */
   private static ValueReader optionsOf(ReadContext context, Keys options) {
-    return entry -> {
-      Optional<Key> option = options.find(entry.key());
-      if (option.isEmpty() && !MissingSpace.told(entry, context.findings)) {
-        context.findings.error(
-            entry.position(),
-            "unknown option '" + entry.key() + "'",
-            "an option that docs/CONFIGURATION.md lists, or one of your own that begins with x-",
-            Spelling.meant(entry.key(), options.names()));
-      }
-      return option.flatMap(known -> value(context, known, entry));
-    };
+    return new ValueReader(
+        context.findings,
+        options,
+        entry -> {
+          Optional<Key> option = options.find(entry.key());
+          if (option.isEmpty() && !MissingSpace.told(entry, context.findings)) {
+            context.findings.error(
+                FindingCode.CONFIG_UNKNOWN_KEY,
+                entry.position(),
+                "unknown option '" + entry.key() + "'",
+                "an option that is listed in docs/CONFIGURATION.md, or a custom option that"
+                    + " starts with x-",
+                Spelling.meant(entry.key(), options.names()));
+          }
+          return option.flatMap(known -> value(context, known, entry));
+        });
   }
 
   private static Optional<String> value(ReadContext context, Key option, Yaml.Entry entry) {
     if (IDLE.contains(entry.key())) {
       context.findings.warning(
+          FindingCode.CONFIG_NO_EFFECT,
           entry.value().position(),
-          "'" + entry.key() + "' changes nothing in this cluster: it is there for simulations",
+          "'"
+              + entry.key()
+              + "' has no effect on a running cluster; it is accepted for simulations of"
+              + " Pacemaker clusters",
           "",
-          "take it out");
+          "remove it");
     }
     return context.plain(entry.value(), entry.key(), option.kind());
   }

@@ -1,9 +1,9 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
 
 import ha.model.key.Key;
 import ha.model.key.Keys;
 import ha.model.key.Spelling;
+import ha.model.yaml.syntax.Yaml;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -21,7 +21,7 @@ final class PlainOptions {
         ? Optional.of(
             entries.stream()
                 .map(entry -> written(entry, keys))
-                .collect(Collectors.joining(", ", "write ", " in place of " + name + ": {…}")))
+                .collect(Collectors.joining(", ", "write ", " instead of " + name + ": {…}")))
         : Optional.empty();
   }
 

@@ -1,7 +1,4 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
-import ha.model.yaml.syntax.MissingSpace;
-import ha.model.yaml.syntax.Findings;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -10,6 +7,10 @@ import ha.model.definition.SourcePosition;
 import ha.model.key.Keys;
 import ha.model.key.Kind;
 import ha.model.key.Spelling;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Findings;
+import ha.model.yaml.syntax.MissingSpace;
+import ha.model.yaml.syntax.Yaml;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -66,9 +67,10 @@ public final class ReadContext {
       String kind, String name, String section, Set<String> known, SourcePosition position) {
     if (!known.contains(name)) {
       findings.error(
+          FindingCode.CONFIG_UNDEFINED_NAME,
           position,
-          "there is no " + kind + " '" + name + "'",
-          "a name from " + section,
+          kind + " '" + name + "' is not defined",
+          "a name that is defined under " + section,
           // The search for a similar name is too slow for thousands of errors.
           Spelling.meant(name, findings.isFull() ? Set.of() : known, "define it under " + section));
     }
@@ -77,7 +79,7 @@ public final class ReadContext {
 
   /** A name that {@code nodes:} defines, or empty after a finding. */
   Optional<NodeName> node(Yaml value) {
-    return text(value, "a node's name").flatMap(name -> node(name, value.position()));
+    return text(value, "a node name").flatMap(name -> node(name, value.position()));
   }
 
   Optional<NodeName> node(String name, SourcePosition position) {
@@ -108,16 +110,18 @@ public final class ReadContext {
   boolean isName(String name, SourcePosition position, String kind) {
     if (!DefinedNames.good(name, 255)) {
       findings.error(
+          FindingCode.CONFIG_INVALID_NAME,
           position,
-          kind + " name '" + name + "' holds characters that no name may have, or too many",
+          kind + " name '" + name + "' is too long or contains invalid characters",
           "1 to 255 letters, digits or ._-:@",
           "write " + DefinedNames.repaired(name));
       return false;
     }
     if (INSTANCE.matcher(name).matches()) {
       findings.error(
+          FindingCode.CONFIG_INVALID_NAME,
           position,
-          kind + " name '" + name + "' ends like a copy of a clone",
+          kind + " name '" + name + "' looks like the name of a clone instance",
           "a name that does not end in a colon and a number",
           "write " + name.replace(':', '-'));
       return false;
@@ -134,7 +138,7 @@ public final class ReadContext {
             && scalar.plain()
             && MissingSpace.told(scalar.text(), scalar.position(), findings);
     if (!told) {
-      wrong(value, what, "a mapping", dashed(value).orElse("write it as " + example));
+      wrong(value, what, "a mapping", dashed(value).orElse("use the form " + example));
     }
     return Optional.empty();
   }
@@ -144,7 +148,7 @@ public final class ReadContext {
       return Optional.of(sequence);
     }
     String meant = named(value).map(names -> what + ": " + names).orElse(example);
-    wrong(value, what, "a list", "write it as " + meant);
+    wrong(value, what, "a list", "use the form " + meant);
     return Optional.empty();
   }
 
@@ -156,7 +160,9 @@ public final class ReadContext {
             && first.entries().size() == 1
             && first.entries().getFirst().value() instanceof Yaml.Mapping
         ? Optional.of(
-            "write " + first.entries().getFirst().key() + ": without the dash before it; so all")
+            "write "
+                + first.entries().getFirst().key()
+                + ": and the other entries without a leading dash")
         : Optional.empty();
   }
 
@@ -183,8 +189,8 @@ public final class ReadContext {
         what,
         "a single value",
         nothing
-            ? "write a value, or '' for an empty text"
-            : "write one value, in quotes if need be");
+            ? "write a value, or '' for an empty string"
+            : "write one value, in quotes if necessary");
     return Optional.empty();
   }
 
@@ -211,6 +217,6 @@ public final class ReadContext {
       return;
     }
     String message = nothing ? what + " has no value" : what + " is " + value.kind();
-    findings.error(value.position(), message, expected, fix);
+    findings.error(FindingCode.CONFIG_INVALID_VALUE, value.position(), message, expected, fix);
   }
 }

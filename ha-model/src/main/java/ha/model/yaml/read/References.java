@@ -1,5 +1,4 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
 
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -8,6 +7,8 @@ import ha.model.definition.DefinitionKeys;
 import ha.model.definition.SourcePosition;
 import ha.model.key.Keys;
 import ha.model.key.Spelling;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Yaml;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -90,7 +91,7 @@ record References(ReadContext context) {
     return value instanceof Yaml.Mapping mapping
         ? mapping(mapping, suffix)
         : context
-            .text(value, "a resource's name")
+            .text(value, "a resource name")
             .flatMap(text -> split(text, value.position(), suffix));
   }
 
@@ -122,8 +123,9 @@ record References(ReadContext context) {
     String word = text.substring(dot + 1);
     if (!suffix.words().contains(word)) {
       context.findings.error(
+          FindingCode.CONFIG_INVALID_VALUE,
           position,
-          "'" + word + "' in '" + text + "' is no " + suffix.key(),
+          "'" + word + "' in '" + text + "' is not a valid " + suffix.key(),
           "one of " + String.join(", ", suffix.words()),
           meant(name, word, suffix));
       return Optional.empty();
@@ -141,11 +143,13 @@ record References(ReadContext context) {
     if (found) {
       String name = text.substring(0, colon);
       context.findings.error(
+          FindingCode.CONFIG_INVALID_VALUE,
           position,
-          "'" + text + "' has a colon after the resource's name",
+          "'" + text + "' has a colon after the resource name",
           suffix == Suffix.NONE
-              ? "the name alone"
-              : "the name alone, or a dot and one of " + String.join(", ", suffix.words()),
+              ? "only the name"
+              : "the name, optionally followed by a dot and one of "
+                  + String.join(", ", suffix.words()),
           meant(name, text.substring(colon + 1), suffix));
     }
     return found;
@@ -174,9 +178,10 @@ record References(ReadContext context) {
     boolean known = isTarget(name);
     if (!known) {
       context.findings.error(
+          FindingCode.CONFIG_UNDEFINED_NAME,
           position,
-          "there is no resource '" + name + "'",
-          "a name from resources or tags",
+          "resource '" + name + "' is not defined",
+          "a name that is defined under resources or tags",
           Spelling.meant(name, context.names.targets, "define it under resources"));
     }
     return known && DefinedNames.good(name, 255);
@@ -191,10 +196,11 @@ record References(ReadContext context) {
     boolean good = applies(name, word);
     if (!good) {
       context.findings.error(
+          FindingCode.CONFIG_NOT_PROMOTABLE,
           position,
           "'" + name + "' is not promotable, so '" + word + "' never applies to it",
           "a promotable resource",
-          "write " + name + " alone, or make it promotable");
+          "remove '" + word + "', or make " + name + " promotable");
     }
     return good;
   }

@@ -1,6 +1,4 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
-import ha.model.yaml.syntax.MissingSpace;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -16,6 +14,9 @@ import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
 import ha.model.key.Keys;
 import ha.model.key.Kind;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.MissingSpace;
+import ha.model.yaml.syntax.Yaml;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -111,7 +112,11 @@ public final class ResourceReader {
     Optional<Yaml.Mapping> members = fields.mapping("group");
     for (String key : List.of("agent", "template", "operations", "utilization")) {
       fields.refuse(
-          key, "a group has no '" + key + "'", "it at the members", "move it to the members");
+          FindingCode.CONFIG_MISPLACED_KEY,
+          key,
+          "a group cannot have '" + key + "'",
+          "",
+          "move it to the group's members");
     }
     List<Primitive> read = new ArrayList<>();
     boolean promotable = mayBePromoted(name);
@@ -120,6 +125,7 @@ public final class ResourceReader {
     }
     if (members.isPresent() && members.get().entries().isEmpty()) {
       context.findings.error(
+          FindingCode.CONFIG_INVALID_VALUE,
           members.get().position(),
           "group '" + name + "' is empty",
           "at least one member",
@@ -128,17 +134,14 @@ public final class ResourceReader {
     return new Group(
         new ResourceId(name),
         read,
-        OptionReader.parameters(fields, name),
+        OptionReader.parameters(fields, name, read),
         options(fields, name),
         position);
   }
 
   private Optional<Primitive> inContainer(Yaml.Entry entry) {
     return part(
-        entry,
-        "the containers' resource '" + entry.key() + "'",
-        "bundle",
-        mayBePromoted(entry.key()));
+        entry, "container resource '" + entry.key() + "'", "bundle", mayBePromoted(entry.key()));
   }
 
   /** A plain resource inside of a group or bundle. */
@@ -148,10 +151,11 @@ public final class ResourceReader {
     for (String key : List.of("clone", PROMOTABLE, "group", "prefers", "avoids")) {
       fields.ifPresent(found ->
           found.refuse(
+              FindingCode.CONFIG_MISPLACED_KEY,
               key,
-              owner + " has '" + key + "', which only the whole " + whole + " can have",
-              "a plain resource there",
-              "move it to the " + whole + ", or take the resource out of it"));
+              owner + " has '" + key + "', which can be set only on the whole " + whole,
+              "",
+              "move the key to the " + whole + ", or move the resource out of the " + whole));
     }
     return fields.map(f -> primitive(entry.key(), f, promotable, entry.position()));
   }
@@ -164,9 +168,10 @@ public final class ResourceReader {
             || template.flatMap(templates::name).filter(templates::sound).isPresent();
     if (!fields.has("agent") && !fields.has("group") && usable) {
       fields.error(
-          fields.owner() + (template.isEmpty() ? " lacks" : " and its template lack") + " 'agent'",
-          "the key agent, or group",
-          "write agent: process, agent: ocf:heartbeat:IPaddr2 or the like");
+          FindingCode.CONFIG_MISSING_KEY,
+          fields.owner() + (template.isEmpty() ? " has" : " and its template have") + " no 'agent'",
+          "the key agent or group",
+          "add an agent, such as agent: process or agent: ocf:heartbeat:IPaddr2");
     }
     return parts(name, fields, promotable, position);
   }
@@ -175,8 +180,7 @@ public final class ResourceReader {
   private Primitive parts(String name, Fields fields, boolean promotable, SourcePosition position) {
     AgentReader agents = new AgentReader(context);
     AgentRef agent = fields.take("agent").flatMap(agents::agent).orElse(AgentRef.builtIn("none"));
-    List<AttributeSet> parameters =
-        OptionReader.under(fields, "with", name, entry -> agents.parameter(agent, entry));
+    List<AttributeSet> parameters = OptionReader.parameters(fields, name, agent);
     if (!isWhole(fields.take("with"), parameters)) {
       context.partlyRead.add(new ResourceId(name));
     }
@@ -253,8 +257,8 @@ public final class ResourceReader {
       context.wrong(
           wish.value(),
           what,
-          "a whole number above zero, or " + (avoid ? "never" : "always"),
-          avoid ? "write a number without sign" : "use avoids for nodes that are not wanted");
+          "a whole number greater than 0, or " + (avoid ? "never" : "always"),
+          avoid ? "write a positive number" : "use avoids to keep the resource away from a node");
       return Optional.empty();
     }
     return score;

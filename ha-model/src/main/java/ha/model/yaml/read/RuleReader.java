@@ -1,5 +1,4 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
 
 import ha.model.Durations;
 import ha.model.Role;
@@ -8,6 +7,8 @@ import ha.model.definition.Rule;
 import ha.model.definition.Rule.Comparison;
 import ha.model.definition.Rule.Expression;
 import ha.model.key.Keys;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Yaml;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -111,18 +112,20 @@ public record RuleReader(ReadContext context) {
     List<String> kinds = KINDS.stream().filter(mapping::has).toList();
     if (kinds.size() > 1) {
       context.findings.error(
+          FindingCode.CONFIG_CONFLICTING_KEYS,
           mapping.position(),
           "a condition has both '" + kinds.get(0) + "' and '" + kinds.get(1) + "'",
-          "one kind of condition",
-          "write several under all: [ … ] or any: [ … ]");
+          "one type of condition",
+          "list several conditions under all: [ … ] or any: [ … ]");
       return Optional.empty();
     }
     if (kinds.isEmpty()) {
       context.findings.error(
+          FindingCode.CONFIG_MISSING_KEY,
           mapping.position(),
-          "a condition of no known kind",
+          "unknown type of condition",
           "one of the keys " + String.join(", ", KINDS),
-          ConstraintReader.meant(mapping, KINDS).orElse("write it as in " + RULE.example()));
+          ConstraintReader.meant(mapping, KINDS).orElse("use the form " + RULE.example()));
     }
     return kinds.stream().findFirst();
   }
@@ -135,7 +138,7 @@ public record RuleReader(ReadContext context) {
       case "window" -> fields.inside(kind, "a window", WINDOW).flatMap(this::window);
       case "agent" ->
           fields
-              .inside(kind, "a condition on the agent", AGENT)
+              .inside(kind, "an agent condition", AGENT)
               .map(agent ->
                   new Expression.ResourceMatch(
                       agent.given("standard"), agent.given("provider"), agent.given("type")));
@@ -163,9 +166,10 @@ public record RuleReader(ReadContext context) {
     }
     if (comparisons.size() != 1) {
       fields.error(
-          "a condition on an attribute has " + comparisons.size() + " comparisons",
-          "one of is, is-not, less, at-most, more, at-least, defined",
-          "write it as in {attribute: rack, is: a}");
+          FindingCode.CONFIG_INVALID_VALUE,
+          "an attribute condition has " + comparisons.size() + " comparisons",
+          "exactly one of is, is-not, less, at-most, more, at-least, defined",
+          "use the form {attribute: rack, is: a}");
       return Optional.empty();
     }
     Map.Entry<Comparison, String> only = comparisons.entrySet().iterator().next();
@@ -186,9 +190,12 @@ public record RuleReader(ReadContext context) {
     boolean nothing = from.isEmpty() && until.isEmpty();
     if (backwards || unclear || nothing) {
       date.error(
-          backwards ? "the date ends before it begins" : "a date without clear bounds",
+          FindingCode.CONFIG_INVALID_VALUE,
+          backwards
+              ? "the date range ends before it starts"
+              : "the start or end of the date range is missing or ambiguous",
           "from, until or both; or from and for",
-          "write it as in {from: 2026-03-01T00:00:00Z, for: {months: 1}}");
+          "use the form {from: 2026-03-01T00:00:00Z, for: {months: 1}}");
       return Optional.empty();
     }
     return Optional.of(
@@ -228,10 +235,12 @@ public record RuleReader(ReadContext context) {
     Optional<String> problem = context.cron.problem(written);
     problem.ifPresent(why ->
         context.findings.error(
+            FindingCode.CONFIG_INVALID_VALUE,
             window.take("cron").orElseThrow().position(),
             "cron expression '" + written + "' is not valid: " + why,
-            "second minute hour day-of-month month day-of-week [year], one day field ?",
-            "write it as in \"0 0 2 ? * SUN\" for Sundays at 02:00"));
+            "second minute hour day-of-month month day-of-week [year], with ? in one of"
+                + " the two day fields",
+            "use a value such as \"0 0 2 ? * SUN\" (Sundays at 02:00)"));
     return problem.isEmpty();
   }
 }

@@ -1,5 +1,4 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
 
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -11,6 +10,8 @@ import ha.model.key.Keys;
 import ha.model.key.Spelling;
 import ha.model.yaml.read.References.Suffix;
 import ha.model.yaml.read.References.Target;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +31,11 @@ public record SetReader(ReadContext context) {
     Optional<Yaml> plain = fields.take("resources");
     if (sets.isPresent() == plain.isPresent()) {
       fields.error(
-          "a ticket " + (sets.isPresent() ? "has both sets and resources" : "is for nothing"),
-          "resources, or sets",
-          "write it as resources: [web, db]");
+          sets.isPresent() ? FindingCode.CONFIG_CONFLICTING_KEYS : FindingCode.CONFIG_MISSING_KEY,
+          "a ticket constraint has "
+              + (sets.isPresent() ? "both sets and resources" : "no resources"),
+          "either resources or sets",
+          "use the form resources: [web, db]");
       return List.of();
     }
     return sets.isPresent()

@@ -1,7 +1,11 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
 
 import ha.model.definition.DefinitionKeys;
+import ha.model.definition.ParameterKeys;
+import ha.model.key.Key;
+import ha.model.key.Keys;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Yaml;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -50,9 +54,10 @@ final class Templates {
         cyclic.addAll(cycle);
         cycle.add(cycle.getFirst());
         context.findings.error(
+            FindingCode.CONFIG_CYCLE,
             use(cycle.getFirst()).orElseThrow().position(),
-            "templates take their values from each other: " + String.join(" → ", cycle),
-            "templates that end somewhere",
+            "templates inherit from each other in a cycle: " + String.join(" → ", cycle),
+            "",
             "remove template: from one of them");
         return;
       }
@@ -91,13 +96,22 @@ final class Templates {
 
   private Yaml.Mapping join(Yaml.Mapping own, Yaml.Mapping base) {
     Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
+    Keys options = DefinitionKeys.RESOURCE_OPTIONS;
     own.entries().forEach(entry -> entries.put(entry.key(), entry));
     for (Yaml.Entry entry : base.entries()) {
-      if (isHandedOn(entry.key())) {
+      if (isHandedOn(entry.key()) && !hasOtherName(own, entry.key(), options)) {
         entries.merge(entry.key(), entry, Templates::joinValues);
       }
     }
     return new Yaml.Mapping(List.copyOf(entries.values()), own.position());
+  }
+
+  /** True if the mapping sets this key under its other name. */
+  private static boolean hasOtherName(Yaml.Mapping mapping, String name, Keys keys) {
+    return keys.find(name)
+        .filter(Key::isRenamed)
+        .filter(key -> mapping.has(key.name().equals(name) ? key.releasedName() : key.name()))
+        .isPresent();
   }
 
   private static boolean isHandedOn(String key) {
@@ -125,7 +139,13 @@ final class Templates {
   private static Yaml keyByKey(Yaml.Mapping own, Yaml.Mapping base) {
     Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
     own.entries().forEach(entry -> entries.put(entry.key(), entry));
-    base.entries().forEach(entry -> entries.putIfAbsent(entry.key(), entry));
+    for (Yaml.Entry entry : base.entries()) {
+      // The agent may be set by another template of the chain, so the aliases of all agents count.
+      if (ParameterKeys.AGENTS.values().stream()
+          .noneMatch(keys -> hasOtherName(own, entry.key(), keys))) {
+        entries.putIfAbsent(entry.key(), entry);
+      }
+    }
     return new Yaml.Mapping(List.copyOf(entries.values()), own.position());
   }
 

@@ -1,5 +1,4 @@
 package ha.model.yaml.read;
-import ha.model.yaml.syntax.Yaml;
 
 import ha.model.SecretNames;
 import ha.model.definition.AlertDefinition;
@@ -10,6 +9,8 @@ import ha.model.definition.WebhookTemplate;
 import ha.model.definition.WebhookTemplate.Placeholder;
 import ha.model.json.Json;
 import ha.model.key.Spelling;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Yaml;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -49,8 +50,9 @@ record WebhookReader(Fields fields) {
     webhook.template().ifPresent(template -> checkTemplate(template, webhook));
     if (webhook.placesToken() && webhook.tokenFile().isEmpty()) {
       fields.error(
+          FindingCode.CONFIG_MISSING_KEY,
           fields.owner() + " needs a token, but has no token-file",
-          "token-file with format: pagerduty and with {{token}}",
+          "token-file if the webhook uses format: pagerduty or {{token}}",
           "write the token or integration key into a file, and add token-file: secrets/NAME");
     }
     return webhook;
@@ -62,18 +64,21 @@ record WebhookReader(Fields fields) {
       SourcePosition position = fields.take("webhook").orElseThrow().position();
       if (!AlertDefinition.ByWebhook.isUrl(url.get())) {
         fields.context.findings.error(
+            FindingCode.CONFIG_INVALID_VALUE,
             position,
-            "webhook is no URL of HTTP, or holds a login",
-            "http:// or https://, a host, perhaps a port and a path",
-            "write it as in "
+            "webhook is not an HTTP URL, or it contains a user name or password",
+            "http:// or https://, a host, and an optional port and path",
+            "use a URL such as "
                 + DefinitionKeys.of("webhook").get("webhook").example()
-                + "; a token goes into token-file");
+                + ", and put any token in token-file");
       } else if (KEY_IN_URL.matcher(url.get()).matches()) {
         fields.context.findings.warning(
+            FindingCode.CONFIG_CONTAINS_SECRET,
             position,
-            "the URL seems to hold a secret, and this file is shown and copied",
-            "the name of a file that holds it, readable by root only",
-            "write the URL into a file and name that: webhook-file: secrets/NAME");
+            "the URL seems to contain a secret, and anyone who can read the configuration"
+                + " can see it",
+            "the path of a file that contains the URL and that only root can read",
+            "put the URL in a file, and write webhook-file: secrets/NAME");
       }
     }
     return url;
@@ -84,25 +89,33 @@ record WebhookReader(Fields fields) {
         template.names().stream().filter(name -> !PLACEHOLDERS.contains(name)).findFirst();
     if (fields.has("format")) {
       fields.refuse(
-          "template", fields.owner() + " has format and template", "one of them", "remove one");
+          FindingCode.CONFIG_CONFLICTING_KEYS,
+          "template",
+          fields.owner() + " has both format and template",
+          "only one of them",
+          "remove one");
     } else if (template.text().isBlank() || template.text().length() > MAX_TEMPLATE_LENGTH) {
       fields.refuse(
+          FindingCode.CONFIG_INVALID_VALUE,
           "template",
           "the template is empty or too long",
           "1 to " + MAX_TEMPLATE_LENGTH + " characters",
-          "write the request body, as in '{\"message\": \"{{text}}\"}'");
+          "write the request body, such as '{\"message\": \"{{text}}\"}'");
     } else if (unknown.isPresent()) {
       fields.refuse(
+          FindingCode.CONFIG_INVALID_VALUE,
           "template",
           "the template has the unknown placeholder {{" + unknown.get() + "}}",
           "one of " + String.join(", ", PLACEHOLDERS),
           Spelling.meant(unknown.get(), PLACEHOLDERS, "remove it"));
     } else if (webhook.contentType().contains("json") && !isJson(template.fill(_ -> "x"))) {
       fields.refuse(
+          FindingCode.CONFIG_INVALID_VALUE,
           "template",
           "the template is not valid JSON",
           "JSON with each placeholder inside double quotes",
-          "correct it, or set another type, as in headers: {Content-Type: text/plain}");
+          "correct it, or set another content type, such as headers: {Content-Type:"
+              + " text/plain}");
     }
   }
 
@@ -119,7 +132,12 @@ record WebhookReader(Fields fields) {
     SortedMap<String, String> headers = new TreeMap<>();
     Optional<List<Yaml.Entry>> entries = fields.mapping("headers").map(Yaml::entries);
     if (entries.filter(List::isEmpty).isPresent()) {
-      fields.refuse("headers", "headers is empty", "at least one header", "remove it");
+      fields.refuse(
+          FindingCode.CONFIG_INVALID_VALUE,
+          "headers",
+          "headers is empty",
+          "at least one header",
+          "remove it");
     }
     for (Yaml.Entry entry : entries.orElse(List.of())) {
       fields
@@ -138,6 +156,7 @@ record WebhookReader(Fields fields) {
     boolean secret = LOGIN_HEADER.matcher(name).matches() || SecretNames.isSecret(name);
     if (!name.matches("[\\w-]+") || RESERVED_HEADER.matcher(name).matches()) {
       fields.context.findings.error(
+          FindingCode.CONFIG_INVALID_NAME,
           entry.position(),
           "the header '" + name + "' cannot be set",
           "a name of letters, digits, _ and - that does not control the connection",
@@ -145,15 +164,19 @@ record WebhookReader(Fields fields) {
     } else if (!value.text().matches("[ -~]*")
         || !List.of(Spelling.of(Placeholder.TOKEN)).containsAll(value.names())) {
       fields.context.findings.error(
+          FindingCode.CONFIG_INVALID_VALUE,
           entry.position(),
           "the header '" + name + "' has an invalid value",
           "one line of ASCII text, with no placeholder other than {{token}}",
           "correct it");
     } else if (secret && !value.uses(Placeholder.TOKEN)) {
       fields.context.findings.error(
+          FindingCode.CONFIG_CONTAINS_SECRET,
           entry.position(),
-          "the header '" + name + "' contains a secret, and this file is shown and copied",
-          "{{token}} in place of the secret",
+          "the header '"
+              + name
+              + "' contains a secret, and anyone who can read the configuration can see it",
+          "{{token}} instead of the secret",
           "write the secret into a file, and add token-file: secrets/NAME");
     }
   }

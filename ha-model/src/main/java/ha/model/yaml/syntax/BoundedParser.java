@@ -36,23 +36,26 @@ final class BoundedParser extends ParserImpl {
     }
     if (++events > MOST_EVENTS) {
       throw new OutOfBounds(
+          FindingCode.CONFIG_TOO_LARGE,
           event,
-          "the file holds more than " + MOST_VALUES + " values",
-          "definitions that a daemon's memory holds",
+          "the file has more than " + MOST_VALUES + " values",
+          "",
           "use templates and defaults, or divide the resources among several clusters");
     }
     if (documents > 1) {
       throw new OutOfBounds(
+          FindingCode.CONFIG_SYNTAX,
           event,
-          "a second document begins here",
-          "one document in a file",
-          "remove the line '---' or put the rest into a file of its own");
+          "a second YAML document starts here",
+          "one document per file",
+          "remove the line '---', or move the rest to another file");
     }
     if (depth > DEEPEST) {
       throw new OutOfBounds(
+          FindingCode.CONFIG_TOO_LARGE,
           event,
-          "values are nested more than " + DEEPEST + " deep",
-          "definitions of ordinary depth",
+          "values are nested more than " + DEEPEST + " levels deep",
+          "",
           "");
     }
     return event;
@@ -62,12 +65,15 @@ final class BoundedParser extends ParserImpl {
   static final class OutOfBounds extends YamlEngineException {
     private static final long serialVersionUID = 1L;
 
+    final FindingCode code;
     final transient Event event;
     final String expected;
     final String fix;
 
-    private OutOfBounds(Event event, String message, String expected, String fix) {
+    private OutOfBounds(
+        FindingCode code, Event event, String message, String expected, String fix) {
       super(message);
+      this.code = code;
       this.event = event;
       this.expected = expected;
       this.fix = fix;

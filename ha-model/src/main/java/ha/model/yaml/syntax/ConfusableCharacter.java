@@ -49,7 +49,10 @@ record ConfusableCharacter(char character, int index) {
   String message() {
     String name = Character.getName(character).toLowerCase(Locale.ROOT);
     return String.format(
-        Locale.ROOT, "a character that YAML takes for a letter: U+%04X, %s", (int) character, name);
+        Locale.ROOT,
+        "the character U+%04X (%s) is not YAML syntax and is read as text",
+        (int) character,
+        name);
   }
 
   String expected() {
@@ -60,9 +63,9 @@ record ConfusableCharacter(char character, int index) {
 
   String fix() {
     return SPACES.indexOf(character) >= 0
-        ? "delete it and press the space bar"
+        ? "replace it with an ordinary space"
         : DASHES.indexOf(character) >= 0
-            ? "delete it and type -"
-            : "type \" in its place, and at the end of the text";
+            ? "replace it with -"
+            : "replace the opening and the closing quote with \"";
   }
 }

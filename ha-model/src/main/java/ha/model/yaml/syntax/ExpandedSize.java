@@ -46,6 +46,7 @@ public final class ExpandedSize {
     Optional<String> excess = excess(new ExpandedSize(root).size(root, true));
     excess.ifPresent(what ->
         findings.error(
+            FindingCode.CONFIG_TOO_LARGE,
             root.position(),
             "with aliases and templates expanded, the file " + what,
             "",

@@ -1,19 +1,28 @@
 package ha.model.yaml.syntax;
 
 import ha.model.definition.SourcePosition;
+import ha.model.message.Code;
+import ha.model.message.Coded;
 import ha.model.system.TextFile.NotText;
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
- * Something in a file that is wrong, or likely to be.
+ * An error or a warning about a configuration file.
  *
  * @param message what was found
- * @param expected what belongs there, or empty where the message says all
- * @param fix what to write instead, or empty where none is certain
+ * @param expected what belongs there; may be empty
+ * @param fix what to do; may be empty
+ * @param code empty if an older daemon reported the finding
  */
 public record Finding(
-    Severity severity, SourcePosition position, String message, String expected, String fix)
+    Severity severity,
+    SourcePosition position,
+    String message,
+    String expected,
+    String fix,
+    Optional<Code> code)
     implements Comparable<Finding> {
   private static final Comparator<Finding> ORDER =
       Comparator.<Finding>comparingInt(finding -> finding.position().line())
@@ -27,9 +36,26 @@ public record Finding(
     WARNING
   }
 
-  /** That a file is no text. */
+  public Finding(
+      Coded kind,
+      Severity severity,
+      SourcePosition position,
+      String message,
+      String expected,
+      String fix) {
+    this(severity, position, message, expected, fix, Optional.of(kind.code()));
+  }
+
+  /** Without a code. */
+  public Finding(
+      Severity severity, SourcePosition position, String message, String expected, String fix) {
+    this(severity, position, message, expected, fix, Optional.empty());
+  }
+
+  /** The error for a file that is not text. */
   public static Finding of(String file, NotText e) {
     return new Finding(
+        FindingCode.CONFIG_ENCODING,
         Severity.ERROR,
         new SourcePosition(file, e.line, e.column),
         e.found,
@@ -43,7 +69,7 @@ public record Finding(
     return ORDER.compare(this, other);
   }
 
-  /** {@code file:line:column: error: message; expected …; fix: …}. */
+  /** {@code file:line:column: error: message; expected …; fix: … [code]}. */
   @Override
   public String toString() {
     return position
@@ -52,6 +78,7 @@ public record Finding(
         + ": "
         + message
         + (expected.isEmpty() ? "" : "; expected " + expected)
-        + (fix.isEmpty() ? "" : "; fix: " + fix);
+        + (fix.isEmpty() ? "" : "; fix: " + fix)
+        + code.map(known -> " [" + known + "]").orElse("");
   }
 }

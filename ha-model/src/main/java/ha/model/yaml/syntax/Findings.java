@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Collects findings; the same one at the same place is kept once. */
 public final class Findings {
@@ -19,6 +20,7 @@ public final class Findings {
 
   private final Set<Finding> all = new LinkedHashSet<>();
   private final Map<SourcePosition, ConfusableCharacter> suspects = new LinkedHashMap<>();
+  private final Set<Finding> beforeUpgrade = new TreeSet<>();
   private boolean mild;
 
   /** Says why, if there is an error in this place; if there is none, it is worth a warning. */
@@ -31,29 +33,61 @@ public final class Findings {
     mild = true;
   }
 
-  public void error(SourcePosition position, String message, String expected, String fix) {
-    add(true, position, message, expected, fix);
+  public void error(
+      FindingCode code, SourcePosition position, String message, String expected, String fix) {
+    add(code, true, position, message, expected, fix);
   }
 
-  public void warning(SourcePosition position, String message, String expected, String fix) {
-    add(false, position, message, expected, fix);
+  public void warning(
+      FindingCode code, SourcePosition position, String message, String expected, String fix) {
+    add(code, false, position, message, expected, fix);
   }
 
   /** An error, or else a warning. */
-  public void add(boolean error, SourcePosition position, String message, String expected, String fix) {
+  public void add(
+      FindingCode code,
+      boolean error,
+      SourcePosition position,
+      String message,
+      String expected,
+      String fix) {
     Severity severity = error && !mild ? Severity.ERROR : Severity.WARNING;
     ConfusableCharacter cause = severity == Severity.ERROR ? suspects.get(position) : null;
     all.add(
         cause != null
             ? finding(severity, position, cause)
             : new Finding(
-                severity, position, shortened(message), shortened(expected), shortened(fix)));
+                code, severity, position, shortened(message), shortened(expected), shortened(fix)));
+  }
+
+  /** Notes something that is valid, but that a daemon of format 4 or older cannot read. */
+  public void needsUpgrade(SourcePosition position, String feature, String workaround) {
+    if (beforeUpgrade.size() < MOST) {
+      beforeUpgrade.add(
+          new Finding(
+              FindingCode.CONFIG_NEEDS_UPGRADE,
+              Severity.ERROR,
+              position,
+              feature + " cannot be used until had is upgraded on every node",
+              "",
+              workaround + ", or finish the upgrade first"));
+    }
+  }
+
+  /** An error for each call of {@link #needsUpgrade}, by position. */
+  public List<Finding> errorsBeforeUpgrade() {
+    return List.copyOf(beforeUpgrade);
   }
 
   private static Finding finding(
       Severity severity, SourcePosition position, ConfusableCharacter character) {
     return new Finding(
-        severity, position, character.message(), character.expected(), character.fix());
+        FindingCode.CONFIG_LOOKALIKE_CHARACTER,
+        severity,
+        position,
+        character.message(),
+        character.expected(),
+        character.fix());
   }
 
   /** Names come from the file and may be of any length. */
@@ -85,9 +119,10 @@ public final class Findings {
       result = new ArrayList<>(result.subList(0, MOST));
       result.add(
           new Finding(
+              FindingCode.CONFIG_TOO_MANY_FINDINGS,
               hasErrors() ? Severity.ERROR : Severity.WARNING,
               where,
-              "and " + more + " more findings from here on",
+              more + " more errors or warnings follow and are not shown",
               "",
               ""));
     }

@@ -29,8 +29,9 @@ public final class MissingSpace {
     Optional<String> mended = mended(text);
     mended.ifPresent(meant ->
         findings.error(
+            FindingCode.CONFIG_SYNTAX,
             position,
-            "a space is missing after the colon of '" + text + "'",
+            "a space is missing after the colon in '" + text + "'",
             "key: value",
             "write " + meant));
     return mended.isPresent();

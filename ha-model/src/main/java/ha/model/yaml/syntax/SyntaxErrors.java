@@ -19,48 +19,48 @@ final class SyntaxErrors {
       List.of(
           new Meaning(
               "'\\t(tab)'",
-              "a tab stands where YAML wants spaces",
+              "YAML does not allow a tab here",
               "spaces for indentation",
-              "replace each tab by two spaces"),
+              "replace each tab with two spaces"),
           new Meaning(
               "undefined alias",
-              "this alias names no anchor above it",
+              "this alias refers to an anchor that is not defined above it",
               "an anchor &NAME before its alias *NAME",
-              "define the anchor, or quote the text if it is meant to begin with *"),
+              "define the anchor, or quote the text if it starts with a literal *"),
           new Meaning(
               "mapping values are not allowed here",
-              "a colon and a space in the middle of a value",
-              "one key: value on a line",
+              "an unquoted value contains a colon followed by a space",
+              "one key: value pair per line",
               "quote the value, or correct the indentation"),
           new Meaning(
               "could not find expected ':'",
-              "a line is neither key: value nor part of the value before",
+              "this line is not a key: value pair and does not continue the previous value",
               "key: value",
-              "write the missing colon, or correct the indentation"),
+              "add the missing colon, or correct the indentation"),
           new Meaning(
               "expected ',' or '}'",
               "a mapping in braces is not closed here",
               "a comma or }",
-              "write the missing comma or brace"),
+              "add the missing comma or brace"),
           new Meaning(
               "expected ',' or ']'",
               "a list in brackets is not closed here",
               "a comma or ]",
-              "write the missing comma or bracket"),
+              "add the missing comma or bracket"),
           new Meaning(
               "expected <block end>",
-              "this line is indented unlike its neighbours",
+              "the indentation of this line does not match the lines around it",
               "the same indentation for all keys of one mapping",
               "align it with the lines above"),
           new Meaning(
               "unexpected end of stream",
-              "a quoted text does not end",
+              "a quoted string is not closed",
               "a closing quote",
-              "write the missing quote"),
+              "add the missing quote"),
           new Meaning(
               "cannot start any token",
-              "this character cannot begin a value",
-              "a value, quoted if it begins with @, ` or %",
+              "a value cannot start with this character",
+              "quotes around a value that starts with @, ` or %",
               "quote the value"));
 
   private SyntaxErrors() {}
@@ -69,21 +69,27 @@ final class SyntaxErrors {
     switch (e) {
       case ReaderException reader ->
           findings.error(
+              FindingCode.CONFIG_SYNTAX,
               position(file, text, reader.getPosition()),
               String.format(
                   Locale.ROOT, "character U+%04X is not allowed in YAML", reader.getCodePoint()),
               "printable text",
-              "remove it; in double quotes it can be written as an escape");
+              "remove it, or write it as an escape sequence inside double quotes");
       case MarkedYamlEngineException marked -> marked(file, text, marked, findings);
       case BoundedParser.OutOfBounds bounds ->
           findings.error(
+              bounds.code,
               position(file, bounds.event.getStartMark()),
               oneLine(bounds.getMessage()),
               bounds.expected,
               bounds.fix);
       default ->
           findings.error(
-              new SourcePosition(file, 1, 1), "not YAML: " + oneLine(e.getMessage()), "YAML", "");
+              FindingCode.CONFIG_SYNTAX,
+              new SourcePosition(file, 1, 1),
+              "invalid YAML: " + oneLine(e.getMessage()),
+              "",
+              "");
     }
   }
 
@@ -114,13 +120,18 @@ final class SyntaxErrors {
         MEANINGS.stream()
             .filter(known -> sign.contains(known.sign()))
             .findFirst()
-            .orElse(new Meaning("", "not YAML: " + oneLine(said), "YAML", ""));
+            .orElse(new Meaning("", "invalid YAML: " + oneLine(said), "", ""));
     String since =
         e.getContextMark()
             .filter(m -> m.getLine() + 1 < where.line())
-            .map(m -> " (what is being read began on line " + (m.getLine() + 1) + ")")
+            .map(m -> " (in the element that starts on line " + (m.getLine() + 1) + ")")
             .orElse("");
-    findings.error(where, meaning.message() + since, meaning.expected(), meaning.fix());
+    findings.error(
+        FindingCode.CONFIG_SYNTAX,
+        where,
+        meaning.message() + since,
+        meaning.expected(),
+        meaning.fix());
   }
 
   /** They are told of up to one line late. */
@@ -131,7 +142,12 @@ final class SyntaxErrors {
       if (found.isPresent()) {
         ConfusableCharacter one = found.get();
         SourcePosition where = new SourcePosition(file, i, one.index() + 1);
-        findings.error(where, one.message(), one.expected(), one.fix());
+        findings.error(
+            FindingCode.CONFIG_LOOKALIKE_CHARACTER,
+            where,
+            one.message(),
+            one.expected(),
+            one.fix());
         return true;
       }
     }

@@ -46,7 +46,8 @@ public final class YamlParser {
   }
 
   /** The document's root, or empty after a finding that says why there is none. */
-  public static Optional<Yaml> parse(String file, String text, Findings findings, DuplicateKeys repeated) {
+  public static Optional<Yaml> parse(
+      String file, String text, Findings findings, DuplicateKeys repeated) {
     return new YamlParser(file, findings, repeated, MAX_MERGED).root(text);
   }
 
@@ -86,10 +87,11 @@ public final class YamlParser {
     }
     if (isTooLarge(root)) {
       findings.error(
+          FindingCode.CONFIG_TOO_LARGE,
           root.position(),
-          "aliases make more than " + BoundedParser.MOST_VALUES + " values of this file",
-          "aliases that repeat a few lines",
-          "write out what they stand for, or use templates");
+          "with aliases expanded, the file has more than " + BoundedParser.MOST_VALUES + " values",
+          "",
+          "use fewer aliases, or use templates instead");
       return Optional.empty();
     }
     if (root.isNull()) {
@@ -113,10 +115,11 @@ public final class YamlParser {
 
   private void empty(SourcePosition position) {
     findings.error(
+        FindingCode.CONFIG_MISSING_KEY,
         position,
         "the file is empty",
         "a mapping with cluster:, nodes: and resources:",
-        "start from one of config-examples/");
+        "start from a file in config-examples/");
   }
 
   private Yaml convert(Node node) {
@@ -126,13 +129,19 @@ public final class YamlParser {
     }
     SourcePosition position = position(node.getStartMark());
     if (open.put(node, true) != null) {
-      findings.error(position, "this value contains itself by an alias", "", "write it out");
+      findings.error(
+          FindingCode.CONFIG_SYNTAX,
+          position,
+          "this value contains an alias of itself",
+          "",
+          "replace the alias with a value");
       return new Yaml.Scalar("", true, position);
     }
     if (!STANDARD_TAGS.contains(node.getTag())) {
       findings.error(
+          FindingCode.CONFIG_SYNTAX,
           position,
-          "tag " + node.getTag().getValue() + " means nothing here",
+          "the YAML tag " + node.getTag().getValue() + " is not supported",
           "a value without a tag",
           "remove the tag");
     }
@@ -159,8 +168,9 @@ public final class YamlParser {
   private void lookAt(ScalarNode scalar, SourcePosition position, boolean key) {
     if (!Unicode.isWellFormed(scalar.getValue())) {
       findings.warning(
+          FindingCode.CONFIG_ENCODING,
           position,
-          "an escape stands for half of a surrogate pair, and is read as U+FFFD",
+          "an escape sequence is half of a surrogate pair and is read as U+FFFD",
           "valid Unicode",
           "write the character itself");
     }
@@ -176,7 +186,8 @@ public final class YamlParser {
     for (NodeTuple tuple : node.getValue()) {
       SourcePosition where = position(tuple.getKeyNode().getStartMark());
       if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-        findings.error(where, "a key is a list or a mapping", "a name as key", "");
+        findings.error(
+            FindingCode.CONFIG_SYNTAX, where, "a key cannot be a list or a mapping", "a name", "");
         continue;
       }
       lookAt(key, where, true);
@@ -201,6 +212,7 @@ public final class YamlParser {
   private boolean mayMerge(int count, SourcePosition position) {
     if (mergesLeft >= 0 && count > mergesLeft) {
       findings.error(
+          FindingCode.CONFIG_TOO_LARGE,
           position,
           "merge keys (<<) copy more than " + MAX_MERGED + " entries in this file",
           "",
@@ -216,11 +228,12 @@ public final class YamlParser {
       return;
     }
     findings.add(
+        FindingCode.CONFIG_DUPLICATE_KEY,
         repeated == DuplicateKeys.AN_ERROR,
         entry.position(),
-        "key '" + entry.key() + "' is there twice, first on line " + earlier.position().line(),
-        "each key once",
-        "remove one of them or join their values");
+        "duplicate key '" + entry.key() + "', first used on line " + earlier.position().line(),
+        "each key only once",
+        "remove one of them, or merge their values");
     if (repeated == DuplicateKeys.THE_LAST_COUNTS) {
       entries.put(entry.key(), entry);
     }
@@ -237,9 +250,10 @@ public final class YamlParser {
   private List<Yaml.Entry> merged(Yaml source) {
     if (!(source instanceof Yaml.Mapping)) {
       findings.error(
+          FindingCode.CONFIG_SYNTAX,
           source.position(),
-          "<< merges " + source.kind(),
-          "an alias of a mapping, as in <<: *common",
+          "the merge key << cannot merge " + source.kind(),
+          "an alias of a mapping, such as <<: *common",
           "");
     }
     return source.entries();

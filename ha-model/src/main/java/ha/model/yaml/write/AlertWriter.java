@@ -14,7 +14,7 @@ final class AlertWriter {
         .put("attributes", alert.attributes())
         .put("after", alert.after())
         .put("timeout", alert.timeout())
-        .put("give-up", alert.giveUp())
+        .put("retry-for", alert.giveUp())
         .map();
   }
 

@@ -1,8 +1,4 @@
 package ha.model.yaml.write;
-import ha.model.yaml.read.ResourceReader;
-import ha.model.yaml.syntax.Emitter;
-import ha.model.yaml.read.DefinitionsReader;
-import ha.model.yaml.read.ClusterReader;
 
 import ha.model.DeviceId;
 import ha.model.Durations;
@@ -20,6 +16,10 @@ import ha.model.definition.FencingLevel.Target;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.ResourceDefinition;
 import ha.model.key.Spelling;
+import ha.model.yaml.read.ClusterReader;
+import ha.model.yaml.read.DefinitionsReader;
+import ha.model.yaml.read.ResourceReader;
+import ha.model.yaml.syntax.Emitter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,15 +92,18 @@ public final class YamlWriter {
     }
     Map<String, Object> map =
         written
-            .put("detection-least", bounds.map(DetectionBounds::least))
-            .put("detection-most", bounds.map(DetectionBounds::most))
-            .put("detection-patience", bounds.map(DetectionBounds::patience))
+            .put("detection-min", bounds.map(DetectionBounds::least))
+            .put("detection-max", bounds.map(DetectionBounds::most))
+            .put("detection-decay", bounds.map(DetectionBounds::patience))
             .put("heartbeat", settings.heartbeat())
             .put(
-                "lease", Optional.of(settings.lease()).filter(_ -> !settings.range().leaveChoice()))
+                "lease",
+                Optional.of(settings.lease())
+                    .filter(_ ->
+                        !settings.range().leaveChoice() && settings.leaseInFormat4().isEmpty()))
             .put("port", settings.port())
             .put("startup-wait", settings.startupWait())
-            .put("last-man", settings.lastMan())
+            .put("last-man-standing", settings.lastMan())
             .map();
     // Even the default: older releases have another one.
     settings.writtenFenceDelay().ifPresent(delay -> map.put("fence-delay", Durations.text(delay)));

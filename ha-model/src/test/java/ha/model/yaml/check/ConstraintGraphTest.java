@@ -1,9 +1,9 @@
 package ha.model.yaml.check;
-import ha.model.yaml.YamlReader;
-import ha.model.yaml.ReadResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.model.yaml.ReadResult;
+import ha.model.yaml.YamlReader;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -58,7 +58,7 @@ final class ConstraintGraphTest {
   void notEnough(String constraints) {
     assertThat(read(constraints).findings())
         .isNotEmpty()
-        .allSatisfy(finding -> assertThat(finding.message()).contains("stands on"));
+        .allSatisfy(finding -> assertThat(finding.message()).contains("depends on"));
   }
 
   private static ReadResult read(String constraints) {

@@ -1,0 +1,73 @@
+package ha.model.yaml;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.model.Durations;
+import ha.model.definition.ClusterSettings;
+import ha.model.definition.Definitions;
+import ha.model.detection.TimesInForce;
+import ha.model.yaml.write.YamlWriter;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The lease follows a fixed detection unless it is set. */
+final class AutomaticLeaseTest {
+  private static String file(String times, String device) {
+    return """
+    cluster: {name: a, fencing: false, %s}
+    nodes: {alice: {links: [10.0.0.1]}}
+    fence-devices: {device: {agent: %s}}
+    """
+        .formatted(times, device);
+  }
+
+  private static Definitions read(String text) {
+    return new YamlReader().read("file", text).definitions().orElseThrow();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          detection: 5s                     | ipmi                  | 4s    | 800ms
+          detection: 5s, lease: 800ms       | ipmi                  | 800ms | 800ms
+          detection: 5s, detection-max: 5s  | ipmi                  | 4s    | 800ms
+          detection: 5s, detection-max: 9s  | ipmi                  | 4s    | 4s
+          heartbeat: 50ms                   | ipmi                  | 800ms | 800ms
+          detection: 900ms                  | ipmi                  | 800ms | 800ms
+          detection: 600ms                  | ipmi                  | 480ms | 480ms
+          detection: 1min                   | ipmi                  | 10s   | 800ms
+          detection: 1min, heartbeat: 1s    | ipmi                  | 48s   | 800ms
+          detection: 2s, heartbeat: 5ms     | ipmi                  | 800ms | 800ms
+          detection: 10s                    | watchdog              | 4s    | 800ms
+          detection: 10s                    | disk, margin: 3 sec   | 2s    | 800ms
+          detection: 10s                    | disk, margin: 1800ms  | 800ms | 800ms
+          detection: 10s                    | disk, margin: 1min    | 8s    | 800ms
+          detection: 10s, lease: 7s         | watchdog              | 7s    | 7s
+          """)
+  void leaseInEachFormat(String times, String device, String lease, String inFormat4) {
+    Definitions definitions = read(file(times, device));
+    ClusterSettings active = TimesInForce.of(definitions, Optional.empty());
+
+    assertThat(active.lease()).isEqualTo(Durations.parse(lease));
+    assertThat(active.withLeaseOfFormat4().lease()).isEqualTo(Durations.parse(inFormat4));
+    assertThat(TimesInForce.longestLease(definitions)).isGreaterThanOrEqualTo(active.lease());
+    assertThat(read(YamlWriter.write(definitions)).cluster()).isEqualTo(definitions.cluster());
+  }
+
+  /** Format 4 refuses such a file, because its default lease is not shorter than the detection. */
+  @Test
+  void aShortDetectionWithoutALeaseNeedsAnUpgrade() {
+    assertThat(YamlReader.errorsBeforeUpgrade("file", file("detection: 800ms", "ipmi")))
+        .singleElement()
+        .asString()
+        .contains("add lease: 640ms");
+    assertThat(YamlReader.errorsBeforeUpgrade("file", file("detection: 801ms", "ipmi"))).isEmpty();
+    assertThat(
+            YamlReader.errorsBeforeUpgrade("file", file("detection: 800ms, lease: 640ms", "ipmi")))
+        .isEmpty();
+  }
+}
