@@ -78,7 +78,7 @@ public final class Emitter {
         || (value instanceof List<?> list && list.isEmpty());
   }
 
-  private static String flow(Object value) {
+  static String flow(Object value) {
     return switch (value) {
       case Map<?, ?> map ->
           map.entrySet().stream()

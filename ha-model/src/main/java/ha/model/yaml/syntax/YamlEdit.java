@@ -1,117 +1,115 @@
 package ha.model.yaml.syntax;
-
-import java.util.List;
 import java.util.Optional;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.common.FlowStyle;
-import org.snakeyaml.engine.v2.composer.Composer;
-import org.snakeyaml.engine.v2.exceptions.Mark;
-import org.snakeyaml.engine.v2.nodes.CollectionNode;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
-import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.NodeTuple;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
-import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import java.util.Objects;
+import java.util.Map;
+import java.util.List;
+import java.util.HashMap;
+import java.util.stream.Collectors;
+import java.util.ArrayList;
 
 /**
- * Changes a few words in a file that a person has written, and leaves its comments and layout
- * alone. The text must be YAML that {@link ha.model.yaml.YamlReader} has read.
+ * Edits a YAML text and preserves its comments and layout. {@link #put} and {@link #remove} parse
+ * their result and check that nothing else has changed, for example through an alias.
+ *
+ * @param root the parsed {@code text}
  */
-public final class YamlEdit {
-  private final String text;
+public record YamlEdit(String text, Yaml root) {
+  /** The text cannot be changed as requested without changing other values. */
+  public static final class UnsafeEdit extends Exception {
+    private static final long serialVersionUID = 1L;
 
-  private YamlEdit(String text) {
-    this.text = text;
+    public UnsafeEdit(List<?> path) {
+      super(path.stream().map(Object::toString).collect(Collectors.joining(".")));
+    }
+  }
+
+  /** Empty if the text is not valid YAML. */
+  public static Optional<YamlEdit> of(String text) {
+    Findings findings = new Findings();
+    return YamlParser.parseRecorded("", text, findings)
+        .filter(_ -> !findings.hasErrors())
+        .map(root -> new YamlEdit(text, root));
   }
 
   /**
-   * Adds {@code key: value} behind the others of a mapping, which is made if the file has none.
+   * Sets the value at a path of keys. A new entry is added at the end of its mapping, and missing
+   * mappings are created.
    *
-   * @param mapping its key in the file
-   * @param value as it is to be written
+   * @param value a string, or a map of such values
+   */
+  public YamlEdit put(List<String> path, Object value) throws UnsafeEdit {
+    Object expected = changed(data(root), path, Optional.of(value));
+    return expected.equals(data(root))
+        ? this
+        : checked(new YamlSplicer(text).put(path, Emitter.flow(value)), expected, path);
+  }
+
+  /** Removes the entry or element at a path of keys (strings) and list indexes (integers). */
+  public YamlEdit remove(List<?> path) throws UnsafeEdit {
+    Object expected = changed(data(root), path, Optional.empty());
+    return checked(new YamlSplicer(text).remove(path), expected, path);
+  }
+
+  private static YamlEdit checked(String result, Object expected, List<?> path) throws UnsafeEdit {
+    return of(result)
+        .filter(edit -> data(edit.root()).equals(expected))
+        .orElseThrow(() -> new UnsafeEdit(path));
+  }
+
+  /** The values as strings, lists and maps, without positions. All empty values are equal. */
+  private static Object data(Yaml value) {
+    return switch (value) {
+      case Yaml.Scalar scalar -> scalar.isNull() ? Map.of() : scalar.text();
+      case Yaml.Sequence list -> list.items().isEmpty() ? Map.of() : list.items().stream().map(YamlEdit::data).toList();
+      case Yaml.Mapping mapping ->
+          mapping.entries().stream().collect(Collectors.toMap(Yaml.Entry::key, entry -> data(entry.value())));
+    };
+  }
+
+  /** A copy of {@code data} with another value at the path; an absent value removes it. */
+  private static Object changed(Object data, List<?> path, Optional<Object> value) throws UnsafeEdit {
+    if (path.isEmpty()) {
+      return value.orElseThrow();
+    }
+    List<?> rest = path.subList(1, path.size());
+    boolean removes = rest.isEmpty() && value.isEmpty();
+    if (data instanceof List<?> list && path.getFirst() instanceof Integer index) {
+      List<Object> copy = new ArrayList<>(list);
+      Object old = copy.remove(index.intValue());
+      if (!removes) {
+        copy.add(index, changed(old, rest, value));
+      }
+      return copy.isEmpty() ? Map.of() : copy;
+    }
+    if (data instanceof Map<?, ?> map && path.getFirst() instanceof String key) {
+      Map<Object, Object> copy = new HashMap<>(map);
+      Object old = Objects.requireNonNullElse(copy.remove(key), Map.of());
+      if (!removes) {
+        copy.put(key, changed(old, rest, value));
+      }
+      return copy;
+    }
+    throw new UnsafeEdit(path);
+  }
+
+  /**
+   * Adds {@code key: value} at the end of a top-level mapping, which is created if necessary. The
+   * caller must validate the result.
+   *
+   * @param value in YAML syntax
    */
   public static String add(String text, String mapping, String key, String value) {
-    return new YamlEdit(text).add(mapping, key, value);
+    String result = new YamlSplicer(text).put(List.of(mapping, key), value);
+    return result.endsWith("\n") ? result : result + "\n";
   }
 
-  /** A text as it is to be written where a single value belongs. */
+  /** Replaces the value at a path of keys, if there is one. The caller must validate the result. */
+  public static String replace(String text, List<String> path, String value) {
+    return new YamlSplicer(text).replace(path, value);
+  }
+
+  /** A string in YAML syntax, quoted if necessary. */
   public static String value(String text) {
     return Emitter.scalar(text);
-  }
-
-  /** Writes another value at that path of keys; without any there, the text is as it was. */
-  public static String replace(String text, List<String> path, String value) {
-    YamlEdit edit = new YamlEdit(text);
-    Optional<Node> at = Optional.of(edit.root());
-    for (String key : path) {
-      at = at.flatMap(node -> tuple(node, key)).map(NodeTuple::getValueNode);
-    }
-    return at.map(node -> edit.spliced(start(node), edit.end(node), value)).orElse(text);
-  }
-
-  private Node root() {
-    LoadSettings settings = LoadSettings.builder().setAllowDuplicateKeys(true).build();
-    return new Composer(settings, new BoundedParser(settings, text)).getSingleNode().orElseThrow();
-  }
-
-  private static Optional<NodeTuple> tuple(Node node, String key) {
-    return node instanceof MappingNode mapping
-        ? mapping.getValue().stream()
-            .filter(t -> t.getKeyNode() instanceof ScalarNode k && k.getValue().equals(key))
-            .findFirst()
-        : Optional.empty();
-  }
-
-  private String add(String mapping, String key, String value) {
-    String entry = key + ": " + value;
-    Optional<NodeTuple> found = tuple(root(), mapping);
-    if (found.isEmpty()) {
-      return text.stripTrailing() + "\n\n" + mapping + ":\n  " + entry + "\n";
-    }
-    if (!(found.get().getValueNode() instanceof MappingNode there) || there.getValue().isEmpty()) {
-      int from = end(found.get().getKeyNode());
-      int to = Math.max(from, end(found.get().getValueNode()));
-      return spliced(from, to, ":\n  " + entry);
-    }
-    int end = end(there.getValue().getLast());
-    if (there.getFlowStyle() == FlowStyle.FLOW) {
-      return spliced(end, end, ", " + entry);
-    }
-    int lineEnd = text.indexOf('\n', end);
-    int at = lineEnd < 0 ? text.length() : lineEnd;
-    Node first = there.getValue().getFirst().getKeyNode();
-    String indent = " ".repeat(first.getStartMark().map(Mark::getColumn).orElse(2));
-    return spliced(at, at, "\n" + indent + entry);
-  }
-
-  private String spliced(int from, int to, String words) {
-    return text.substring(0, from) + words + text.substring(to);
-  }
-
-  private static int start(Node node) {
-    return node.getStartMark().map(Mark::getIndex).orElseThrow();
-  }
-
-  /** Behind the last character that belongs to an entry; an alias stands for what is elsewhere. */
-  private int end(NodeTuple tuple) {
-    return Math.max(end(tuple.getKeyNode()), end(tuple.getValueNode()));
-  }
-
-  /** Behind the last character: a block is said to last until the next begins. */
-  private int end(Node node) {
-    if (node instanceof CollectionNode<?> all
-        && all.getFlowStyle() == FlowStyle.BLOCK
-        && !all.getValue().isEmpty()) {
-      return switch (all) {
-        case MappingNode mapping -> end(mapping.getValue().getLast());
-        case SequenceNode sequence -> end(sequence.getValue().getLast());
-        default -> throw new IllegalStateException("unknown " + all.getNodeType());
-      };
-    }
-    int end = node.getEndMark().map(Mark::getIndex).orElseThrow();
-    while (end > 0 && Character.isWhitespace(text.charAt(end - 1))) {
-      end--;
-    }
-    return end;
   }
 }

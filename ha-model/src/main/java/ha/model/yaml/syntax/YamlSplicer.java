@@ -1,0 +1,204 @@
+package ha.model.yaml.syntax;
+import java.util.Optional;
+import java.util.List;
+
+import ha.model.yaml.syntax.YamlSpan.Item;
+import ha.model.yaml.syntax.YamlSpan.Type;
+
+/**
+ * Makes one change to a YAML text in the style of the surrounding lines. It does not check the
+ * result; {@link YamlEdit} does.
+ */
+final class YamlSplicer {
+  private final String text;
+  private final YamlSpan root;
+  private final String newline;
+
+  YamlSplicer(String text) {
+    this.text = text;
+    this.root = YamlSpan.of(text);
+    this.newline = text.contains("\r\n") ? "\r\n" : text.contains("\r") && !text.contains("\n") ? "\r" : "\n";
+  }
+
+  /** Sets the value at a path of keys, and creates the mappings that are missing. */
+  String put(List<String> path, String value) {
+    YamlSpan parent = root;
+    for (int i = 0; ; i++) {
+      Optional<Item> found = parent.item(path.get(i));
+      if (found.isEmpty()) {
+        return append(parent, path.subList(i, path.size()), value, i == 0);
+      }
+      YamlSpan child = found.get().value();
+      List<String> rest = path.subList(i + 1, path.size());
+      if (rest.isEmpty()) {
+        return replace(child, value);
+      } else if (child.type() == Type.ALIAS) {
+        String alias = text.substring(child.start(), child.end());
+        return replace(child, "{<<: " + alias + ", " + inline(rest, value) + "}");
+      } else if (child.items().isEmpty()) {
+        return parent.flow() || child.flow() && i > 0
+            ? replace(child, "{" + inline(rest, value) + "}")
+            : fill(found.get(), rest, value);
+      }
+      parent = child;
+    }
+  }
+
+  /** Replaces the value at a path, following aliases. Without such a value nothing changes. */
+  String replace(List<String> path, String value) {
+    Optional<YamlSpan> at = Optional.of(root);
+    for (String key : path) {
+      at = at.flatMap(span -> span.item(key)).map(item -> item.value().target().orElse(item.value()));
+    }
+    return at.map(span -> replace(span, value)).orElse(text);
+  }
+
+  private String replace(YamlSpan old, String value) {
+    return spliced(old.start(), old.end(), old.start() == old.end() ? " " + value : value);
+  }
+
+  private String append(YamlSpan mapping, List<String> path, String value, boolean section) {
+    if (mapping.items().isEmpty()) {
+      return replace(mapping, "{" + inline(path, value) + "}");
+    }
+    Item last = mapping.items().getLast();
+    if (!mapping.flow()) {
+      int at = endOfNestedComments(lineEnd(last.end()), last.column());
+      return spliced(at, at, (section ? newline : "") + lines(last.column(), path, value));
+    }
+    if (!startsLine(last.start())) {
+      return spliced(last.end(), last.end(), ", " + inline(path, value));
+    }
+    String entry = newline + " ".repeat(last.column()) + inline(path, value);
+    int comma = afterComma(last.end());
+    int at = endsLine(comma) ? lineEnd(comma) : last.end();
+    return comma > last.end() && at >= comma
+        ? spliced(at, at, entry + ",")
+        : spliced(last.end(), at, "," + text.substring(last.end(), at) + entry);
+  }
+
+  /** Turns an empty value into a block. A comment stays on the line of the key. */
+  private String fill(Item item, List<String> path, String value) {
+    YamlSpan empty = item.value();
+    int from = empty.start();
+    while (text.charAt(from - 1) == ' ') {
+      from--;
+    }
+    int at = endOfNestedComments(lineEnd(empty.end()), item.column());
+    return spliced(from, at, text.substring(empty.end(), at) + lines(item.column() + indentation(), path, value));
+  }
+
+  private static String inline(List<String> path, String value) {
+    String key = Emitter.scalar(path.getFirst()) + ": ";
+    return path.size() == 1 ? key + value : key + "{" + inline(path.subList(1, path.size()), value) + "}";
+  }
+
+  private String lines(int column, List<String> path, String value) {
+    StringBuilder lines = new StringBuilder();
+    for (int i = 0; i < path.size(); i++) {
+      lines.append(newline).repeat(' ', column + i * indentation());
+      lines.append(Emitter.scalar(path.get(i))).append(':');
+    }
+    return lines + " " + value;
+  }
+
+  /** The number of spaces per level that the file uses. */
+  private int indentation() {
+    return root.items().stream()
+        .filter(section -> section.value().type() == Type.MAPPING && !section.value().flow())
+        .map(section -> section.value().items().getFirst().column() - section.column())
+        .findFirst()
+        .orElse(2);
+  }
+
+  /** Removes the entry or element at a path of keys and indexes, with the comments on its lines. */
+  String remove(List<?> path) {
+    Optional<YamlSpan> parent = Optional.of(root);
+    for (Object name : path.subList(0, path.size() - 1)) {
+      parent = parent.flatMap(span -> span.item(name)).map(Item::value);
+    }
+    return parent.flatMap(span -> span.item(path.getLast()).map(item -> remove(span, item))).orElse(text);
+  }
+
+  private String remove(YamlSpan parent, Item item) {
+    int start = start(parent, item);
+    int end = parent.flow() ? afterComma(item.end()) : item.end();
+    if (startsLine(start) && endsLine(end) && lineStart(start) > 0) {
+      int from = lineStart(start) - (text.startsWith("\r\n", lineStart(start) - 2) ? 2 : 1);
+      return spliced(from, lineEnd(end), "");
+    }
+    int index = parent.items().indexOf(item);
+    if (!parent.flow()) {
+      boolean last = index + 1 == parent.items().size();
+      return spliced(start, last ? end : start(parent, parent.items().get(index + 1)), "");
+    }
+    if (end > item.end()) {
+      return spliced(start, endsLine(end) ? end : afterBlanks(end), "");
+    }
+    boolean afterOther = index > 0 && !startsLine(start);
+    return spliced(afterOther ? parent.items().get(index - 1).end() : start, end, "");
+  }
+
+  private int start(YamlSpan parent, Item item) {
+    return parent.type() == Type.LIST && !parent.flow() ? text.lastIndexOf('-', item.start() - 1) : item.start();
+  }
+
+  /** Comments that are indented deeper than an entry belong to it. */
+  private int endOfNestedComments(int lineEnd, int column) {
+    int end = lineEnd;
+    while (end < text.length()) {
+      int next = end + (text.startsWith("\r\n", end) ? 2 : 1);
+      int first = afterBlanks(next);
+      if (!text.startsWith("#", first) || first - next <= column) {
+        break;
+      }
+      end = lineEnd(first);
+    }
+    return end;
+  }
+
+  private boolean startsLine(int index) {
+    return text.substring(lineStart(index), index).isBlank();
+  }
+
+  private boolean endsLine(int index) {
+    int next = afterBlanks(index);
+    return next == lineEnd(index) || text.charAt(next) == '#';
+  }
+
+  private int lineStart(int index) {
+    int start = index;
+    while (start > 0 && !isBreak(start - 1)) {
+      start--;
+    }
+    return start;
+  }
+
+  private int lineEnd(int index) {
+    int end = index;
+    while (end < text.length() && !isBreak(end)) {
+      end++;
+    }
+    return end;
+  }
+
+  private boolean isBreak(int index) {
+    return text.charAt(index) == '\n' || text.charAt(index) == '\r';
+  }
+
+  private int afterBlanks(int index) {
+    int next = index;
+    while (text.startsWith(" ", next) || text.startsWith("\t", next)) {
+      next++;
+    }
+    return next;
+  }
+
+  private int afterComma(int index) {
+    return text.startsWith(",", afterBlanks(index)) ? afterBlanks(index) + 1 : index;
+  }
+
+  private String spliced(int from, int to, String replacement) {
+    return text.substring(0, from) + replacement + text.substring(to);
+  }
+}
