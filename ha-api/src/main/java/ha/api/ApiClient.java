@@ -1,4 +1,5 @@
 package ha.api;
+import ha.model.message.Fix;
 
 import ha.api.ApiError.Kind;
 import ha.model.json.QuickJson;
@@ -66,12 +67,7 @@ public final class ApiClient {
         Selector selector = Selector.open()) {
       if (!ApiSocket.peerIsTrusted(channel)) {
         throw new Refusal(
-            new ApiError(
-                Kind.DENIED,
-                "the socket is served by user '" + ApiSocket.peer(channel).user().getName() + "'",
-                socket.toString(),
-                "root, or the user of this command",
-                "name the daemon's socket with --socket PATH or " + ApiSocket.VARIABLE));
+            ApiError.of(Kind.DENIED, RequestError.SOCKET_UNTRUSTED, "the socket is served by user '" + ApiSocket.peer(channel).user().getName() + "'", otherSocket()).at(socket.toString(), "a daemon that runs as root or as your user"));
       }
       channel.configureBlocking(false);
       SelectionKey key = channel.register(selector, SelectionKey.OP_WRITE);
@@ -102,12 +98,7 @@ public final class ApiClient {
     long leftMillis = (end - System.nanoTime() + 999_999) / 1_000_000;
     if (leftMillis <= 0 || selector.select(leftMillis) == 0) {
       throw new Refusal(
-          new ApiError(
-              Kind.UNREACHABLE,
-              "the daemon did not answer within " + limit.toMillis() + " ms",
-              socket.toString(),
-              "",
-              "look at its log: journalctl -u had"));
+          ApiError.of(Kind.UNREACHABLE, RequestError.DAEMON_TIMEOUT, "the daemon did not respond within " + limit.toMillis() + " ms", readLog().after("check its log")).at(socket.toString(), ""));
     }
     selector.selectedKeys().clear();
   }
@@ -116,12 +107,7 @@ public final class ApiClient {
     int length = socket.toString().getBytes(StandardCharsets.UTF_8).length;
     if (length > ApiSocket.LONGEST_PATH) {
       throw new Refusal(
-          new ApiError(
-              Kind.USAGE,
-              "the path of the socket has " + length + " bytes",
-              socket.toString(),
-              "at most " + ApiSocket.LONGEST_PATH,
-              "use a shorter path"));
+          ApiError.of(Kind.USAGE, RequestError.SOCKET_PATH_TOO_LONG, "the socket path is " + length + " bytes long", Fix.advice("use a shorter path")).at(socket.toString(), "at most " + ApiSocket.LONGEST_PATH));
     }
     SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
     try {
@@ -135,29 +121,14 @@ public final class ApiClient {
 
   private ApiError notConnected(IOException e) {
     if (e instanceof AccessDeniedException || String.valueOf(e.getMessage()).contains("denied")) {
-      return new ApiError(
-          Kind.DENIED,
-          "this user may not talk to the daemon",
-          socket.toString(),
-          "",
-          "run it as root; for other users: 'access' in the definitions, docs/OPERATING.md");
+      return ApiError.of(Kind.DENIED, RequestError.PERMISSION_DENIED, "you do not have permission to connect to the daemon", Fix.advice("run the command as root"), Fix.advice("ask an administrator for a role (docs/ACCESS.md)")).at(socket.toString(), "");
     }
     if (socket.equals(ApiSocket.DEFAULT) && Files.notExists(Path.of(NodeConfig.USUAL_FILE))) {
-      return ApiError.of(
-          Kind.UNREACHABLE,
-          "this server is in no cluster yet",
-          "hactl init; or, if another server shows a line with hactl join, type that here");
+      return ApiError.of(Kind.UNREACHABLE, RequestError.NOT_IN_CLUSTER, "this server is not in a cluster yet", Fix.hactl("init").after("to create a cluster"), Fix.advice("run the hactl join command that another server printed"));
     }
-    String nobody =
-        Files.exists(socket) ? "nobody listens on the daemon's socket" : "there is no daemon here";
-    String cause = nobody + ExitReasonFile.read(socket).map(why -> ": " + why).orElse("");
-    return new ApiError(
-        Kind.UNREACHABLE,
-        cause,
-        socket.toString(),
-        "",
-        "start it: systemctl start had; or name another socket with --socket PATH or "
-            + ApiSocket.VARIABLE);
+    String state = Files.exists(socket) ? "the daemon is not listening on its socket" : "the daemon is not running";
+    String cause = state + ExitReasonFile.read(socket).map(why -> ": " + why).orElse("");
+    return ApiError.of(Kind.UNREACHABLE, RequestError.DAEMON_NOT_RUNNING, cause, Fix.run("systemctl", "start", "had"), otherSocket()).at(socket.toString(), "");
   }
 
   private <Q extends Record, A> Reply<A> read(Endpoint<Q, A> endpoint, HttpAnswer answer) {
@@ -168,7 +139,7 @@ public final class ApiClient {
       return new Reply.Failed<>(body(answer, ApiError.class));
     } catch (IllegalArgumentException e) {
       return new Reply.Failed<>(
-          broken("status " + answer.status() + " with an answer that is " + e.getMessage()));
+          broken("HTTP status " + answer.status() + ", and the response is " + e.getMessage()));
     }
   }
 
@@ -177,12 +148,15 @@ public final class ApiClient {
     return QuickJson.read(json, type).orElseGet(() -> ApiJson.read(json, type));
   }
 
+  private static Fix otherSocket() {
+    return Fix.advice("select another socket with --socket PATH or " + ApiSocket.VARIABLE);
+  }
+
+  private static Fix readLog() {
+    return Fix.run("journalctl", "-u", "had");
+  }
+
   private ApiError broken(String how) {
-    return new ApiError(
-        Kind.UNREACHABLE,
-        "the conversation with the daemon broke: " + how,
-        socket.toString(),
-        "",
-        "are hactl and had of the same release? look at its log: journalctl -u had");
+    return ApiError.of(Kind.UNREACHABLE, RequestError.DAEMON_CONNECTION_FAILED, "communication with the daemon failed: " + how, readLog().after("check that hactl and had have the same version, and read the log")).at(socket.toString(), "");
   }
 }

@@ -62,7 +62,7 @@ final class HttpAnswer {
     if (ended && part == Part.BODY_TO_END) {
       part = Part.COMPLETE;
     } else if (ended && !complete()) {
-      throw new IOException("the connection ended in the middle of the answer");
+      throw new IOException("the connection closed before the response was complete");
     }
   }
 
@@ -70,7 +70,7 @@ final class HttpAnswer {
     int count =
         part == Part.BODY_TO_END ? in.remaining() : (int) Math.min(in.remaining(), expected);
     if (body.size() + (long) count > largest) {
-      throw new IOException("the answer is larger than " + largest + " bytes");
+      throw new IOException("the response is larger than " + largest + " bytes");
     }
     byte[] bytes = new byte[count];
     in.get(bytes);
@@ -86,7 +86,7 @@ final class HttpAnswer {
   private void takeLine(ByteBuffer in) throws IOException {
     byte next = in.get();
     if (++headBytes > LONGEST_HEAD && part != Part.CHUNK_SIZE && part != Part.CHUNK_END) {
-      throw new IOException("the head of the answer does not end");
+      throw new IOException("the response header is too long");
     }
     if (next != '\n') {
       line.write(next);
@@ -107,7 +107,7 @@ final class HttpAnswer {
     if (status == 0) {
       String[] words = text.split(" ", 3);
       if (words.length < 2 || !words[0].startsWith("HTTP/1.") || !words[1].matches("[1-5]\\d\\d")) {
-        throw new IOException("not an HTTP answer: '" + text + "'");
+        throw new IOException("not an HTTP response: '" + text + "'");
       }
       status = Integer.parseInt(words[1]);
     } else if (!text.isEmpty()) {

@@ -1,4 +1,5 @@
 package ha.api;
+import ha.model.ledger.OperatorOverride;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -80,6 +81,20 @@ public sealed interface Order {
       /** Held, but what needs it is not to run for now. */
       STANDBY,
       REVOKED
+    }
+  }
+
+  /**
+   * Withdraws a pending restart, move or fence request.
+   *
+   * @param request the key of its override, such as {@code restart/web}
+   */
+  record CancelOrder(String request, String reason) implements Order {
+    /** True for a request that ends once it is carried out, unlike a lasting override. */
+    public static boolean appliesTo(OperatorOverride override) {
+      return override instanceof OperatorOverride.Restart
+          || override instanceof OperatorOverride.Move
+          || override instanceof OperatorOverride.FenceWanted;
     }
   }
 

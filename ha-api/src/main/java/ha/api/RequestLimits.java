@@ -1,4 +1,5 @@
 package ha.api;
+import ha.model.message.Fix;
 
 import ha.model.definition.AccessRole;
 import ha.model.json.Json;
@@ -64,7 +65,7 @@ public final class RequestLimits {
 
   /** The error for a request that exceeds a limit. */
   public static ApiError error(String message) {
-    return ApiError.of(ApiError.Kind.USAGE, message, "see Limits in docs/API.md");
+    return ApiError.of(ApiError.Kind.USAGE, RequestError.REQUEST_TOO_LARGE, message, Fix.advice("see Limits in docs/API.md"));
   }
 
   /** The error for a part of a request that has too many bytes. */

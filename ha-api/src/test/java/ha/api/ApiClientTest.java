@@ -1,4 +1,5 @@
 package ha.api;
+import ha.model.message.Fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,7 +64,7 @@ class ApiClientTest {
     try (ScriptedServer server = serve(answer("404 Not Found", error))) {
       assertThat(failed(server))
           .isEqualTo(
-              new ApiError(Kind.NOT_FOUND, "no resource weg", "", "one of: web", "hactl status"));
+              ApiError.of(Kind.NOT_FOUND, RequestError.NO_SUCH_RESOURCE, "no resource weg", Fix.hactl("status")).at("", "one of: web"));
     }
   }
 
@@ -71,7 +72,7 @@ class ApiClientTest {
   void anAnswerThatStopsHalfwayIsNoAnswer() throws Exception {
     try (ScriptedServer server =
         serve("HTTP/1.1 200 OK\r\nContent-Length: 400\r\n\r\n" + REVISION)) {
-      assertThat(failed(server).message()).contains("ended in the middle");
+      assertThat(failed(server).message()).contains("closed before the response was complete");
     }
   }
 
@@ -121,7 +122,7 @@ class ApiClientTest {
     ApiError error = unreachable(directory.resolve("none.sock"));
 
     assertThat(error.kind()).isEqualTo(Kind.UNREACHABLE);
-    assertThat(error.message()).isEqualTo("there is no daemon here");
+    assertThat(error.message()).isEqualTo("the daemon is not running");
     assertThat(error.remedy()).contains("systemctl start had").contains("--socket");
   }
 
@@ -130,10 +131,10 @@ class ApiClientTest {
     Path socket = directory.resolve("ended.sock");
     ExitReasonFile.tell(socket, "the watchdog cannot be used\nand more for the log");
     assertThat(unreachable(socket).message())
-        .isEqualTo("there is no daemon here: the watchdog cannot be used");
+        .isEqualTo("the daemon is not running: the watchdog cannot be used");
 
     ExitReasonFile.forget(socket);
-    assertThat(unreachable(socket).message()).isEqualTo("there is no daemon here");
+    assertThat(unreachable(socket).message()).isEqualTo("the daemon is not running");
   }
 
   @Test
@@ -141,7 +142,7 @@ class ApiClientTest {
     Path stale = directory.resolve("stale.sock");
     Files.createFile(stale);
 
-    assertThat(unreachable(stale).message()).isEqualTo("nobody listens on the daemon's socket");
+    assertThat(unreachable(stale).message()).isEqualTo("the daemon is not listening on its socket");
   }
 
   @Test

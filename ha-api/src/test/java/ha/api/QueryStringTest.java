@@ -49,7 +49,7 @@ class QueryStringTest {
   void refusesUnknownParametersAndNamesTheKnown() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> QueryString.read("resourse=web", OfResource.class))
-        .withMessage("unknown query parameter 'resourse'; known are: resource, on");
+        .withMessage("unknown query parameter 'resourse'; valid parameters: resource, on");
   }
 
   @Test

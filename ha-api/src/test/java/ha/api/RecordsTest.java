@@ -34,6 +34,7 @@ class RecordsTest {
         new Order.CleanupOrder(Optional.empty(), Optional.empty(), ""),
         new Order.TicketOrder("site", Order.TicketOrder.State.GRANTED, UNTIL, "ours now"),
         new Order.FenceTestOrder(ALICE, ""),
+        new Order.CancelOrder("restart/web", "not needed"),
         new Order.FenceOrder(ALICE, FenceMode.OFF, "smoke"),
         new Order.ReplicaCurrentOrder(WEB, ALICE, "bob has burnt down"),
         new Order.FenceClearOrder(ALICE, "checked the address"),

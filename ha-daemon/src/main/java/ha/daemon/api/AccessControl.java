@@ -1,4 +1,6 @@
 package ha.daemon.api;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -11,8 +13,8 @@ import ha.model.key.Spelling;
 import java.util.Optional;
 
 /**
- * Who may do what. Every call passes here on the node that it came in at and on the one that
- * answers it, whatever door it came through.
+ * Checks the caller's role. Every call is checked twice: on the node that received it and on the
+ * node that answers it.
  */
 public final class AccessControl {
   private AccessControl() {}
@@ -29,8 +31,7 @@ public final class AccessControl {
       case SOCKET_ONLY ->
           call.browser()
               .map(_ ->
-                  ApiError.of(
-                      Kind.DENIED, "this is not done through the console", "use hactl on a node"));
+                  ApiError.of(Kind.DENIED, RequestError.NOT_ALLOWED_IN_CONSOLE, "this request is not available in the web console", Fix.advice("use hactl on a node")));
     };
   }
 
@@ -50,16 +51,9 @@ public final class AccessControl {
     }
     String role = Spelling.of(needed);
     String message =
-        "this takes the role "
-            + role
-            + ", and "
-            + call.user()
-            + has.map(r -> " is " + Spelling.of(r)).orElse(" has none");
+        "this request requires the " + role + " role, but " + call.user() + has.map(r -> " has the " + Spelling.of(r) + " role").orElse(" has no role");
     return Optional.of(
-        ApiError.of(
-            Kind.DENIED,
-            message,
-            "run it as root, or have 'access' in the definitions name you under " + role));
+        ApiError.of(Kind.DENIED, RequestError.PERMISSION_DENIED, message, Fix.advice("run the command as root"), Fix.advice("ask an administrator to add you to '" + role + "' in the 'access' section of the configuration")));
   }
 
   /** What an order takes. */
@@ -73,7 +67,8 @@ public final class AccessControl {
       case Order.CleanupOrder ignored -> AccessRole.OPERATOR;
       case Order.FenceOrder ignored -> AccessRole.OPERATOR;
       case Order.FenceTestOrder ignored -> AccessRole.OPERATOR;
-      // These rest on a person's word, and a wrong one costs data.
+      case Order.CancelOrder ignored -> AccessRole.OPERATOR;
+      // The cluster cannot verify these, and a wrong one can corrupt data.
       case Order.TicketOrder ignored -> AccessRole.ADMIN;
       case Order.ReplicaCurrentOrder ignored -> AccessRole.ADMIN;
       case Order.FenceClearOrder ignored -> AccessRole.ADMIN;

@@ -1,4 +1,6 @@
 package ha.daemon.api;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.daemon.api.config.ApplyHandler;
 import ha.daemon.api.view.ApiView;
 
@@ -31,9 +33,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Sees to it that each call is answered on the node that can: the leader, or, where nobody leads,
- * the node that was asked. What takes thought is considered elsewhere, one call of a {@link Lane}
- * at a time; calls that must wait (for that, for the ledger, for news) are kept. One thread.
+ * Schedules API calls. The leader answers them; without a leader, the node that received a call
+ * answers it. Worker threads compute the answers, one call per {@link Lane} at a time. This class
+ * keeps the calls that wait for a worker, a commit or a progress event. Not thread-safe.
  */
 public final class ApiHandler {
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
@@ -69,6 +71,9 @@ public final class ApiHandler {
           Endpoints.ACCEPT_KEY,
           Endpoints.CONSOLE,
           Endpoints.CLOSE_CONSOLE);
+
+  private static final Fix RETRY = Fix.advice("retry in a few seconds");
+  private static final Fix CHECK_RESULT = Fix.hactl("status").after("check the result before you repeat the command");
 
   private final ProgressFeed feed = new ProgressFeed();
   private final CallQueue queue = new CallQueue();
@@ -135,10 +140,7 @@ public final class ApiHandler {
     return handsOff
         ? Optional.empty()
         : Optional.of(
-            ApiReply.failed(
-                Kind.CONFLICT,
-                s.self() + " is not in maintenance: a restart would move or stop what runs there",
-                "hactl upgrade; or first: hactl maintenance on " + s.self()));
+            ApiReply.failed(Kind.CONFLICT, RequestError.MAINTENANCE_REQUIRED, s.self() + " is not in maintenance mode, so restarting had would move or stop its resources", Fix.hactl("upgrade"), Fix.hactl("maintenance", "on", s.self()).after("first run")));
   }
 
   /** Takes a call in. Every call is answered exactly once, now or by a later step. */
@@ -147,8 +149,9 @@ public final class ApiHandler {
     List<ApiEffect> out = new ArrayList<>();
     Optional<Endpoint<?, ?>> endpoint = call.endpoint();
     if (endpoint.isEmpty()) {
+      // Daemons of format 4 match on the start of this message.
       String message = "no such endpoint: " + call.method() + " " + call.path();
-      answer(number, ApiReply.failed(Kind.NOT_FOUND, message, ""), out);
+      answer(number, ApiReply.failed(Kind.NOT_FOUND, RequestError.NO_SUCH_ENDPOINT, message), out);
     } else if (endpoint.get().equals(Endpoints.PROGRESS)) {
       try {
         progress(number, call, now, out);
@@ -160,8 +163,8 @@ public final class ApiHandler {
       if (queue.add(queued)) {
         next(queued.lane(), situation, now, out);
       } else {
-        String message = "too many calls wait here already";
-        answer(number, ApiReply.failed(Kind.TIMED_OUT, message, "try again in a moment"), out);
+        String message = "the daemon has too many requests in its queue";
+        answer(number, ApiReply.failed(Kind.TIMED_OUT, RequestError.DAEMON_BUSY, message, RETRY), out);
       }
     }
     return out;
@@ -191,8 +194,8 @@ public final class ApiHandler {
   private void next(Lane lane, Supplier<ApiView> situation, MonoTime now, List<ApiEffect> out) {
     Optional<Queued> next = queue.next(lane);
     while (next.isPresent() && !now.before(next.get().until())) {
-      String message = "too many other calls were before this one";
-      answer(next.get().number(), ApiReply.failed(Kind.TIMED_OUT, message, "try again"), out);
+      String message = "the request timed out in the daemon's queue";
+      answer(next.get().number(), ApiReply.failed(Kind.TIMED_OUT, RequestError.DAEMON_BUSY, message, RETRY), out);
       next = queue.next(lane);
     }
     next.ifPresent(queued -> consider(queued, situation.get(), out));
@@ -225,8 +228,8 @@ public final class ApiHandler {
       return out;
     }
     if (stale) {
-      String message = "the cluster changed again and again while this was checked";
-      answer(number, ApiReply.failed(Kind.CONFLICT, message, "try again in a moment"), out);
+      String message = "the cluster state kept changing while the request was being checked";
+      answer(number, ApiReply.failed(Kind.CONFLICT, RequestError.CLUSTER_STATE_CHANGED, message, RETRY), out);
     } else {
       conclude(number, queued.lane(), what, ground.record(), out);
     }
@@ -249,9 +252,9 @@ public final class ApiHandler {
       }
       case Considered.ToRecord r -> {
         if (r.definitions() && recording.values().stream().anyMatch(o -> o.what().definitions())) {
-          String message = "somebody else's definitions are being recorded at this moment";
-          String remedy = "hactl config diff FILE, then apply again";
-          answer(number, ApiReply.failed(Kind.CONFLICT, message, remedy), out);
+          String message = "another configuration change is being recorded";
+          Fix compare = Fix.hactl("config", "diff", "FILE").after("review the other change before you apply again");
+          answer(number, ApiReply.failed(Kind.CONFLICT, RequestError.CONFIGURATION_CONFLICT, message, compare), out);
         } else if (r.entries().isEmpty()) {
           write(number, lane, r.answer().apply(feed.cursor(), record), out);
         } else {
@@ -274,10 +277,7 @@ public final class ApiHandler {
     if (!committed) {
       answer(
           what.number(),
-          ApiReply.failed(
-              Kind.NO_QUORUM,
-              "not recorded: " + why,
-              "hactl status, then try again; the order may or may not have been taken"),
+          ApiReply.failed(Kind.NO_QUORUM, RequestError.REQUEST_NOT_COMMITTED, "the request may not have been recorded: " + why, CHECK_RESULT),
           out);
     } else {
       Record answer = what.what().answer().apply(feed.cursor(), record);
@@ -342,10 +342,7 @@ public final class ApiHandler {
     recording.forEach((token, what) ->
         answer(
             what.number(),
-            ApiReply.failed(
-                Kind.NO_QUORUM,
-                "the leader changed before this was known to be recorded",
-                "hactl status, then try again"),
+            ApiReply.failed(Kind.NO_QUORUM, RequestError.REQUEST_NOT_COMMITTED, "the request may not have been recorded: the leader changed", CHECK_RESULT),
             out));
     recording.clear();
     return out;

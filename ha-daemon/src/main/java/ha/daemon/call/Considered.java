@@ -1,4 +1,6 @@
 package ha.daemon.call;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.NodeLacks;
@@ -38,7 +40,7 @@ public sealed interface Considered {
     StringWriter stack = new StringWriter();
     cause.printStackTrace(new PrintWriter(stack));
     return new Answered(
-        ApiReply.failed(ApiError.Kind.INTERNAL, "internal error: " + cause, "journalctl -u had"),
+        ApiReply.failed(ApiError.Kind.INTERNAL, RequestError.INTERNAL_ERROR, "internal error: " + cause, Fix.run("journalctl", "-u", "had")),
         Optional.of("Bug in " + where + ": " + stack));
   }
 

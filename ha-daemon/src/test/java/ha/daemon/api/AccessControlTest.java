@@ -47,6 +47,7 @@ final class AccessControlTest {
           new Order.TicketOrder("t", Order.TicketOrder.State.GRANTED, Optional.empty(), ""),
           new Order.FenceOrder(BOB, FenceMode.REBOOT, ""),
           new Order.FenceTestOrder(BOB, ""),
+          new Order.CancelOrder("restart/web", ""),
           new Order.ReplicaCurrentOrder(WEB, BOB, ""),
           new Order.FenceClearOrder(BOB, ""),
           new Order.FenceConfirmOrder(BOB, ""),
@@ -112,8 +113,8 @@ final class AccessControlTest {
   void refusalSaysWhatIsMissing() {
     assertThat(AccessControl.refusal(call(Endpoints.ORDER, "carl", "staff"), DEFINITIONS).orElseThrow())
         .satisfies(error -> {
-          assertThat(error.message()).isEqualTo("this takes the role operator, and carl is viewer");
-          assertThat(error.remedy()).contains("run it as root", "'access'");
+          assertThat(error.message()).isEqualTo("this request requires the operator role, but carl has the viewer role");
+          assertThat(error.remedy()).contains("run the command as root", "'access'");
         });
   }
 

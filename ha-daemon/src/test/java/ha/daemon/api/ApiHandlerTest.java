@@ -208,7 +208,7 @@ final class ApiHandlerTest extends HandlerScene {
         new LedgerEntry.OverrideSet(
             AT, new OperatorOverride.Standby(BOB, Optional.empty()), "root@alice", ""));
     var toBob = new Order.MigrateOrder(WEB, Optional.of(BOB), Optional.empty(), "");
-    assertThat(error(order(toBob, leading())).message()).contains("cannot take it");
+    assertThat(error(order(toBob, leading())).message()).contains("the node is offline, in standby or shutting down");
   }
 
   @Test
@@ -219,7 +219,7 @@ final class ApiHandlerTest extends HandlerScene {
 
     assertThat(
             answer(handler.recorded(commit.token(), true, "", record), OrderAccepted.class).text())
-        .isEqualTo("web restarts only if the cluster's maintenance ends within 15min");
+        .isEqualTo("web will restart only if maintenance mode ends within 15min");
   }
 
   @Test
@@ -230,7 +230,7 @@ final class ApiHandlerTest extends HandlerScene {
 
     assertThat(
             answer(handler.recorded(commit.token(), true, "", record), OrderAccepted.class).text())
-        .contains("web restarts");
+        .contains("web will restart");
     assertThat(handler.recorded(commit.token(), true, "", record)).isEmpty();
     assertThat(handler.leadershipEnded()).isEmpty();
   }
@@ -259,7 +259,7 @@ final class ApiHandlerTest extends HandlerScene {
 
     assertThat(
             answer(handler.recorded(commit.token(), true, "", record), OrderAccepted.class).text())
-        .startsWith("bob is managed again; but its daemon is still away");
+        .startsWith("bob is leaving maintenance mode; its daemon is still stopped");
   }
 
   @Test
@@ -299,7 +299,7 @@ final class ApiHandlerTest extends HandlerScene {
     // Of three voters, no later leader would learn of it.
     assertThat(doubt(confirm)).isEqualTo(Kind.NO_QUORUM);
     Order.LeadAloneOrder leadAlone = new Order.LeadAloneOrder(List.of(BOB), "I looked");
-    assertThat(error(order(leadAlone, alone())).message()).contains("alice, bob, carol vote");
+    assertThat(error(order(leadAlone, alone())).message()).contains("the voters are alice, bob, carol");
 
     inForce = read(YAML.replace("127.0.0.3]", "127.0.0.3], votes: 0"));
     assertThat(order(confirm, alone())).hasAtLeastOneElementOfType(ApiEffect.VouchOff.class);
@@ -365,7 +365,7 @@ final class ApiHandlerTest extends HandlerScene {
     String body = Json.text(new ApplyRequest("new.yaml", yaml, false, Optional.empty(), ""));
 
     assertThat(error(call(Endpoints.APPLY, "", body, leadingIn(Build.ALERTS - 1))).message())
-        .contains("'alerts' is unknown to a node with an older version");
+        .contains("'alerts' is not supported until every node runs a newer version");
     assertThat(call(Endpoints.APPLY, "", body, leading()).getFirst())
         .isInstanceOf(ApiEffect.Commit.class);
   }
@@ -376,7 +376,7 @@ final class ApiHandlerTest extends HandlerScene {
     String body = Json.text(new ApplyRequest("new.yaml", yaml, false, Optional.empty(), ""));
 
     assertThat(error(call(Endpoints.APPLY, "", body, leadingIn(Build.SILENCES - 1))).message())
-        .contains("a bound of the detection is unknown");
+        .contains("a minimum or maximum for 'detection' is not supported");
     assertThat(call(Endpoints.APPLY, "", body, leading()).getFirst())
         .isInstanceOf(ApiEffect.Commit.class);
   }
@@ -438,7 +438,7 @@ final class ApiHandlerTest extends HandlerScene {
     assertThat(error(apply(without("bob"), false, Optional.empty())))
         .satisfies(error -> {
           assertThat(error.kind()).isEqualTo(Kind.REFUSED);
-          assertThat(error.remedy()).contains("disable --now had on bob");
+          assertThat(error.remedy()).contains("on bob: systemctl disable --now had");
         });
 
     commit(new LedgerEntry.NodeLost(AT, CAROL, new Incarnation(1), "not heard"));
@@ -451,7 +451,7 @@ final class ApiHandlerTest extends HandlerScene {
 
     assertThat(error(apply(without("(bob|carol)"), false, Optional.empty())).remedy())
         .as("with bob stopped as well alice would be left without quorum")
-        .startsWith("first apply definitions that lack only [carol]");
+        .startsWith("first remove only carol,");
   }
 
   private static String without(String node) {
@@ -467,8 +467,8 @@ final class ApiHandlerTest extends HandlerScene {
         .anySatisfy(finding -> {
           assertThat(finding.message()).contains("the new links of bob");
           assertThat(finding.fix())
-              .startsWith("hactl maintenance on")
-              .contains("of three or more, empty ones last");
+              .startsWith("run hactl maintenance on")
+              .contains("stop those without resources last");
         });
   }
 }

@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import ha.api.RequestError;
 import ha.daemon.api.config.ApplyHandler;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.controller.state.LeaderView;
@@ -325,7 +326,7 @@ final class FencePeerHandlerTest {
         call -> {
           asking.add(Json.read(call.body(), FencePeerRequest.class).asking().orElseThrow());
           return CompletableFuture.completedFuture(
-              ApiReply.failed(ApiError.Kind.REFUSED, "not yet", ""));
+              ApiReply.failed(ApiError.Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, "not yet"));
         };
     try (ApiServer server = ApiServer.start(socket(), "alice", refuses)) {
       assertThat(server).isNotNull();
@@ -379,7 +380,7 @@ final class FencePeerHandlerTest {
       assertThat(server).isNotNull();
       assertThat(end(builder.start())).isEqualTo(KEEP_WAITING);
     }
-    assertThat(text()).contains("bob may still write").contains("replicates 'r7'");
+    assertThat(text()).contains("bob may still write").contains("'r7' is used by no cluster resource");
   }
 
   @Test

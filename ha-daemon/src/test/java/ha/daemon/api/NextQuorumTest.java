@@ -45,7 +45,7 @@ final class NextQuorumTest extends HandlerScene {
     assertThat(lost(ALONE, ALONE + WITH_VOTE).orElseThrow())
         .satisfies(error -> {
           assertThat(error.kind()).isEqualTo(ApiError.Kind.REFUSED);
-          assertThat(error.message()).contains("of 2 votes 1").contains("carol");
+          assertThat(error.message()).contains("1 of 2 votes").contains("carol");
           assertThat(error.toString()).contains("votes: 0");
         });
     assertThat(lost(ALONE, ALONE + WITHOUT_VOTE)).isEmpty();

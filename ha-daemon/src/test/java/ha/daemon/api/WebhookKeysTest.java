@@ -23,7 +23,7 @@ class WebhookKeysTest extends HandlerScene {
   void theyAreRefusedUntilAllDaemonsKnowThem() {
     for (String keys : List.of("format: json", "template: '{}'", "headers: {A: b}")) {
       assertThat(error(apply(keys, Build.WEBHOOK_FORMATS - 1)).message())
-          .contains("of a webhook is unknown to a node with an older version");
+          .contains("of a webhook is not supported until every node runs a newer version");
     }
     assertThat(apply("format: slack", Build.WEBHOOK_FORMATS).getFirst())
         .isInstanceOf(ApiEffect.Commit.class);

@@ -1,4 +1,6 @@
 package ha.daemon.api.config;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.daemon.api.view.PlanSummaries;
 import ha.daemon.api.replica.OutdatedReplicas;
 import ha.daemon.api.view.ApiView;
@@ -31,7 +33,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/** New definitions: checked, compared with those in force, planned, and turned into an entry. */
+/** Validates a new configuration, computes its diff and plan, and turns it into a log entry. */
 public final class ApplyHandler {
   private final BiFunction<String, String, ReadResult> reader;
   private final Consumer<String> prepare;
@@ -57,14 +59,7 @@ public final class ApplyHandler {
     }
     long base = s.revision();
     if (request.base().isPresent() && request.base().get() != base) {
-      throw new Refusal(
-          Kind.CONFLICT,
-          "revision "
-              + base
-              + " is in force, not "
-              + request.base().get()
-              + ": somebody changed the definitions meanwhile",
-          "hactl config diff " + Shell.word(request.file()) + ", then apply again");
+      throw new Refusal(Kind.CONFLICT, RequestError.CONFIGURATION_CONFLICT, "someone else changed the configuration: the current revision is " + base + ", but your change is based on revision " + request.base().get(), Fix.hactl("config", "diff", request.file()).after("review the other change before you apply again"));
     }
     ReadResult read = reader.apply(request.file(), request.yaml());
     List<Finding> findings = new ArrayList<>(read.findings());
@@ -76,7 +71,8 @@ public final class ApplyHandler {
     List<Revision> revisions = s.record().revisions();
     boolean rollback =
         revisions.stream().anyMatch(r -> Revision.label(r.number()).equals(request.file()));
-    List<Finding> undone = rollback ? List.of() : RevertedRevisions.by(request.yaml(), revisions);
+    // A caller that names its base has edited the current revision, so every change is intended.
+    List<Finding> undone = rollback || request.base().isPresent() ? List.of() : RevertedRevisions.by(request.yaml(), revisions);
     findings.addAll(undone);
     String before = s.record().revision().map(Revision::yaml).orElse("");
     String diff = ConfigDiff.of(before, request.yaml(), Revision.label(base), request.file());
@@ -143,17 +139,14 @@ public final class ApplyHandler {
   private static void requireFormat(int format, boolean used, String what, ApiView s)
       throws Refusal {
     if (used && s.format() < format) {
-      throw new Refusal(
-          Kind.REFUSED,
-          what + " is unknown to a node with an older version of had",
-          "hactl status says which; install the newer one there first");
+      throw new Refusal(Kind.REFUSED, RequestError.UPGRADE_REQUIRED, what + " is not supported until every node runs a newer version of had", Fix.hactl("status").after("upgrade the nodes with an older version, which are listed by"));
     }
   }
 
   /** Refuses what must not come into force although nothing is wrong with it by itself. */
   private static void requireHarmless(ApiView s, Definitions next) throws Refusal {
     requireFormat(Build.ACCESS, !next.access().isEmpty(), "'access'", s);
-    requireFormat(Build.SILENCES, next.cluster().range().written(), "a bound of the detection", s);
+    requireFormat(Build.SILENCES, next.cluster().range().written(), "a minimum or maximum for 'detection'", s);
     requireFormat(Build.ALERTS, !next.alerts().isEmpty(), "'alerts'", s);
     requireFormat(
         Build.WEBHOOK_FORMATS,
@@ -167,14 +160,7 @@ public final class ApplyHandler {
     Definitions now = s.definitions().get();
     String name = now.cluster().name();
     if (!next.cluster().name().equals(name)) {
-      throw new Refusal(
-          Kind.REFUSED,
-          "the cluster is called "
-              + name
-              + ", not "
-              + next.cluster().name()
-              + ": a node that restarts would not be let in under another name",
-          "write cluster: {name: " + name + "}");
+      throw new Refusal(Kind.REFUSED, RequestError.CLUSTER_NAME_CHANGED, "the cluster name cannot be changed from " + name + " to " + next.cluster().name() + ": a node that restarts could not rejoin", Fix.advice("write cluster: {name: " + name + "}"));
     }
     new OutdatedReplicas(s, now).requireRememberedBy(next);
     NodeChanges nodes = new NodeChanges(s, now, next);

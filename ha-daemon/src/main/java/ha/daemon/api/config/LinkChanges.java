@@ -18,8 +18,7 @@ public final class LinkChanges {
    * still runs there.
    */
   public static final String RESTART =
-      "hactl maintenance on, stop had on all nodes (of three or more, empty ones last), start it on"
-          + " all, hactl maintenance off";
+      "run hactl maintenance on; stop had on all nodes (with three or more nodes, stop those without resources last); start had on all nodes; run hactl maintenance off";
 
   private LinkChanges() {}
 
@@ -30,7 +29,7 @@ public final class LinkChanges {
       findings.add(
           warning(
               SourcePosition.NONE,
-              "port " + next.cluster().port() + " is used once all daemons were restarted"));
+              "port " + next.cluster().port() + " takes effect only after all daemons are restarted"));
     }
     next.nodes()
         .forEach((name, node) -> {
@@ -39,7 +38,7 @@ public final class LinkChanges {
             findings.add(
                 warning(
                     node.position(),
-                    "the new links of " + name + " are used once all daemons were restarted"));
+                    "the new links of " + name + " take effect only after all daemons are restarted"));
           }
         });
     return findings;
@@ -49,7 +48,7 @@ public final class LinkChanges {
     return new Finding(
         Finding.Severity.WARNING,
         position,
-        message + "; a single one that restarts is not heard",
+        message + "; a node that restarts alone cannot reach the others",
         "",
         RESTART);
   }

@@ -1,4 +1,7 @@
 package ha.daemon.api.config;
+import ha.model.Phrases;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.controller.state.LeaderView;
 
@@ -49,10 +52,7 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
     off.removeAll(holding);
     if (!holding.isEmpty()) {
       NodeName node = holding.first();
-      throw new Refusal(
-          Kind.REFUSED,
-          node + " is not known to be off, and nobody could fence it without its definition",
-          off.isEmpty() ? wayOut(node) : offFirst(off));
+      throw new Refusal(Kind.REFUSED, RequestError.REMOVED_NODE_NOT_OFF, "cannot remove " + node + ": it may still run resources, and the cluster could not fence it after the removal", off.isEmpty() ? fixFor(node) : offFirst(off));
     }
   }
 
@@ -64,17 +64,15 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
     };
   }
 
-  private String wayOut(NodeName node) {
+  private Fix fixFor(NodeName node) {
     return situation.reports().containsKey(node)
-        ? "systemctl disable --now had on " + node + ", then apply again"
-        : "hactl fence confirm " + node + " once you have seen that it is off, then apply again";
+        ? Fix.run("systemctl", "disable", "--now", "had").after("first run on " + node)
+        : Fix.hactl("fence", "confirm", node).after("make sure that " + node + " is powered off, then run");
   }
 
   /** If one more were stopped before, those that stay could lose their quorum. */
-  private static String offFirst(SortedSet<NodeName> off) {
-    return "first apply definitions that lack only "
-        + off
-        + ": a node counts for the quorum until it is taken out";
+  private static Fix offFirst(SortedSet<NodeName> off) {
+    return Fix.advice("first remove only " + Phrases.list(off) + ", because an offline node counts toward the quorum until it is removed");
   }
 
   /**
@@ -101,22 +99,10 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
     missing.removeAll(here);
     SortedSet<NodeName> fresh = new TreeSet<>(missing);
     fresh.removeAll(before.voters());
-    throw new Refusal(
-        Kind.REFUSED,
-        "nobody could lead with these definitions: of "
-            + after.votesOf(after.voters())
-            + " votes "
-            + after.votesOf(here)
-            + " would be here, without "
-            + missing,
-        fresh.stream().anyMatch(after::isWitness)
-            ? "a witness cannot come before the others are back: " + missing
-            : remedy(fresh.isEmpty() ? missing : fresh));
+    throw new Refusal(Kind.REFUSED, RequestError.CHANGE_LOSES_QUORUM, "this change would lose quorum: " + after.votesOf(here) + " of " + after.votesOf(after.voters()) + " votes would be online; missing: " + Phrases.list(missing), fresh.stream().anyMatch(after::isWitness) ? Fix.advice("add the witness only when the other nodes are online") : withoutVotes(fresh.isEmpty() ? missing : fresh));
   }
 
-  private static String remedy(SortedSet<NodeName> absent) {
-    return "write 'votes: 0' for "
-        + absent
-        + " and apply; once hactl status shows a member there, take it out and apply again";
+  private static Fix withoutVotes(SortedSet<NodeName> absent) {
+    return Fix.advice("set 'votes: 0' for " + Phrases.list(absent) + " and apply; when the node is online, remove that setting and apply again");
   }
 }

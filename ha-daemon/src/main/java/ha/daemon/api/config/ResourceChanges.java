@@ -1,4 +1,6 @@
 package ha.daemon.api.config;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError.Kind;
@@ -73,20 +75,7 @@ final class ResourceChanges {
       for (ResourceId kept : node.getValue().keeps()) {
         Optional<String> change = change(kept);
         if (change.isPresent()) {
-          throw new Refusal(
-              Kind.REFUSED,
-              "this configuration "
-                  + change.get()
-                  + ", but "
-                  + kept
-                  + " still runs on "
-                  + node.getKey()
-                  + ", where had is stopped: a second copy could start",
-              "start had on "
-                  + node.getKey()
-                  + ", or power the node off and run hactl fence confirm "
-                  + node.getKey()
-                  + "; then apply again");
+          throw new Refusal(Kind.REFUSED, RequestError.RESOURCE_CHANGE_UNSAFE, "this configuration " + change.get() + ", but " + kept + " still runs on " + node.getKey() + ", where had is stopped: a second copy could start", Fix.advice("start had on " + node.getKey() + " and apply again"), Fix.hactl("fence", "confirm", node.getKey()).after("power the node off and run"));
         }
       }
     }
@@ -100,10 +89,7 @@ final class ResourceChanges {
         if (operation.operation().equals("migrate_to")
             && before.containsKey(id)
             && !after.containsKey(id)) {
-          throw new Refusal(
-              Kind.REFUSED,
-              "this configuration removes or renames " + id + ", which is being migrated",
-              "wait until the live migration has ended, then apply again");
+          throw new Refusal(Kind.REFUSED, RequestError.RESOURCE_CHANGE_UNSAFE, "this configuration removes or renames " + id + ", which is being migrated", Fix.advice("wait until the live migration has ended, then apply again"));
         }
       }
     }

@@ -66,15 +66,11 @@ final class RevertedRevisions {
     return new Finding(
         Finding.Severity.WARNING,
         SourcePosition.NONE,
-        "this takes back what "
-            + revision.author()
-            + " changed with revision "
-            + revision.number()
-            + reason
+        "this file reverts revision " + revision.number() + reason + ", applied by " + revision.author()
             + " at "
             + MOMENT.format(revision.at().atOffset(ZoneOffset.UTC)),
         "",
-        "unless that is meant: hactl config show > FILE, and make your change there");
+        "if you did not intend this, make your change with: hactl config edit");
   }
 
   private static Set<String> lines(String yaml) {

@@ -74,8 +74,8 @@ final class LocksHandler {
 
   private static Considered left(NodeName peer, NodeFact fact) {
     return fact.keeps().isEmpty()
-        ? known(Word.OFF, peer + " had stopped everything when it left")
-        : known(Word.WAIT, peer + " left, and goes on running " + fact.keeps());
+        ? known(Word.OFF, peer + " stopped all its resources before it left")
+        : known(Word.WAIT, peer + " left the cluster but still runs " + fact.keeps());
   }
 
   /** Corosync or the lock manager has lost a node that this cluster has not. */
@@ -84,7 +84,7 @@ final class LocksHandler {
       return known(Word.WAIT, peer + " is being fenced");
     }
     if (situation.isToBeFenced(node)) {
-      return known(Word.WAIT, node + " is to be fenced itself");
+      return known(Word.WAIT, node + " is itself about to be fenced");
     }
     Optional<State> there = state(peer);
     if (there.isEmpty()) {
@@ -94,7 +94,7 @@ final class LocksHandler {
       return known(Word.UNLOCKED, "no lock manager runs on " + peer);
     }
     if (situation.isHandsOff(peer, definitions)) {
-      return known(Word.WAIT, peer + " holds locks, and is in maintenance: nothing is done to it");
+      return known(Word.WAIT, peer + " holds locks, but is in maintenance mode and will not be fenced");
     }
     boolean brokenThere = there.get() == State.FAILED;
     boolean brokenHere = state(node).equals(Optional.of(State.FAILED));
@@ -103,15 +103,15 @@ final class LocksHandler {
             ? new Claims(situation, definitions).goesOn(node, peer)
             : brokenThere;
     return goesOn
-        ? fence(peer, "the lock managers on " + node + " and " + peer + " have lost each other")
-        : known(Word.WAIT, "both hold locks, and " + peer + " is the one that goes on");
+        ? fence(peer, "the lock managers on " + node + " and " + peer + " lost contact with each other")
+        : known(Word.WAIT, "both nodes hold locks, and " + peer + " has priority");
   }
 
   private Considered fence(NodeName peer, String reason) {
     OperatorOverride wanted = situation.fence(peer, FenceMode.REBOOT);
     return new Considered.ToRecord(
         List.of(new LedgerEntry.OverrideSet(situation.at(), wanted, call.author(), reason)),
-        new FencePeerAnswer(Word.WAIT, 0, reason + ": " + peer + " is fenced"));
+        new FencePeerAnswer(Word.WAIT, 0, reason + ": " + peer + " will be fenced"));
   }
 
   /**

@@ -1,4 +1,6 @@
 package ha.daemon.api.replica;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError.Kind;
@@ -68,14 +70,7 @@ public record OutdatedReplicas(ApiView situation, Definitions definitions) {
   public void requireRememberedBy(Definitions next) throws Refusal {
     for (OverrideFact fact : situation.record().overrides()) {
       if (fact.override() instanceof ReplicaBehind behind && isRenamed(behind, next)) {
-        throw new Refusal(
-            Kind.REFUSED,
-            "the replica of "
-                + behind.resource()
-                + " on "
-                + behind.node()
-                + " is behind, which would be forgotten if the resource had another name",
-            "let it catch up first, see hactl drbd status");
+        throw new Refusal(Kind.REFUSED, RequestError.OUTDATED_REPLICA_RENAMED, "cannot rename " + behind.resource() + ": its replica on " + behind.node() + " is outdated, and could be promoted under the new name", Fix.hactl("drbd", "status").after("wait until the replica is in sync, as shown by"));
       }
     }
   }

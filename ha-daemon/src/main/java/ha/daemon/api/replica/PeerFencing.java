@@ -36,7 +36,7 @@ public record PeerFencing(Optional<Definitions> definitions, ClusterRecord recor
   /** Why the peer must not be switched off; empty if it may. */
   public Optional<String> refusal() {
     if (option(OptionNames.Cluster.FENCING).equals("false")) {
-      return Optional.of("fencing is off");
+      return Optional.of("fencing is disabled");
     }
     boolean ordered =
         record.override("maintenance").filter(f -> f.override().isInForce(at)).isPresent();

@@ -1,4 +1,7 @@
 package ha.daemon.api.replica;
+import ha.model.Phrases;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.daemon.api.view.InstanceStates;
 import ha.daemon.api.view.ApiView;
 
@@ -52,10 +55,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
 
   private void requireOther(NodeName peer, String namedIn) throws Refusal {
     if (!definitions.nodes().containsKey(peer) || peer.equals(call.askedAt())) {
-      throw new Refusal(
-          Kind.NOT_FOUND,
-          peer + " is no other node of this cluster",
-          "name the nodes in " + namedIn + " as the cluster does: " + definitions.nodes().keySet());
+      throw new Refusal(Kind.NOT_FOUND, RequestError.FENCE_PEER_UNKNOWN, peer + " is not a peer of this node in the cluster", Fix.advice("use the cluster's node names in " + namedIn + ": " + Phrases.list(definitions.nodes().keySet())));
     }
   }
 
@@ -65,10 +65,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
             .filter(p -> device(p).equals(Optional.of(device)))
             .toList();
     if (found.size() != 1) {
-      throw new Refusal(
-          Kind.NOT_FOUND,
-          "no resource, or more than one, replicates '" + device + "'",
-          "give one resource with the agent drbd the parameter resource: " + device);
+      throw new Refusal(Kind.NOT_FOUND, RequestError.FENCE_PEER_UNKNOWN, "the DRBD resource '" + device + "' is used by no cluster resource, or by more than one", Fix.advice("configure exactly one resource with the agent drbd and the parameter resource: " + device));
     }
     ResourceId resource = found.getFirst().id();
     if (isOutsider(resource, request.peer())) {
@@ -133,13 +130,10 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
   /** Refuses a node that must not go on without anybody. */
   private void requireFitToGoOn(ResourceId resource, NodeName node) throws Refusal {
     if (situation.record().override(ReplicaBehind.key(resource, node)).isPresent()) {
-      throw new Refusal(
-          Kind.REFUSED,
-          "the replica on " + node + " is behind itself: it must not go on alone",
-          "let it resynchronize, or hactl drbd resolve " + resource);
+      throw new Refusal(Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, "the replica on " + node + " is outdated, so it must not continue alone", Fix.advice("wait until it is in sync"), Fix.hactl("drbd", "resolve", resource));
     }
     if (situation.isToBeFenced(node)) {
-      throw new Refusal(Kind.REFUSED, node + " is to be fenced itself", "hactl fence history");
+      throw new Refusal(Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, node + " is itself about to be fenced", Fix.hactl("fence", "history"));
     }
   }
 
@@ -148,36 +142,24 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     NodeName peer = request.peer();
     requireFitToGoOn(resource, node);
     if (isUnseen(resource, peer)) {
-      throw new Refusal(
-          Kind.REFUSED,
-          "nobody has looked yet whether the replica on " + peer + " is promoted",
-          "ask again in a moment");
+      throw new Refusal(Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, "the cluster has not yet checked whether the replica on " + peer + " is promoted", Fix.advice("retry in a few seconds"));
     }
     ReplicaBehind behind = new ReplicaBehind(resource, peer, epoch());
     String reason = "DRBD on " + node + " lost the connection to " + peer;
     if (!isWritable(resource, peer)) {
       return new Considered.ToRecord(
           List.of(set(behind, reason)),
-          wait(behind.epoch(), "the replica of " + resource + " on " + peer + " is behind"));
+          wait(behind.epoch(), "the replica of " + resource + " on " + peer + " is outdated"));
     }
     if (situation.isHandsOff(peer, definitions)) {
-      throw new Refusal(
-          Kind.REFUSED,
-          "both replicas are promoted, and " + peer + " is in maintenance: nothing is done to it",
-          "connect the replicas again, or hactl maintenance off");
+      throw new Refusal(Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, "both replicas are promoted, but " + peer + " is in maintenance mode and will not be fenced", Fix.advice("reconnect the replicas"), Fix.hactl("maintenance", "off"));
     }
     if (!new Claims(situation, definitions).goesOn(node, peer)) {
-      throw new Refusal(
-          Kind.REFUSED,
-          "both replicas are promoted, and " + peer + " is the one that goes on",
-          "hactl status");
+      throw new Refusal(Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, "both replicas are promoted, and " + peer + " has priority", Fix.hactl("status"));
     }
     boolean together = situation.standing(peer) == Standing.MEMBER;
     if (together && request.asking().orElse(CONNECTION).compareTo(CONNECTION) < 0) {
-      throw new Refusal(
-          Kind.REFUSED,
-          "both replicas are promoted, and may be connected again in a moment",
-          "ask again: if they are not, " + peer + " is fenced");
+      throw new Refusal(Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, "both replicas are promoted and may still reconnect", Fix.advice("retry; if they do not reconnect, " + peer + " will be fenced"));
     }
     OperatorOverride fence = situation.fence(peer, FenceMode.REBOOT);
     return new Considered.ToRecord(
@@ -185,7 +167,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
             set(behind, reason), set(fence, resource + " lost its peer while both were promoted")),
         wait(
             behind.epoch(),
-            "both replicas of " + resource + " are promoted: " + peer + " is fenced"));
+            "both replicas of " + resource + " are promoted: " + peer + " will be fenced"));
   }
 
   private static FencePeerAnswer wait(long epoch, String why) {
@@ -202,10 +184,10 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
                     && b.node().equals(peer)
                     && b.epoch() >= epoch);
     if (!inForce) {
-      return wait(epoch, "it is not on record any more that the replica on " + peer + " is behind");
+      return wait(epoch, "the replica on " + peer + " is no longer marked as outdated");
     }
     if (DaemonAbsence.is(situation.record().node(peer))) {
-      return wait(epoch, peer + " left, and what runs there goes on");
+      return wait(epoch, peer + " left the cluster, but its resources are still running");
     }
     return switch (situation.standing(peer)) {
       case FENCED, LEFT -> new FencePeerAnswer(Word.OFF, epoch, peer + " is off");
@@ -220,8 +202,8 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     }
     boolean unknown = history(resource, peer).isEmpty();
     return unknown || isWritable(resource, peer)
-        ? wait(epoch, "the replica on " + peer + " is promoted, or nobody knows")
-        : new FencePeerAnswer(Word.OUTDATED, epoch, "the replica on " + peer + " is behind");
+        ? wait(epoch, "the replica on " + peer + " is promoted, or its state is unknown")
+        : new FencePeerAnswer(Word.OUTDATED, epoch, "the replica on " + peer + " is outdated");
   }
 
   /** Positions only grow, so a later declaration has the greater epoch. */

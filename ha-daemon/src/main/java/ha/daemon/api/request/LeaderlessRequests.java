@@ -1,4 +1,6 @@
 package ha.daemon.api.request;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError.Kind;
@@ -15,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Two orders make sense where nobody leads: a person's word, and a person's risk. */
+/** The two requests that work without a leader: confirming that a node is off, and forcing quorum. */
 public record LeaderlessRequests(ApiView situation, String author) {
 
   public Considered take(Order order) throws Refusal {
@@ -33,26 +35,17 @@ public record LeaderlessRequests(ApiView situation, String author) {
     Optional<NodeName> peer =
         situation.definitions().flatMap(d -> Electorate.of(d).otherOfTwo(situation.self()));
     if (situation.definitions().isPresent() && !peer.equals(Optional.of(node))) {
-      throw new Refusal(
-          Kind.NO_QUORUM,
-          "the cluster has no quorum, so it cannot record that %s is off, and may power it on later"
-              .formatted(node),
-          "restore the quorum and repeat the command; disconnect the power of %s to keep it off until then"
-              .formatted(node));
+      throw new Refusal(Kind.NO_QUORUM, RequestError.NO_LEADER, "the cluster has no quorum, so it cannot record that %s is off, and may power it on later".formatted(node), Fix.advice("restore the quorum and repeat the command; disconnect the power of %s to keep it off until then".formatted(node)));
     }
     return new Considered.Leaderless(
-        List.of(confirmation), node + " counts as off on the word of " + author);
+        List.of(confirmation), author + " confirmed that " + node + " is off");
   }
 
   private Considered leadAlone(Order.LeadAloneOrder order) throws Refusal {
     // Only of two that vote can one go on alone.
     Optional<Electorate> electorate = situation.definitions().map(Electorate::of);
     if (electorate.isPresent() && electorate.get().otherOfTwo(situation.self()).isEmpty()) {
-      throw new Refusal(
-          Kind.REFUSED,
-          Phrases.list(electorate.get().voters()) + " vote, and more than half of them are needed",
-          "bring another one back; one that is lost for good may be set up anew under its name,"
-              + " with an empty state directory, and votes at once");
+      throw new Refusal(Kind.REFUSED, RequestError.CANNOT_FORCE_QUORUM, "quorum can be forced only with two voting nodes, but the voters are " + Phrases.list(electorate.get().voters()), Fix.advice("bring another node online"), Fix.advice("reinstall a permanently lost node under the same name, with an empty state directory"));
     }
     List<ApiEffect> effects = new ArrayList<>();
     for (NodeName node : order.off()) {
@@ -62,14 +55,11 @@ public record LeaderlessRequests(ApiView situation, String author) {
     List<NodeName> left = new ArrayList<>(waitedFor().orElse(List.of()));
     left.removeAll(order.off());
     if (!left.isEmpty()) {
-      throw new Refusal(
-          Kind.REFUSED,
-          Phrases.list(left) + " may be on: every node that is waited for must be named as off",
-          "when certain: add --off " + left.getFirst());
+      throw new Refusal(Kind.REFUSED, RequestError.OFF_NODES_REQUIRED, Phrases.list(left) + " may still be running: --off must name every missing node", Fix.advice("make sure that " + left.getFirst() + " is powered off, then add --off " + left.getFirst()));
     }
     effects.add(new ApiEffect.LeadAlone(author, order.reason()));
     return new Considered.Leaderless(
-        effects, situation.self() + " leads alone on the order of " + author);
+        effects, author + " forced quorum on " + situation.self());
   }
 
   /** A person's word that a node is off, unless it cannot be right. */
@@ -78,18 +68,14 @@ public record LeaderlessRequests(ApiView situation, String author) {
     situation.definitions().ifPresent(d -> known.addAll(d.nodes().keySet()));
     waitedFor().ifPresent(known::addAll);
     if (node.equals(situation.self())) {
-      throw new Refusal(
-          Kind.REFUSED, node + " is this very node, which is certainly on", "name the other node");
+      throw new Refusal(Kind.REFUSED, RequestError.NODE_NOT_OFF, node + " is the node that you are connected to, so it is not off", Fix.advice("name the other node"));
     }
     if (!known.contains(node)) {
-      throw OperatorRequestHandler.undefined("node", node, known);
+      throw OperatorRequestHandler.noSuchNode(node, known);
     }
     requireSilent(node, situation);
     if (waitedFor().filter(missing -> !missing.contains(node)).isPresent()) {
-      throw new Refusal(
-          Kind.REFUSED,
-          node + " answers: it is not off",
-          "hactl status, and look at both nodes' logs");
+      throw new Refusal(Kind.REFUSED, RequestError.NODE_NOT_OFF, node + " is not off: it still responds", Fix.hactl("status").after("check the logs of both nodes, and run"));
     }
     return new ApiEffect.VouchOff(node, author, reason);
   }
@@ -98,10 +84,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
   static void requireSilent(NodeName node, ApiView s) throws Refusal {
     Optional<String> why = s.diagnosis().oneWay(node);
     if (why.isPresent()) {
-      throw new Refusal(
-          Kind.REFUSED,
-          node + " is not off: " + why.get(),
-          s.diagnosis().wayOut(node) + "; or switch " + node + " off, and say so then");
+      throw new Refusal(Kind.REFUSED, RequestError.NODE_NOT_OFF, node + " is not off: " + why.get(), Fix.advice(s.diagnosis().wayOut(node)), Fix.advice("power off " + node + " and repeat the command"));
     }
   }
 

@@ -1,4 +1,6 @@
 package ha.daemon.api.request;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.daemon.api.replica.OutdatedReplicas;
 import ha.daemon.api.view.InstanceStates;
 import ha.daemon.api.status.IdentityView;
@@ -42,7 +44,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Turns operators' orders into ledger entries, or says why not. */
+/** Validates an operator's request and turns it into entries of the replicated log. */
 public record OperatorRequestHandler(ApiView situation, Definitions definitions, String author) {
   private static final Duration MOVE_DEADLINE = Duration.ofMinutes(15);
 
@@ -52,8 +54,8 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   /** Characters of a reason that is always accepted. */
   private static final int SHORT_REASON = 50;
 
-  /** What an order amounts to; {@code text} says it in one sentence. */
-  private static ToRecord accepted(List<LedgerEntry> entries, String text) {
+  /** An accepted request; {@code text} describes its effect. */
+  static ToRecord accepted(List<LedgerEntry> entries, String text) {
     return new ToRecord(entries, false, (cursor, _) -> new OrderAccepted(cursor, text));
   }
 
@@ -70,20 +72,14 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
 
   private void requireNotExpired(OperatorOverride override) throws Refusal {
     if (override.expires().filter(situation.at()::isAfter).isPresent()) {
-      throw new Refusal(
-          Kind.USAGE,
-          "the end time " + override.expires().get() + " is in the past; it is " + situation.at(),
-          "give a later time, or check the clock of " + situation.self());
+      throw new Refusal(Kind.USAGE, RequestError.INVALID_TIME, "the end time " + override.expires().get() + " is in the past; the current time is " + situation.at(), Fix.advice("give a later time"), Fix.advice("check the clock of " + situation.self()));
     }
   }
 
   private void requireRoomFor(String reason) throws Refusal {
     long used = situation.record().overrides().stream().mapToLong(o -> o.reason().length()).sum();
     if (reason.length() > SHORT_REASON && used + reason.length() > MAX_ALL_REASONS) {
-      throw new Refusal(
-          Kind.USAGE,
-          "the reasons of all active overrides would exceed " + MAX_ALL_REASONS + " characters",
-          "give a reason of at most " + SHORT_REASON + " characters, or remove other overrides");
+      throw new Refusal(Kind.USAGE, RequestError.REQUEST_TOO_LARGE, "the reasons of all active overrides would exceed " + MAX_ALL_REASONS + " characters", Fix.advice("give a reason of at most " + SHORT_REASON + " characters"), Fix.advice("remove other overrides"));
     }
   }
 
@@ -95,41 +91,41 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
               new OperatorOverride.Standby(node(o.node()), o.until()),
               o.on(),
               o.reason(),
-              o.node() + (o.on() ? " goes into standby" : " takes part again"));
+              o.node() + (o.on() ? " is entering standby" : " is leaving standby"));
       case Order.MaintenanceOrder o -> maintenance(o);
       case Order.TargetRoleOrder o -> targetRole(o);
       case Order.RestartOrder o -> restart(o);
       case Order.CleanupOrder o -> cleanup(o);
       case Order.TicketOrder o -> ticket(o);
-      case Order.FenceOrder o -> fence(o);
+      case Order.FenceOrder o -> fencing().fence(node(o.node()), o);
       case Order.FenceTestOrder o ->
           accepted(
               List.of(FenceTestRequest.entry(node(o.node()), situation.at(), author)),
-              "the fence devices of " + o.node() + " are asked");
+              "checking the fence devices of " + o.node());
       case Order.FenceClearOrder o ->
           accepted(
               new IdentityView(situation, definitions).clear(node(o.node()), author, o.reason()),
-              "the fence devices of " + o.node() + " are no longer suspected");
+              "the fence devices of " + o.node() + " are trusted again");
       case Order.ReplicaCurrentOrder o ->
           accepted(
               new OutdatedReplicas(situation, definitions).current(o, author),
-              "the replica of " + o.resource() + " on " + o.node() + " counts");
-      case Order.FenceConfirmOrder o -> confirm(o);
+              "the replica of " + o.resource() + " on " + o.node() + " is accepted as up to date");
+      case Order.FenceConfirmOrder o -> fencing().confirm(node(o.node()), o.reason());
+      case Order.CancelOrder o -> new CancelHandler(situation, definitions, author).cancel(o);
       case Order.LeadAloneOrder ignored ->
-          throw new Refusal(
-              Kind.REFUSED, "there is a leader already: nothing to lead alone for", "hactl status");
+          throw new Refusal(Kind.REFUSED, RequestError.QUORUM_ALREADY_HELD, "the cluster already has quorum and a leader", Fix.hactl("status"));
     };
   }
 
   private ToRecord restart(Order.RestartOrder o) throws Refusal {
     String when =
         situation.inMaintenance(definitions)
-            ? " only if the cluster's maintenance ends within " + Durations.text(MOVE_DEADLINE)
+            ? " only if maintenance mode ends within " + Durations.text(MOVE_DEADLINE)
             : "";
     return set(
         new OperatorOverride.Restart(resource(o.resource()).id(), expiry(MOVE_DEADLINE)),
         o.reason(),
-        o.resource() + " restarts" + when);
+        o.resource() + " will restart" + when);
   }
 
   private ToRecord migrate(Order.MigrateOrder o) throws Refusal {
@@ -137,26 +133,20 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
     requireNode(o.to());
     Optional<NodeName> from = whereIs(resource);
     if (o.to().isPresent() && o.to().equals(from)) {
-      return accepted(List.of(), o.resource() + " is on " + from.get() + " already");
+      return accepted(List.of(), o.resource() + " is already on " + from.get());
     }
     if (from.isEmpty()) {
-      throw new Refusal(
-          Kind.REFUSED,
-          o.resource() + " runs nowhere, so it cannot be moved",
-          "hactl explain " + o.resource());
+      throw new Refusal(Kind.REFUSED, RequestError.NOTHING_TO_MOVE, o.resource() + " is not running, so it cannot be moved", Fix.hactl("explain", o.resource()));
     }
     Optional<NodeName> unfit = o.to().filter(to -> !canHost(to));
     if (unfit.isPresent()) {
-      throw new Refusal(
-          Kind.REFUSED,
-          unfit.get() + " cannot take it: it is no member, in standby, or leaving",
-          "hactl status --node " + unfit.get());
+      throw new Refusal(Kind.REFUSED, RequestError.MOVE_TARGET_UNAVAILABLE, "cannot move " + o.resource() + " to " + unfit.get() + ": the node is offline, in standby or shutting down", Fix.hactl("status", "--node", unfit.get()));
     }
     return set(
         new OperatorOverride.Move(
             o.resource(), from, o.to(), expiry(o.within().orElse(MOVE_DEADLINE))),
         o.reason(),
-        o.resource() + " moves from " + from.get() + o.to().map(to -> " to " + to).orElse(""));
+        "moving " + o.resource() + " from " + from.get() + o.to().map(to -> " to " + to).orElse(""));
   }
 
   private boolean canHost(NodeName node) {
@@ -192,7 +182,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   }
 
   private ToRecord maintenance(Order.MaintenanceOrder o) throws Refusal {
-    String verb = o.on() ? " is in maintenance: nothing is done to it" : " is managed again";
+    String verb = o.on() ? " is entering maintenance mode" : " is leaving maintenance mode";
     if (o.resource().isPresent()) {
       ResourceId id = resource(whole(o.resource().get())).id();
       return toggle(new OperatorOverride.Unmanaged(id, o.until()), o.on(), o.reason(), id + verb);
@@ -213,11 +203,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   /** The end of the maintenance would also have been that of the absence; now there is none. */
   private String stillAway(NodeName node) {
     return DaemonAbsence.is(situation.record().node(node))
-        ? "; but its daemon is still away, and what runs there is waited for without end: start had"
-            + " on "
-            + node
-            + ", or if that cannot be: hactl fence now "
-            + node
+        ? "; its daemon is still stopped, and the cluster waits indefinitely for its resources. Start had on " + node + ", or run: hactl fence now " + node
         : "";
   }
 
@@ -230,9 +216,9 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
         ? lift(
             override,
             o.reason(),
-            id + " is " + word + " again, as defined",
-            id + " is to be " + word + " already")
-        : set(override, o.reason(), id + " is to be " + word);
+            "the target role of " + id + " is " + word + " again, as configured",
+            "the target role of " + id + " is already " + word)
+        : set(override, o.reason(), "the target role of " + id + " is now " + word);
   }
 
   /** The role that the definitions ask for, rules aside; what a clone's copies say counts first. */
@@ -267,7 +253,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
               situation.at(), new ResourceId(id), o.node(), author, o.reason()));
     }
     return accepted(
-        entries, entries.isEmpty() ? "no failures to forget" : "failures of " + ids + " forgotten");
+        entries, entries.isEmpty() ? "no failures to clear" : "cleared the failures of " + Phrases.list(ids));
   }
 
   /** Whether the resource is no longer configured, and may still have to be stopped. */
@@ -286,21 +272,18 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
       }
     }
     if (!known.contains(o.ticket())) {
-      throw new Refusal(
-          Kind.NOT_FOUND,
-          "no constraint asks for a ticket '" + o.ticket() + "'",
-          known.isEmpty() ? "write one: ticket: NAME" : "known are: " + String.join(", ", known));
+      throw new Refusal(Kind.NOT_FOUND, RequestError.NO_SUCH_TICKET, "no constraint uses the ticket '" + o.ticket() + "'", known.isEmpty() ? Fix.hactl("config", "edit").after("add a ticket constraint") : Fix.advice("use one of: " + Phrases.list(known)));
     }
     return switch (o.state()) {
-      case GRANTED -> grant(o, false, "this site holds the ticket " + o.ticket());
+      case GRANTED -> grant(o, false, "granted the ticket " + o.ticket() + " to this site");
       case STANDBY -> grant(o, true, "the ticket " + o.ticket() + " is on standby");
       case REVOKED -> {
         String key = OperatorOverride.Ticket.key(o.ticket());
         yield situation.record().override(key).isPresent()
             ? accepted(
                 List.of(lifted(key, o.reason())),
-                "this site no longer holds the ticket " + o.ticket())
-            : accepted(List.of(), "this site does not hold it: nothing to do");
+                "revoked the ticket " + o.ticket())
+            : accepted(List.of(), "this site does not have the ticket; nothing to do");
       }
     };
   }
@@ -311,75 +294,8 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
         List.of(new LedgerEntry.OverrideSet(situation.at(), ticket, author, o.reason())), text);
   }
 
-  private ToRecord fence(Order.FenceOrder o) throws Refusal {
-    NodeName node = node(o.node());
-    if (definitions.witnesses().contains(node)) {
-      throw new Refusal(
-          Kind.REFUSED,
-          node + " is a witness: it holds nothing and is never fenced",
-          "stop had there");
-    }
-    Set<NodeName> others = new TreeSet<>(situation.reports().keySet());
-    others.remove(node);
-    if (node.equals(situation.self()) && !Electorate.of(definitions).hasQuorum(others, _ -> true)) {
-      throw new Refusal(
-          Kind.REFUSED,
-          "no other node can fence "
-              + node
-              + ": it is the leader, and the other online nodes have no quorum without it",
-          "bring more nodes online, or reboot or power off " + node + " yourself");
-    }
-    List<LedgerEntry> entries = new ArrayList<>();
-    NodeFact fact = situation.record().node(node);
-    if (o.mode() == FenceMode.OFF && fact.standing() == Standing.FENCED) {
-      // It may have been powered on since, and be booting.
-      entries.add(
-          new LedgerEntry.FenceOrdered(situation.at(), node, fact.incarnation(), o.reason()));
-    }
-    if (o.mode() == FenceMode.OFF) {
-      entries.add(StaysOff.requested(situation.at(), node, fact.incarnation(), author));
-    }
-    entries.add(
-        new LedgerEntry.OverrideSet(
-            situation.at(), situation.fence(node, o.mode()), author, o.reason()));
-    boolean earlier = o.mode() != FenceMode.OFF && StaysOff.isRequested(situation.record(), node);
-    return accepted(
-        entries, node + " will be fenced" + (earlier ? " and stay off, as requested earlier" : ""));
-  }
-
-  /** The node is fenced already, but the cluster may be about to power it on again. */
-  private ToRecord keepOff(NodeName node, String reason) {
-    Incarnation life = situation.record().node(node).incarnation();
-    return accepted(
-        StaysOff.byAdministrator(situation.record(), node)
-                && !situation.record().isFenceOrdered(node, life)
-            ? List.of()
-            : StaysOff.entries(
-                new LedgerEntry.FenceConfirmed(situation.at(), node, life, "", author, reason)),
-        node + " is fenced already; the cluster will not power it on, but it may be booting");
-  }
-
-  private ToRecord confirm(Order.FenceConfirmOrder o) throws Refusal {
-    NodeFact fact = situation.record().node(node(o.node()));
-    if (situation.reports().containsKey(o.node()) && situation.leading().isPresent()) {
-      throw new Refusal(
-          Kind.REFUSED,
-          o.node() + " is a member and answers: it is not off",
-          "hactl standby " + o.node() + ", or hactl fence now " + o.node());
-    }
-    LeaderlessRequests.requireSilent(o.node(), situation);
-    boolean left = fact.standing() == Standing.LEFT && fact.keeps().isEmpty();
-    if (fact.standing() == Standing.FENCED) {
-      return keepOff(o.node(), o.reason());
-    }
-    if (left) {
-      return accepted(List.of(), o.node() + " is known to be off already");
-    }
-    return accepted(
-        List.of(
-            new LedgerEntry.FenceConfirmed(
-                situation.at(), o.node(), fact.incarnation(), "", author, o.reason())),
-        o.node() + " counts as off on the word of " + author);
+  private FenceRequestHandler fencing() {
+    return new FenceRequestHandler(situation, definitions, author);
   }
 
   // ---- helpers -------------------------------------------------------------------------------
@@ -388,7 +304,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
       throws Refusal {
     return on
         ? set(override, reason, text)
-        : lift(override, reason, text, "no such order is in force: nothing to do");
+        : lift(override, reason, text, "no such override is active; nothing to do");
   }
 
   private ToRecord set(OperatorOverride override, String reason, String text) {
@@ -402,10 +318,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   private ToRecord lift(OperatorOverride override, String reason, String text, String otherwise)
       throws Refusal {
     if (override.expires().isPresent()) {
-      throw new Refusal(
-          Kind.USAGE,
-          "--until says when an order ends, and this one leaves none in force",
-          "leave out --until");
+      throw new Refusal(Kind.USAGE, RequestError.INVALID_ARGUMENT, "--until sets the end time of an override, but this command does not create one", Fix.advice("omit --until"));
     }
     String key = override.key();
     if (situation.record().override(key).isEmpty() && ofCopied(key).findAny().isEmpty()) {
@@ -440,13 +353,13 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
         .flatMap(top -> top.withParts().stream())
         .filter(resource -> resource.id().equals(id))
         .findFirst()
-        .orElseThrow(() -> undefined("resource", id, definitions.resources().keySet()));
+        .orElseThrow(() -> undefined(RequestError.NO_SUCH_RESOURCE, "resource", id, definitions.resources().keySet()));
   }
 
   /** The same name, if there is such a node. */
   private NodeName node(NodeName name) throws Refusal {
     if (!definitions.nodes().containsKey(name) && !situation.record().nodes().containsKey(name)) {
-      throw undefined("node", name, definitions.nodes().keySet());
+      throw noSuchNode(name, definitions.nodes().keySet());
     }
     return name;
   }
@@ -457,11 +370,12 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
     }
   }
 
-  static Refusal undefined(String kind, Object name, Collection<?> known) {
-    return new Refusal(
-        Kind.NOT_FOUND,
-        "no " + kind + " '" + name + "' is defined",
-        "known are: " + Phrases.list(known));
+  static Refusal noSuchNode(NodeName name, Collection<NodeName> known) {
+    return undefined(RequestError.NO_SUCH_NODE, "node", name, known);
+  }
+
+  private static Refusal undefined(RequestError code, String kind, Object name, Collection<?> known) {
+    return new Refusal(Kind.NOT_FOUND, code, "there is no " + kind + " '" + name + "'", Fix.advice("use one of: " + Phrases.list(known)));
   }
 
   /** A clone and what it copies are one to people, so orders about them have one name. */

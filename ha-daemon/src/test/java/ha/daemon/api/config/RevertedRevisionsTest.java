@@ -25,7 +25,7 @@ class RevertedRevisionsTest {
     assertThat(RevertedRevisions.by(FIRST.replace("e: 5", "e: 50"), REVISIONS))
         .extracting(Finding::message)
         .containsExactly(
-            "this takes back what anna@bob changed with revision 2 (more memory) at 2026-01-01"
+            "this file reverts revision 2 (more memory), applied by anna@bob at 2026-01-01"
                 + " 02:02 UTC");
   }
 

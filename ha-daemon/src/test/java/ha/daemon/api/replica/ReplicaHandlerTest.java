@@ -145,7 +145,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     commit(new LedgerEntry.TermBegan(AT, new Term(1), ALICE, both));
     reports(BOB);
 
-    assertThat(refusal(ask(ALICE, BOB))).contains("nobody has looked yet");
+    assertThat(refusal(ask(ALICE, BOB))).contains("has not yet checked");
   }
 
   @Test
@@ -179,7 +179,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
     reports(BOB, done("disk:1", "start"), done("disk:1", "promote"));
 
-    assertThat(refusal(ask(BOB, ALICE))).contains("alice is the one that goes on");
+    assertThat(refusal(ask(BOB, ALICE))).contains("alice has priority");
     Considered won = ask(ALICE, BOB);
 
     assertThat(set(won))
@@ -187,7 +187,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
         .contains(new ReplicaBehind(DISK, BOB, 1))
         .anyMatch(o -> o.key().equals("fence/bob"));
     commit(won);
-    assertThat(refusal(ask(BOB, ALICE))).contains("behind itself");
+    assertThat(refusal(ask(BOB, ALICE))).contains("is outdated, so it must not continue");
   }
 
   /** A cable is pulled and put back: that must not cost a host with all its machines. */
@@ -200,11 +200,11 @@ final class ReplicaHandlerTest extends FencePeerScene {
     both.put(BOB, new Incarnation(1));
     commit(new LedgerEntry.TermBegan(AT, new Term(1), ALICE, both));
     asking = Duration.ofSeconds(5);
-    assertThat(refusal(ask(ALICE, BOB))).contains("may be connected again in a moment");
+    assertThat(refusal(ask(ALICE, BOB))).contains("may still reconnect");
     asking = Duration.ofSeconds(15);
     assertThat(set(ask(ALICE, BOB))).anyMatch(o -> o.key().equals("fence/bob"));
     asking = Duration.ofSeconds(1);
-    assertThat(refusal(ask(ALICE, BOB))).as("the next loss").contains("may be connected again");
+    assertThat(refusal(ask(ALICE, BOB))).as("the next loss").contains("may still reconnect");
   }
 
   /** Somebody works on the cable between them, say. */
@@ -229,7 +229,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     reports(BOB, done("disk:1", "start"), done("disk:1", "promote"), done("web", "start"));
 
     assertThat(set(ask(BOB, ALICE))).anyMatch(o -> o.key().equals("fence/alice"));
-    assertThat(refusal(ask(ALICE, BOB))).contains("bob is the one that goes on");
+    assertThat(refusal(ask(ALICE, BOB))).contains("bob has priority");
   }
 
   @Test
@@ -239,7 +239,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     commit(ask(ALICE, BOB));
     reports.remove(ALICE);
 
-    assertThat(refusal(ask(BOB, ALICE))).contains("behind itself");
+    assertThat(refusal(ask(BOB, ALICE))).contains("is outdated, so it must not continue");
   }
 
   @Test
@@ -258,8 +258,8 @@ final class ReplicaHandlerTest extends FencePeerScene {
 
   @Test
   void peerIsAnotherNode() {
-    assertThat(refusal(ask(ALICE, ALICE))).contains("no other node");
-    assertThat(refusal(ask(ALICE, new NodeName("bobby")))).contains("no other node");
+    assertThat(refusal(ask(ALICE, ALICE))).contains("is not a peer of this node");
+    assertThat(refusal(ask(ALICE, new NodeName("bobby")))).contains("is not a peer of this node");
   }
 
   /** Nothing of the cluster is promoted there, so it may be lost without holding anybody back. */
@@ -276,7 +276,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     assertThat(wordOn(far)).as("bob is lost, but it is not bob").isEqualTo(Word.OUTDATED);
 
     commit(new LedgerEntry.OverrideSet(AT, new ReplicaBehind(DISK, ALICE, 1), "disk@bob", "cut"));
-    assertThat(refusal(ask(ALICE, far))).contains("behind itself");
+    assertThat(refusal(ask(ALICE, far))).contains("is outdated, so it must not continue");
   }
 
   /** Whether it is there or not: DRBD may be stopped on it. */
@@ -325,9 +325,9 @@ final class ReplicaHandlerTest extends FencePeerScene {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
     reports(BOB, done("disk:1", "start"));
     connectedTo("second");
-    assertThat(refusal(ask(ALICE, new NodeName("second")))).contains("no other node");
+    assertThat(refusal(ask(ALICE, new NodeName("second")))).contains("is not a peer of this node");
     connectedTo("bob", "Bob.example");
-    assertThat(refusal(ask(ALICE, new NodeName("Bob.example")))).contains("no other node");
+    assertThat(refusal(ask(ALICE, new NodeName("Bob.example")))).contains("is not a peer of this node");
   }
 
   /** After a split brain: what was given up must not come back while the link is still cut. */
@@ -361,7 +361,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     Definitions renamed = with("volume: {agent: drbd, with: {resource: r0}, promotable: true}");
     assertThatThrownBy(() -> notes.requireRememberedBy(renamed))
         .isInstanceOf(Refusal.class)
-        .hasMessageContaining("disk on bob is behind");
+        .hasMessageContaining("cannot rename disk: its replica on bob is outdated");
   }
 
   private static Definitions with(String resource) {

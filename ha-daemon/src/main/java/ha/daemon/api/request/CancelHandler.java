@@ -1,0 +1,71 @@
+package ha.daemon.api.request;
+import ha.model.plan.PlannedAction.FenceMode;
+import ha.daemon.call.Considered.ToRecord;
+import ha.model.ledger.StaysOff;
+import ha.model.snapshot.Standing;
+import ha.api.RequestError;
+import ha.api.Refusal;
+import ha.model.plan.PlannedAction;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.api.Order;
+import ha.model.ledger.OperatorOverride;
+import ha.model.NodeName;
+import ha.model.ledger.NodeFact;
+import java.util.List;
+import ha.model.ledger.LedgerEntry;
+import ha.api.ApiError.Kind;
+import ha.model.message.Fix;
+import ha.model.definition.Definitions;
+import java.util.ArrayList;
+import ha.daemon.api.view.ApiView;
+
+import static ha.daemon.api.request.OperatorRequestHandler.accepted;
+
+
+/** Withdraws a pending restart, move or fence request. */
+record CancelHandler(ApiView situation, Definitions definitions, String author) {
+  ToRecord cancel(Order.CancelOrder order) throws Refusal {
+    String key = order.request();
+    OperatorOverride request =
+        situation
+            .record()
+            .override(key)
+            .map(OverrideFact::override)
+            .filter(Order.CancelOrder::appliesTo)
+            .orElseThrow(() -> new Refusal(Kind.NOT_FOUND, RequestError.NO_SUCH_REQUEST, "there is no pending request '" + key + "'", Fix.hactl("cancel").after("list the pending requests")));
+    List<LedgerEntry> entries = new ArrayList<>();
+    entries.add(new LedgerEntry.OverrideLifted(situation.at(), key, author, order.reason()));
+    if (request instanceof OperatorOverride.FenceWanted fence) {
+      requireNotStarted(fence.node());
+      if (fence.mode() == FenceMode.OFF) {
+        // Otherwise a later fence after a failure would leave the node off.
+        entries.add(StaysOff.withdrawn(situation.at(), fence.node(), author));
+      }
+    }
+    return accepted(entries, "canceling the request " + key);
+  }
+
+  /**
+   * A fence that is on record must run to its end: a device may have the command, and the node may
+   * have let its watchdog expire. A planned fence can get on record before the cancellation does.
+   */
+  private void requireNotStarted(NodeName node) throws Refusal {
+    NodeFact fact = situation.record().node(node);
+    if (situation.record().isFenceOrdered(node, fact.incarnation())) {
+      throw notCancelable(node, "the fence has already been ordered");
+    }
+    if (fact.standing() != Standing.MEMBER) {
+      throw notCancelable(node, "the node is not online");
+    }
+    boolean planned =
+        situation.plan().actions().stream()
+            .anyMatch(action -> action instanceof PlannedAction.Fence f && f.node().equals(node));
+    if (planned || !(situation.isSettled() || situation.inMaintenance(definitions))) {
+      throw notCancelable(node, "the cluster may be about to order the fence");
+    }
+  }
+
+  private static Refusal notCancelable(NodeName node, String why) {
+    return new Refusal(Kind.REFUSED, RequestError.FENCE_NOT_CANCELABLE, "cannot cancel the request to fence " + node + ": " + why, Fix.hactl("fence", "history"));
+  }
+}

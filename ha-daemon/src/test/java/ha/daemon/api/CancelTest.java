@@ -1,0 +1,88 @@
+package ha.daemon.api;
+import ha.model.plan.PlannedAction.FenceMode;
+import ha.policy.Scheduler;
+import org.junit.jupiter.api.Test;
+import ha.model.ledger.StaysOff;
+import ha.model.Role;
+import ha.api.RequestError;
+import ha.api.Order;
+import java.util.Optional;
+import ha.model.ledger.OperatorOverride;
+import java.util.List;
+import ha.model.ledger.LedgerEntry;
+import ha.model.Incarnation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+class CancelTest extends HandlerScene {
+  private static final Order CANCEL_FENCE = new Order.CancelOrder("fence/bob", "wrong node");
+
+  @Test
+  void restartsAndMovesAreWithdrawn() {
+    submit(new Order.RestartOrder(WEB, ""));
+    submit(new Order.MigrateOrder(WEB, Optional.of(BOB), Optional.empty(), ""));
+
+    assertThat(entries(new Order.CancelOrder("restart/web", "later")))
+        .containsExactly(new LedgerEntry.OverrideLifted(AT, "restart/web", "root@alice", "later"));
+    submit(new Order.CancelOrder("move/web", ""));
+    assertThat(record.overrides()).extracting(o -> o.override().key()).containsExactly("restart/web");
+  }
+
+  @Test
+  void lastingOverridesAreNotRequests() {
+    commit(new LedgerEntry.OverrideSet(AT, new OperatorOverride.ReplicaBehind(WEB, BOB, 1), "x", ""));
+    submit(new Order.TargetRoleOrder(WEB, Role.STOPPED, Optional.empty(), ""));
+
+    for (String key : List.of("replica-behind/web/bob", "target-role/web", "restart/web")) {
+      assertThat(error(order(new Order.CancelOrder(key, ""), leading())).code())
+          .contains(RequestError.NO_SUCH_REQUEST.code());
+    }
+  }
+
+  @Test
+  void aCanceledPowerOffDoesNotKeepTheNodeOffLater() {
+    submit(new Order.FenceOrder(BOB, FenceMode.OFF, "smoke"));
+    assertThat(StaysOff.isRequested(record, BOB)).isTrue();
+
+    submit(CANCEL_FENCE);
+
+    assertThat(record.overrides()).isEmpty();
+    assertThat(StaysOff.isRequested(record, BOB)).isFalse();
+  }
+
+  @Test
+  void aFenceOnRecordIsNeverCanceled() {
+    submit(new Order.FenceOrder(BOB, FenceMode.REBOOT, "test"));
+    commit(new LedgerEntry.FenceOrdered(AT, BOB, new Incarnation(1), "test"));
+    assertRefused();
+
+    commit(new LedgerEntry.FenceFailed(AT, BOB, new Incarnation(1), "pdu", "timeout"));
+    submit(new Order.MaintenanceOrder(Optional.empty(), Optional.empty(), true, Optional.empty(), ""));
+    assertRefused();
+  }
+
+  @Test
+  void aPlannedFenceIsNotCanceled() {
+    submit(new Order.FenceOrder(BOB, FenceMode.REBOOT, "test"));
+    plan = Scheduler.decide(inForce.orElseThrow(), leading().planInputs(inForce.orElseThrow()).snapshot(), AT);
+
+    assertRefused();
+  }
+
+  @Test
+  void theFenceOfALostNodeIsNotCanceled() {
+    submit(new Order.FenceOrder(BOB, FenceMode.REBOOT, "test"));
+    commit(new LedgerEntry.NodeLost(AT, BOB, new Incarnation(1), "no heartbeats"));
+
+    assertRefused();
+  }
+
+  private void assertRefused() {
+    assertThat(error(order(CANCEL_FENCE, leading())).code()).contains(RequestError.FENCE_NOT_CANCELABLE.code());
+  }
+
+  private void submit(Order order) {
+    entries(order).forEach(this::commit);
+  }
+}
