@@ -70,7 +70,7 @@ class ApplyTest extends CommandTest {
 
     Run run = run().hactl("apply", "--dry-run", file());
 
-    assertThat(run.out()).contains("+  web: {agent: process}").contains("for about 2 s");
+    assertThat(run.out()).contains("+  web: {agent: process}").contains("about 2 s");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
     assertThat(daemon().received(ApplyRequest.class)).hasSize(1);
   }
@@ -130,7 +130,7 @@ class ApplyTest extends CommandTest {
     Run run = run().hactl("apply", file());
 
     assertThat(run.out())
-        .contains("Nothing is started, stopped or moved.")
+        .contains("No resources will be started, stopped or moved.")
         .contains("✔ revision 13");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
   }
@@ -141,7 +141,7 @@ class ApplyTest extends CommandTest {
 
     Run run = run().hactl("apply", file());
 
-    assertThat(run.out()).isEqualTo("✔ nothing to change: revision 12 says the same\n");
+    assertThat(run.out()).isEqualTo("✔ no changes: the configuration is identical to revision 12\n");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
     assertThat(daemon().received(ApplyRequest.class)).hasSize(1);
   }
@@ -189,7 +189,7 @@ class ApplyTest extends CommandTest {
 
     Run run = run().hactl("apply", file());
 
-    assertThat(run.out()).contains("✖ revision 13 is in force, but there are problems");
+    assertThat(run.out()).contains("✖ revision 13 is active, but there are problems");
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
   }
 
@@ -223,7 +223,7 @@ class ApplyTest extends CommandTest {
     Run run = run().hactl("apply", file());
 
     assertThat(run.out())
-        .contains("✖ revision 13 is in force, but mail does not run")
+        .contains("✖ revision 13 is active, but mail is not running")
         .endsWith(
             """
 
@@ -314,7 +314,7 @@ class ApplyTest extends CommandTest {
     answer("-  password-file: secrets/old\n", PlanSummary.EMPTY);
 
     assertThat(run().typing(yaml.replace("old", "new")).hactl("apply", "-").out())
-        .containsPattern("No longer used; delete on every node[^/]*secrets/old");
+        .containsPattern("no longer used. Delete them on every node[^/]*secrets/old");
   }
 
   private static ResourceStatus mailThatRunsNowhere() {
@@ -344,7 +344,7 @@ class ApplyTest extends CommandTest {
     assertThat(run().typing("# further down\n" + yaml).hactl("apply", "-").out())
         .contains("✔ revision 13");
     assertThat(run().typing(yaml.replace("old", "new")).hactl("apply", "-").out())
-        .contains("✖ revision 13 is in force, but mail does not run");
+        .contains("✖ revision 13 is active, but mail is not running");
   }
 
   @Test
@@ -378,7 +378,7 @@ class ApplyTest extends CommandTest {
                 "old: {}\n",
                 false,
                 Optional.of(12L),
-                "back to revision 11: too slow"));
+                "rollback to revision 11: too slow"));
   }
 
   @Test

@@ -33,10 +33,10 @@ class CheckTest {
 
     assertThat(run.code()).as(run.out()).isEqualTo(ExitCode.OK);
     List<String> warnings = run.out().lines().filter(line -> line.contains(": warning: ")).toList();
-    assertThat(warnings).allMatch(line -> line.contains("all that can fence node"));
+    assertThat(warnings).allMatch(line -> line.contains("every fence device of node"));
     assertThat(run.out())
         .containsPattern(
-            "✔ \\Q" + example + "\\E: (nothing wrong|" + warnings.size() + " warnings?)\n$");
+            "✔ \\Q" + example + "\\E: (no problems found|" + warnings.size() + " warnings?)\n$");
   }
 
   @Test
@@ -74,7 +74,7 @@ class CheckTest {
     Run run = checkWith("{agent: ipmi, address: 10.0.9.1, user: ha, password-file: alice}");
 
     assertThat(run.out())
-        .contains("warning: all that can fence node 'alice' shares its")
+        .contains("warning: every fence device of node 'alice' loses power")
         .doesNotContain("fence node 'bob'");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
   }
@@ -85,15 +85,15 @@ class CheckTest {
     Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-r-----"));
     String device = "{agent: ipmi, address: 10.0.9.1, user: ha, password-file: alice}";
 
-    assertThat(checkWith(device).out()).contains("is open to others").contains("chmod 600");
+    assertThat(checkWith(device).out()).contains("is readable by other users").contains("chmod 600");
     Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
-    assertThat(checkWith(device).out()).doesNotContain("is open to others");
+    assertThat(checkWith(device).out()).doesNotContain("is readable by other users");
   }
 
   @Test
   void cycleIsWarnedOf() throws IOException {
     assertThat(checkWith("{agent: fence_nowhere, method: cycle}").out())
-        .contains("warning: method: cycle proves nothing");
+        .contains("warning: method: cycle is ignored");
   }
 
   @Test
@@ -116,7 +116,7 @@ class CheckTest {
   void theFileOfANodeIsCheckedAsItsDaemonWould() throws IOException {
     Path file = directory.resolve("had.yaml");
     Files.writeString(file, "\uFEFFnode: alice\r\nwatchdog: /dev/watchdog\r\n");
-    assertThat(check(file.toString()).out()).isEqualTo("✔ " + file + ": nothing wrong\n");
+    assertThat(check(file.toString()).out()).isEqualTo("✔ " + file + ": no problems found\n");
 
     Files.writeString(file, "node: alice\nkey-flie: /etc/had/key\nnode: bob\n");
     Run run = check(file.toString());
@@ -142,7 +142,7 @@ class CheckTest {
     assertThat(run.code()).isEqualTo(ExitCode.USAGE);
     assertThat(run.err())
         .contains("hactl check takes one FILE, and 'b.yaml' is one too many")
-        .contains("do:       one after the other: hactl check b.yaml");
+        .contains("do:       run the command once for each: hactl check b.yaml");
   }
 
   @Test

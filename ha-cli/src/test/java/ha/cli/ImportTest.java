@@ -34,7 +34,7 @@ class ImportTest {
 
     assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.OK);
     assertThat(run.out())
-        .contains("hactl alerts test", "cib.xml:8:10", "For you to do", to + " is written: ");
+        .contains("hactl alerts test", "cib.xml:8:10", "Manual steps", "Wrote " + to + ": ");
     assertThat(Files.readString(to)).contains("web: {agent: systemd:nginx");
     assertThat(run("import", "pacemaker", cib(), "--output", to.toString()).code())
         .isEqualTo(ExitCode.REFUSED);
@@ -49,8 +49,8 @@ class ImportTest {
     String report = run("import", "pacemaker", cib, "--output", to.toString()).out();
 
     String checked = run("check", to.toString()).out();
-    String findings = checked.substring(0, checked.indexOf("Times that the file leaves")).strip();
-    assertThat(findings).contains("hactl fence confirm carol");
+    String findings = checked.substring(0, checked.indexOf("Timeouts that the file leaves")).strip();
+    assertThat(findings).containsIgnoringWhitespaces("hactl fence confirm carol");
     assertThat(report).contains(findings);
   }
 
@@ -58,8 +58,8 @@ class ImportTest {
   void withoutAFileDefinitionsAndReportGoTheirOwnWays() throws IOException {
     Run run = run("import", "pacemaker", cib());
 
-    assertThat(run.out()).contains("web: {agent: systemd:nginx").doesNotContain("Left out");
-    assertThat(run.err()).contains("Left out");
+    assertThat(run.out()).contains("web: {agent: systemd:nginx").doesNotContain("Not imported");
+    assertThat(run.err()).contains("Not imported");
     assertThat(run("import", "pacemaker", cib(), "--json").err()).startsWith("{");
   }
 
@@ -89,7 +89,7 @@ class ImportTest {
     assertThat(run("import", "heartbeat", keepalived.toString()).err())
         .contains("this is a keepalived configuration");
     assertThat(run("import", Path.of("pom.xml").toString()).err())
-        .contains("it cannot be told what this is");
+        .contains("cannot detect the format of this file");
   }
 
   private String cib() throws IOException {

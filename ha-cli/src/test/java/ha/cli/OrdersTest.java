@@ -1,4 +1,6 @@
 package ha.cli;
+import ha.api.RequestError;
+import ha.model.message.Fix;
 
 import static ha.model.snapshot.Standing.FENCED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -67,7 +69,7 @@ class OrdersTest extends CommandTest {
   void whatDidNotArriveIsAFailure() {
     Run run = run().hactl("migrate", "web", "--to", "bob");
 
-    assertThat(run.out()).contains("✖ web runs on alice");
+    assertThat(run.out()).contains("✖ web was not moved to bob; web runs on alice");
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
   }
 
@@ -82,7 +84,7 @@ class OrdersTest extends CommandTest {
 
     Run run = run().hactl("start", "web", "--timeout", "50ms");
 
-    assertThat(run.out()).contains("not settled after 50 ms; it goes on");
+    assertThat(run.out()).contains("not finished after 50 ms; the cluster continues with the request");
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
   }
 
@@ -119,7 +121,7 @@ class OrdersTest extends CommandTest {
   @Test
   void ticketsAreGrantedAndTakenBack() {
     Run granted = run().hactl("ticket", "grant", "north", "--until", "14:00");
-    assertThat(granted.out()).contains("✔ ticket north: held by this site");
+    assertThat(granted.out()).contains("✔ ticket north: granted to this site");
     assertThat(orders())
         .last()
         .isEqualTo(
@@ -132,14 +134,14 @@ class OrdersTest extends CommandTest {
     definitionsAre("[{ticket: north, resources: [web]}]");
     Run goesOn = run().hactl("ticket", "revoke", "north", "--yes");
     assertThat(goesOn.code()).as("another site must not hold it yet").isEqualTo(ExitCode.FAILED);
-    assertThat(goesOn.out()).contains("not held by this site, but this goes on: web");
+    assertThat(goesOn.out()).contains("revoked, but these resources are still active: web");
     definitionsAre("[]");
     assertThat(run().hactl("ticket", "revoke", "north", "--yes").code()).isEqualTo(ExitCode.OK);
     assertThat(orders())
         .last()
         .isEqualTo(
             new Order.TicketOrder("north", Order.TicketOrder.State.REVOKED, Optional.empty(), ""));
-    assertThat(run().hactl("ticket").err()).contains("say grant, standby or revoke");
+    assertThat(run().hactl("ticket").err()).contains("a subcommand is required: grant, standby or revoke");
     Run nonsense = run().hactl("ticket", "revoke", "north", "--until", "14:00", "--yes");
     assertThat(nonsense.err()).contains("--until").contains("hactl ticket revoke north");
     assertThat(nonsense.code()).isEqualTo(ExitCode.USAGE);
@@ -179,18 +181,18 @@ class OrdersTest extends CommandTest {
     assertThat(run.out())
         .startsWith(
             """
-            What will be done
+            Planned actions
               move  web alice → bob  alice goes to standby
 
-            Not available meanwhile
-              web  for about 1.2 s
+            Expected downtime
+              web  about 1.2 s
 
             Risks
               ▲ the last copy of disk that is up to date is on alice
 
             Put alice in standby? [y/N] accepted
             """)
-        .contains("✔ nothing runs on alice")
+        .contains("✔ no resources are running on alice")
         .contains("Problems\n  ✖ vm1 is stopped");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
     assertThat(orders())
@@ -220,8 +222,8 @@ class OrdersTest extends CommandTest {
     assertThat(run.err())
         .isEqualTo(
             """
-            error: this needs a confirmation, and there is no terminal to ask on
-              do:       look at the consequences, then repeat the command with --yes
+            error: this command needs a confirmation, but there is no terminal [confirmation-required]
+              do:       review the consequences, then repeat the command with --yes
             """);
   }
 
@@ -236,7 +238,7 @@ class OrdersTest extends CommandTest {
   void standbyThatLeavesSomethingIsAFailure() {
     Run run = run().hactl("standby", "alice", "--yes");
 
-    assertThat(run.out()).contains("✖ still on alice: disk, ping, web");
+    assertThat(run.out()).contains("✖ still running on alice: disk, ping, web");
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
   }
 
@@ -244,7 +246,7 @@ class OrdersTest extends CommandTest {
   void unstandby() {
     Run run = run().hactl("unstandby", "carol");
 
-    assertThat(run.out()).contains("✔ carol takes part again");
+    assertThat(run.out()).contains("✔ carol can run resources again");
     assertThat(orders())
         .last()
         .isEqualTo(new Order.StandbyOrder(Samples.CAROL, false, Optional.empty(), ""));
@@ -252,7 +254,7 @@ class OrdersTest extends CommandTest {
 
   @Test
   void maintenanceOfTheClusterANodeAndAResource() {
-    assertThat(run().hactl("maintenance", "on").out()).contains("✔ hands off the cluster");
+    assertThat(run().hactl("maintenance", "on").out()).contains("✔ the cluster is in maintenance mode");
     assertThat(orders()).last().isEqualTo(maintenance(null, null, true));
 
     run().hactl("maintenance", "off", "bob");
@@ -312,7 +314,7 @@ class OrdersTest extends CommandTest {
     Run run = run().hactl("fence", "now", "alice", "--yes");
 
     assertThat(run.code()).isEqualTo(ExitCode.USAGE);
-    assertThat(run.err()).contains("a reason is needed").contains("--reason TEXT");
+    assertThat(run.err()).contains("a reason is required").contains("--reason TEXT");
     assertThat(orders()).isEmpty();
   }
 
@@ -343,8 +345,8 @@ class OrdersTest extends CommandTest {
     Run run = run().terminal().typing("plug pulled\nyes\n").hactl("fence", "confirm", "alice");
 
     assertThat(run.out())
-        .contains("both sides write to the same disks and data is lost")
-        .contains("Is alice certainly off? [y/N] ");
+        .contains("two nodes write to the same disks and data is lost")
+        .contains("Is alice definitely powered off? [y/N] ");
     assertThat(orders()).containsExactly(new Order.FenceConfirmOrder(Samples.ALICE, "plug pulled"));
   }
 
@@ -382,8 +384,7 @@ class OrdersTest extends CommandTest {
     daemon()
         .fail(
             Endpoints.ORDER,
-            new ApiError(
-                Kind.NO_QUORUM, "nothing can be changed without quorum", "", "", "hactl quorum"));
+            ApiError.of(Kind.NO_QUORUM, RequestError.NO_LEADER, "nothing can be changed without quorum", Fix.hactl("quorum")));
 
     Run run = run().hactl("start", "web");
 
@@ -391,7 +392,7 @@ class OrdersTest extends CommandTest {
     assertThat(run.err())
         .isEqualTo(
             """
-            error: nothing can be changed without quorum
+            error: nothing can be changed without quorum [no-leader]
               do:       hactl quorum
             """);
   }
@@ -412,7 +413,7 @@ class OrdersTest extends CommandTest {
     Run run = run().hactl("standby", "alice", "--until", "tomorrow", "--yes");
 
     assertThat(run.code()).isEqualTo(ExitCode.USAGE);
-    assertThat(run.err()).contains("'tomorrow' is not a time").contains("2026-01-31T14:00");
+    assertThat(run.err()).contains("'tomorrow' is not a valid time").contains("2026-01-31T14:00");
   }
 
   @Test
@@ -421,7 +422,7 @@ class OrdersTest extends CommandTest {
       Run run = run().hactl("maintenance", "on", "bob", "--until", past);
 
       assertThat(run.code()).isEqualTo(ExitCode.USAGE);
-      assertThat(run.err()).contains("'" + past + "' is past").contains("name a later time");
+      assertThat(run.err()).contains("'" + past + "' is in the past").contains("give a later time");
     }
     assertThat(orders()).isEmpty();
   }

@@ -50,7 +50,7 @@ class VerdictsTest extends CommandTest {
       Run run = run().width(200).hactl(command, "web-server", "--yes");
 
       assertThat(run.out())
-          .contains("✖ web-server may still run on alice: web-server could not be stopped");
+          .containsSubsequence("✖ ", "web-server may still be running on alice", "web-server could not be stopped");
       assertThat(run.code()).as(command).isEqualTo(ExitCode.FAILED);
     }
   }
@@ -64,7 +64,7 @@ class VerdictsTest extends CommandTest {
     Run run = run().hactl("restart", "web", "--yes");
 
     assertThat(run.out())
-        .contains("✖ web was not restarted: hands off web; the order stays in force");
+        .contains("✖ web was not restarted: web is unmanaged or in maintenance mode; the request is still pending");
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
 
     clusterHolds(web(true));
@@ -78,7 +78,7 @@ class VerdictsTest extends CommandTest {
     for (String command : List.of("stop", "start")) {
       Run run = run().hactl(command, "vm1", "--yes");
 
-      assertThat(run.out()).contains("✖ nobody leads any more, so what runs where is unknown");
+      assertThat(run.out()).contains("✖ the cluster no longer has a leader, so the state of the resources is unknown");
       assertThat(run.code()).isEqualTo(ExitCode.FAILED);
     }
     assertThat(run().hactl("standby", "alice", "--yes").code()).isEqualTo(ExitCode.FAILED);
@@ -91,9 +91,9 @@ class VerdictsTest extends CommandTest {
     clusterIs(Samples.maintenance());
     Run defined = run().hactl("unstandby", "carol");
 
-    assertThat(away.out()).contains("✔ carol takes part again as soon as it is a member");
+    assertThat(away.out()).contains("✔ carol can run resources again when it is back online");
     assertThat(away.code()).isEqualTo(ExitCode.OK);
-    assertThat(defined.out()).contains("✖ carol is still on standby: the definitions say so");
+    assertThat(defined.out()).contains("✖ carol is still in standby, because the configuration sets it");
     assertThat(defined.code()).isEqualTo(ExitCode.FAILED);
   }
 
@@ -107,7 +107,7 @@ class VerdictsTest extends CommandTest {
             .hactl("fence", "confirm", "bob", "--yes", "--reason", "burnt", "--timeout", "50ms");
 
     assertThat(run.out())
-        .contains("✔ bob counts as off; this node still waits: start bob; or,")
+        .contains("✔ bob is confirmed off; this node is still waiting: start bob; or,")
         .contains("hactl quorum lead-alone --off bob");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
     assertThat(orders()).containsExactly(new Order.FenceConfirmOrder(Samples.BOB, "burnt"));

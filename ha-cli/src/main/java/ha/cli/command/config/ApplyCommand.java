@@ -1,4 +1,5 @@
 package ha.cli.command.config;
+import java.util.Optional;
 import ha.cli.command.support.PreviewOptions;
 import ha.cli.command.support.RequestOptions;
 
@@ -12,13 +13,13 @@ import picocli.CommandLine.Parameters;
 /** {@code hactl apply}. */
 @Command(
     name = "apply",
-    description = "Puts a file of definitions in force; shows first what that changes and causes.")
+    description = "Apply a configuration file. Shows the diff and the planned actions first.")
 public final class ApplyCommand implements Callable<Integer> {
   private final Context context;
 
   @Mixin private final RequestOptions options = new RequestOptions();
 
-  @Parameters(paramLabel = "FILE", description = "The file, or - for the input.")
+  @Parameters(paramLabel = "FILE", description = "Configuration file, or - for standard input.")
   private String name = "-";
 
   @Mixin private final PreviewOptions preview = new PreviewOptions();
@@ -30,7 +31,6 @@ public final class ApplyCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     DefinitionsFile file = DefinitionsFile.read(name, context);
-    ApplyRunner runner = new ApplyRunner(context, options);
-    return runner.run(file, options.reason(), preview);
+    return new ApplyRunner(context, options, preview, Optional.empty()).run(file, options.reason());
   }
 }

@@ -1,4 +1,6 @@
 package ha.cli.command.config;
+import ha.api.RequestError;
+import ha.model.message.Fix;
 import ha.cli.command.support.Verdict;
 import ha.cli.command.support.PreviewOptions;
 import ha.cli.command.support.PlanView;
@@ -36,71 +38,88 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** New definitions: checked and planned first, then confirmed, committed and followed. */
+/** Applies a configuration: previews it, asks if necessary, commits it and waits for the result. */
 final class ApplyRunner {
   private static final String PASSWORD_FILE = "password-file";
 
   private final Context context;
   private final RequestOptions options;
+  private final PreviewOptions preview;
+  private final Optional<Long> base;
   private final RequestRunner runner;
 
-  ApplyRunner(Context context, RequestOptions options) {
+  /**
+   * @param base the revision that the file was made from, if known; the daemon refuses the file if
+   *     another revision is current
+   */
+  ApplyRunner(Context context, RequestOptions options, PreviewOptions preview, Optional<Long> base) {
     this.context = context;
     this.options = options;
+    this.preview = preview;
+    this.base = base;
     this.runner = new RequestRunner(context, options);
   }
 
-  /** What the definitions say and would cause; changes nothing. */
+  /** Validates the file and plans its effects; changes nothing. */
   ApplyAnswer dryRun(DefinitionsFile file) {
-    return send(file, true, Optional.empty(), options.reason());
+    return send(file, true, base, options.reason());
   }
 
-  private ApplyAnswer send(DefinitionsFile file, boolean dry, Optional<Long> base, String reason) {
-    ApplyRequest request = new ApplyRequest(file.label(), file.text(), dry, base, reason);
+  private ApplyAnswer send(DefinitionsFile file, boolean dry, Optional<Long> from, String reason) {
+    ApplyRequest request = new ApplyRequest(file.label(), file.text(), dry, from, reason);
     return runner.session().ask(Endpoints.APPLY, request);
   }
 
-  /** Applies the file, or only previews it. */
-  int run(DefinitionsFile file, String reason, PreviewOptions preview) {
-    ApplyAnswer dry = dryRun(file);
+  /** Applies the file, or only previews it. Asks only before an interruption or a risk. */
+  int run(DefinitionsFile file, String reason) {
+    return run(file, dryRun(file), reason, false, () -> {});
+  }
+
+  /**
+   * Continues after {@link #dryRun}.
+   *
+   * @param committed is called as soon as the cluster has recorded the file
+   */
+  int run(DefinitionsFile file, ApplyAnswer dry, String reason, boolean alwaysAsk, Runnable committed) {
     List<String> failures = dry.plan().failures();
     if (!failures.isEmpty() && (preview.dryRun() || preview.strict())) {
       String last = "failure predicted, nothing was changed: " + String.join("; ", failures);
       context.show(dry, page -> show(page, file, dry).add(Line.BAD.plus(last)));
       return preview.strict() ? ExitCode.FAILED : ExitCode.OK;
     }
-    return preview.dryRun() ? endHere(file, dry) : apply(file, reason, dry);
-  }
-
-  private int apply(DefinitionsFile file, String reason, ApplyAnswer dry) {
-    if (!dry.valid() || dry.diff().isEmpty()) {
+    if (preview.dryRun() || !dry.valid() || dry.diff().isEmpty()) {
       return endHere(file, dry);
     }
     if (!context.json()) {
       context.print(show(context.page(), file, dry));
     }
-    if (needsConsent(dry)) {
+    if (alwaysAsk || needsConsent(dry)) {
       boolean interrupts = !dry.plan().downtime().isEmpty();
       runner.confirm(interrupts ? List.of("This interrupts services.") : List.of(), "Apply?");
     }
+    return commit(file, dry, reason, committed);
+  }
+
+  private int commit(DefinitionsFile file, ApplyAnswer dry, String reason, Runnable committed) {
     SortedSet<ResourceId> excused = unrelatedFailures(file, dry.plan());
     List<String> unused = unusedPasswordFiles(file, dry);
     ApplyAnswer done = send(file, false, Optional.of(dry.base()), reason);
     if (done.revision().isEmpty()) {
       return endHere(file, done);
     }
+    committed.run();
     if (!unused.isEmpty() && !context.json()) {
-      String hint = "No longer used; delete on every node unless you may roll back: ";
+      String hint = "These password files are no longer used. Delete them on every node, unless you may roll back: ";
       context.print(context.page().remark(hint + String.join(", ", unused)));
     }
-    String text = "revision " + done.revision().orElseThrow() + " is in force";
+    String text = "revision " + done.revision().orElseThrow() + " is active";
     String accepted =
         options.waits() ? "revision " + done.revision().orElseThrow() + " is accepted" : text;
     return done.cursor()
         .map(cursor -> runner.follow(cursor, accepted, status -> verdict(excused, status, text)))
         .orElseThrow(() ->
             new CommandFailure(
-                Kind.INTERNAL, "the daemon gave no cursor with " + text, "hactl status"));
+                Kind.INTERNAL, RequestError.INTERNAL_ERROR, text + ", but the daemon does not report its progress", Fix.hactl("status")));
   }
 
   /** Resources that are already down or failing, and that the file does not affect. */
@@ -172,12 +191,10 @@ final class ApplyRunner {
     return List.of(one.id(), one.agent(), one.parameters(), one.options());
   }
 
-  /** What a node lacks is among the findings, too: a script is told of it and goes on. */
+  /** A risk that is also a warning, such as a missing prerequisite, does not stop a script. */
   private boolean needsConsent(ApplyAnswer dry) {
-    List<String> told = dry.findings().stream().map(Finding::message).toList();
-    List<String> risks = dry.plan().risks();
-    return !dry.plan().downtime().isEmpty()
-        || (runner.canAsk() ? !risks.isEmpty() : !told.containsAll(risks));
+    PlanSummary plan = runner.canAsk() ? dry.plan() : dry.plan().without(dry.findings());
+    return !plan.downtime().isEmpty() || !plan.risks().isEmpty();
   }
 
   /**
@@ -192,7 +209,7 @@ final class ApplyRunner {
       String names = Phrases.list(down);
       return new Verdict(
           false,
-          text + ", but " + names + (down.size() == 1 ? " does" : " do") + " not run",
+          text + ", but " + names + (down.size() == 1 ? " is" : " are") + " not running",
           status.problems().stream()
               .filter(p ->
                   p.resource()
@@ -221,14 +238,14 @@ final class ApplyRunner {
     return answer.valid() ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private static Page show(Page page, DefinitionsFile file, ApplyAnswer answer) {
+  static Page show(Page page, DefinitionsFile file, ApplyAnswer answer) {
     FindingsView.onto(page, answer.findings(), file.text());
     if (!answer.valid()) {
       String counted = FindingsView.counted(answer.findings());
       return page.add(Line.BAD.plus(counted + "; nothing was changed"));
     }
     if (answer.diff().isEmpty()) {
-      String same = "nothing to change: revision " + answer.base() + " says the same";
+      String same = "no changes: the configuration is identical to revision " + answer.base();
       return page.add(Line.GOOD.plus(same));
     }
     DiffView.onto(page, answer.diff());

@@ -28,13 +28,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "check",
     description = {
-      "Checks a file of definitions, or a node's had.yaml (exits with 1 on errors).",
-      "Needs no daemon; if there is one, its nodes are asked whether they have what is needed."
+      "Check a configuration file or a node's had.yaml. Exits with 1 on errors.",
+      "Works without a daemon. If the daemon is running, the nodes also check the prerequisites of each resource."
     })
 public final class CheckCommand implements Callable<Integer> {
   private final Context context;
 
-  @Parameters(paramLabel = "FILE", description = "The file, or - for the input.")
+  @Parameters(paramLabel = "FILE", description = "File to check, or - for standard input.")
   private String name = "-";
 
   public CheckCommand(Context context) {
@@ -59,7 +59,7 @@ public final class CheckCommand implements Callable<Integer> {
           definitions.ifPresent(
               d -> SuggestedTimes.onto(page, d, Agents.discover(AgentSettings.nowhere())));
           Line mark = errors ? Line.BAD : Line.GOOD;
-          String said = findings.isEmpty() ? "nothing wrong" : FindingsView.counted(findings);
+          String said = findings.isEmpty() ? "no problems found" : FindingsView.counted(findings);
           page.add(mark.plus(file.label() + ": " + said));
         });
     return hasErrors(findings) ? ExitCode.FAILED : ExitCode.OK;

@@ -31,18 +31,19 @@ public record ConfigCommands(Context context) {
   public CommandLine group() {
     return CommandGroup.of(
         "config",
-        "The definitions in force, and those before.",
-        "say show, diff, history or rollback",
+        "Show, edit, compare or roll back the configuration.",
+        "a subcommand is required: show, edit, diff, history or rollback",
         new Show(),
+        new EditCommand(context),
         new Diff(),
         new History(),
         new Rollback());
   }
 
   /** {@code hactl config show}. */
-  @Command(name = "show", description = "Prints the definitions as they were applied.")
+  @Command(name = "show", description = "Print the configuration exactly as it was applied.")
   private final class Show implements Callable<Integer> {
-    @Parameters(arity = "0..1", paramLabel = "REVISION", description = "Else the one in force.")
+    @Parameters(arity = "0..1", paramLabel = "REVISION", description = "Revision to show (default: the current one).")
     private @Nullable Long revision;
 
     @Override
@@ -63,15 +64,15 @@ public record ConfigCommands(Context context) {
   /** {@code hactl config diff}. */
   @Command(
       name = "diff",
-      description = "Compares a file with the definitions in force (exits with 3 if they differ).")
+      description = "Compare a file with the current configuration. Exits with 3 if they differ.")
   private final class Diff implements Callable<Integer> {
-    @Parameters(paramLabel = "FILE", description = "The file, or - for the input.")
+    @Parameters(paramLabel = "FILE", description = "Configuration file, or - for standard input.")
     private String name = "-";
 
     @Override
     public Integer call() {
       DefinitionsFile file = DefinitionsFile.read(name, context);
-      ApplyAnswer answer = new ApplyRunner(context, new RequestOptions()).dryRun(file);
+      ApplyAnswer answer = new ApplyRunner(context, new RequestOptions(), new PreviewOptions(), Optional.empty()).dryRun(file);
       context.show(
           answer,
           page -> {
@@ -86,7 +87,7 @@ public record ConfigCommands(Context context) {
   }
 
   /** {@code hactl config history}. */
-  @Command(name = "history", description = "Lists the revisions: when, by whom and why.")
+  @Command(name = "history", description = "List the revisions of the configuration, with time, author and reason.")
   private final class History implements Callable<Integer> {
     @Override
     public Integer call() {
@@ -95,7 +96,7 @@ public record ConfigCommands(Context context) {
           history,
           page -> {
             if (history.revisions().isEmpty()) {
-              page.remark("No definitions yet; begin with: hactl apply FILE");
+              page.remark("The cluster has no configuration yet. Run: hactl apply FILE");
             }
             Table table = new Table(Table.KEEP, Table.KEEP, 1, Table.KEEP);
             for (ConfigRevision revision : history.revisions()) {
@@ -117,11 +118,11 @@ public record ConfigCommands(Context context) {
   /** {@code hactl config rollback}. */
   @Command(
       name = "rollback",
-      description = "Puts an earlier revision in force again, as a new one.")
+      description = "Apply an earlier revision again, as a new revision.")
   private final class Rollback implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
-    @Parameters(paramLabel = "REVISION", description = "Which one.")
+    @Parameters(paramLabel = "REVISION", description = "Revision to restore, as listed by hactl config history.")
     private long revision;
 
     @Mixin private final PreviewOptions preview = new PreviewOptions();
@@ -130,10 +131,10 @@ public record ConfigCommands(Context context) {
     public Integer call() {
       Revision found = new Session(context).revision(Optional.of(revision));
       DefinitionsFile file = new DefinitionsFile(Revision.label(revision), found.yaml());
-      ApplyRunner runner = new ApplyRunner(context, options);
-      String back = "back to revision " + revision;
+      ApplyRunner runner = new ApplyRunner(context, options, preview, Optional.empty());
+      String back = "rollback to revision " + revision;
       String reason = options.reason().isEmpty() ? back : back + ": " + options.reason();
-      return runner.run(file, reason, preview);
+      return runner.run(file, reason);
     }
   }
 }

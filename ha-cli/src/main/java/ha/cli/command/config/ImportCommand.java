@@ -1,4 +1,7 @@
 package ha.cli.command.config;
+import ha.api.ApiError;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
@@ -25,15 +28,15 @@ import picocli.CommandLine.Parameters;
 /** {@code hactl import}. */
 @Command(
     name = "import",
-    description = "Turns another cluster manager's configuration into a file of definitions.",
+    description = "Convert a Pacemaker, Heartbeat or keepalived configuration.",
     footer = {
       "%nExamples:",
       "  cibadmin --query > cib.xml",
       "  hactl import pacemaker cib.xml --corosync corosync.conf -o ha.yaml",
       "  hactl import heartbeat haresources --ha-cf ha.cf -o ha.yaml",
       "  hactl import keepalived keepalived.conf -o ha.yaml",
-      "%nHere --output names the file to write; one that is there already is not touched.",
-      "Without it the definitions are printed, and the report goes to the error output."
+      "%n--output names the file to write. An existing file is never overwritten.",
+      "Without --output, the configuration goes to standard output and the report to standard error."
     })
 public final class ImportCommand implements Callable<Integer> {
   private static final int LARGEST_MIB = 512;
@@ -45,24 +48,23 @@ public final class ImportCommand implements Callable<Integer> {
       paramLabel = "[TOOL] FILE",
       hideParamSyntax = true,
       description = {
-        "What cibadmin --query or crm configure show prints, one of Pacemaker's pe-input files,"
-            + " haresources, or keepalived.conf; - for the input.",
-        "TOOL is pacemaker, heartbeat or keepalived, and can be left out."
+        "FILE is the output of cibadmin --query or crm configure show, a Pacemaker pe-input file, haresources or keepalived.conf. Use - for standard input.",
+ "TOOL is pacemaker, heartbeat or keepalived (default: detected from the file)."
       })
   private List<String> words = List.of();
 
   @Option(
       names = {"--corosync", "--ha-cf"},
       paramLabel = "FILE",
-      description = "Where the nodes are: corosync.conf, or Heartbeat's ha.cf.")
+      description = "File with the node addresses: corosync.conf, or Heartbeat's ha.cf.")
   private @Nullable String nodes;
 
-  @Option(names = "--json", description = "The report as JSON.")
+  @Option(names = "--json", description = "Print the report as JSON.")
   private boolean json;
 
   /** Whose configuration it is. */
   private enum Tool {
-    PACEMAKER("Pacemaker", "what cibadmin --query prints"),
+    PACEMAKER("Pacemaker", "the output of cibadmin --query"),
     HEARTBEAT("Heartbeat", "haresources"),
     KEEPALIVED("keepalived", "keepalived.conf");
 
@@ -94,7 +96,7 @@ public final class ImportCommand implements Callable<Integer> {
             .filter(t -> words.size() < 2 || t.title.equalsIgnoreCase(words.getFirst()))
             .toList();
     if (words.isEmpty() || tools.isEmpty()) {
-      throw wrong("import what?", "");
+      throw wrong("the file to import is missing, or the tool is unknown", "");
     }
     InputFile file =
         InputFile.read(
@@ -110,18 +112,13 @@ public final class ImportCommand implements Callable<Integer> {
         tools.stream()
             .filter(t -> tools.size() == 1 || format.filter(t::has).isPresent())
             .findFirst()
-            .orElseThrow(() -> wrong("it cannot be told what this is", file.label()));
+            .orElseThrow(() -> wrong("cannot detect the format of this file", file.label()));
     return new ImportResult(context, json)
         .show(tool.title + " (" + file.label() + ")", () -> imported(tool, file));
   }
 
   private static CommandFailure wrong(String message, String where) {
-    return new CommandFailure(
-        Kind.USAGE,
-        message,
-        where,
-        "pacemaker, heartbeat or keepalived, and a file of it",
-        "hactl import pacemaker cib.xml");
+    return new CommandFailure(ApiError.of(Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.hactl("import", "pacemaker", "cib.xml")).at(where, "pacemaker, heartbeat or keepalived, followed by its configuration file"));
   }
 
   private Imported imported(Tool tool, InputFile file) {
@@ -140,7 +137,7 @@ public final class ImportCommand implements Callable<Integer> {
                   .orElse(Map.of()));
       case KEEPALIVED -> {
         if (nodes != null) {
-          throw wrong("keepalived has no file that names the nodes", nodes);
+          throw wrong("--corosync and --ha-cf do not apply to keepalived", nodes);
         }
         yield KeepalivedImport.of(file.label(), file.text(), IncludedFiles::onDisk);
       }
@@ -149,6 +146,6 @@ public final class ImportCommand implements Callable<Integer> {
 
   private Optional<InputFile> nodes(FileFormat format) {
     return Optional.ofNullable(nodes)
-        .map(name -> InputFile.read(name, "the file that names the nodes", 1, context, format));
+        .map(name -> InputFile.read(name, "a file with the node addresses", 1, context, format));
   }
 }

@@ -1,4 +1,7 @@
 package ha.cli.command.config;
+import ha.api.ApiError;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
@@ -58,7 +61,7 @@ record ImportResult(Context context, boolean json) {
     try {
       return importing.get();
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(Kind.INVALID, String.valueOf(e.getMessage()), "correct the file");
+      throw new CommandFailure(Kind.INVALID, RequestError.IMPORT_FAILED, String.valueOf(e.getMessage()), Fix.advice("correct the file"));
     }
   }
 
@@ -68,44 +71,37 @@ record ImportResult(Context context, boolean json) {
   private static String heading(String from) {
     return "# Imported from "
         + from
-        + ". What changed on the way is in the report of\n"
-        + "# hactl import; look at it before this is applied.\n\n";
+        + ".\n# Review the report of hactl import before you apply this file.\n\n";
   }
 
   private static void write(Path to, String yaml) {
     try {
       Files.writeString(to, yaml, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     } catch (FileAlreadyExistsException e) {
-      throw new CommandFailure(
-          Kind.REFUSED,
-          "the file is there already, and somebody may have worked on it",
-          to.toString(),
-          "",
-          "name another file, or move it away");
+      throw new CommandFailure(ApiError.of(Kind.REFUSED, RequestError.OUTPUT_FILE_EXISTS, "the output file already exists", Fix.advice("choose another name"), Fix.advice("move the file away")).at(to.toString(), ""));
     } catch (IOException e) {
-      throw new CommandFailure(
-          Kind.INTERNAL, to + " cannot be written: " + e.getMessage(), "name another file");
+      throw new CommandFailure(Kind.INTERNAL, RequestError.FILE_NOT_WRITABLE, "cannot write " + to + ": " + e.getMessage(), Fix.advice("choose another file"));
     }
   }
 
   private Page page(Report report, String yaml, Optional<Path> to) {
     Page page = context.page();
-    notes(page, report, ImportNote.Kind.TO_DO, "For you to do", Tone.BAD, "✖ ");
-    notes(page, report, ImportNote.Kind.LEFT_OUT, "Left out", Tone.WARNING, "▲ ");
-    notes(page, report, ImportNote.Kind.CHANGED, "Said in another way", Tone.FAINT, "· ");
+    notes(page, report, ImportNote.Kind.TO_DO, "Manual steps", Tone.BAD, "✖ ");
+    notes(page, report, ImportNote.Kind.LEFT_OUT, "Not imported", Tone.WARNING, "▲ ");
+    notes(page, report, ImportNote.Kind.CHANGED, "Converted with changes", Tone.FAINT, "· ");
     if (!report.findings().isEmpty()) {
-      page.heading("What hactl check says of the result");
+      page.heading("Problems in the imported configuration");
       FindingsView.onto(page, report.findings(), yaml);
     }
     String counted =
         count(report, ImportNote.Kind.TO_DO)
             + " to do, "
             + count(report, ImportNote.Kind.LEFT_OUT)
-            + " left out, "
+            + " not imported, "
             + count(report, ImportNote.Kind.CHANGED)
             + " changed, "
-            + Phrases.counted(report.findings().size(), "finding");
-    return page.gap().add(to.map(file -> file + " is written: ").orElse("") + counted);
+            + Phrases.counted(report.findings().size(), "problem");
+    return page.gap().add(to.map(file -> "Wrote " + file + ": ").orElse("") + counted);
   }
 
   private static int count(Report report, ImportNote.Kind kind) {

@@ -1,4 +1,6 @@
 package ha.cli.command.control;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.cli.command.support.WithoutOption;
 import ha.cli.command.support.CommandGroup;
 
@@ -26,20 +28,19 @@ public record KeyCommands(Context context) {
   public CommandLine group() {
     return CommandGroup.of(
         "key",
-        "The cluster's key, and those with which the nodes prove their names.",
-        "say show, accept or renew",
+        "Manage the cluster key and the node keys.",
+        "a subcommand is required: show, accept or rotate",
         new Show(),
         new Accept(),
-        new Renew());
+        new Rotate());
   }
 
   /** {@code hactl key show}. */
   @Command(
       name = "show",
       description = {
-        "Shows the key with which this node proves its name, and those that it knows the others"
-            + " by.",
-        "These are the public halves: no secret."
+        "Show the public key of this node and the keys that it has accepted for the other nodes.",
+ "Public keys are not secret."
       })
   private final class Show implements Callable<Integer> {
     @Override
@@ -51,7 +52,7 @@ public record KeyCommands(Context context) {
             page.add(Line.of(keys.key() + "  " + keys.node() + ", this node"));
             keys.known().forEach((node, key) -> page.add(Line.of(key + "  " + node)));
             if (keys.known().isEmpty()) {
-              page.add(Line.of("It knows no other node by its key yet."));
+              page.add(Line.of("This node has not accepted the key of any other node yet."));
             }
           });
       return ExitCode.OK;
@@ -62,15 +63,14 @@ public record KeyCommands(Context context) {
   @Command(
       name = "accept",
       description = {
-        "Lets a node in that was set up anew, and so has another key of its own.",
-        "Whoever has that key is the node from then on: take it from hactl key show on the node"
-            + " itself. Needs no quorum."
+        "Accept the new key of a reinstalled node.",
+ "Any server with that key can then act as the node, so copy the key from hactl key show on the node itself. Works without quorum."
       })
   private final class Accept implements Callable<Integer> {
-    @Parameters(index = "0", paramLabel = "NODE", description = "The node that was set up anew.")
+    @Parameters(index = "0", paramLabel = "NODE", description = "The reinstalled node.")
     private String node = "";
 
-    @Parameters(index = "1", paramLabel = "KEY", description = "Its key: 43 characters.")
+    @Parameters(index = "1", paramLabel = "KEY", description = "The node's public key (43 characters).")
     private String key = "";
 
     @Override
@@ -82,28 +82,27 @@ public record KeyCommands(Context context) {
               .filter(known -> known.value().equals(node))
               .findFirst()
               .orElseThrow(() ->
-                  new CommandFailure(
-                      ApiError.Kind.NOT_FOUND, "no node '" + node + "'", "hactl status"));
+                  new CommandFailure(ApiError.Kind.NOT_FOUND, RequestError.NO_SUCH_NODE, "there is no node '" + node + "'", Fix.hactl("status")));
       NodeKeyList keys = session.ask(Endpoints.ACCEPT_KEY, new KeyAcceptance(name, key));
       context.show(
           keys,
           page ->
               page.add(
                   Line.GOOD,
-                  keys.node() + " knows " + name + " by this key from now on, and by no other"));
+                  keys.node() + " now accepts only this key for " + name));
       return ExitCode.OK;
     }
   }
 
-  /** {@code hactl key renew}. */
+  /** {@code hactl key rotate}. */
   @Command(
-      name = "renew",
+      name = "rotate",
+      aliases = "renew",
       description = {
-        "Gives all nodes another key, with which they encrypt what they say to each other.",
-        "Nothing is restarted. If it is broken off, the cluster goes on, and the same command"
-            + " finishes it."
+        "Replace the cluster key, which encrypts the traffic between the nodes.",
+ "Nothing is restarted. If the rotation is interrupted, the cluster keeps running; run the command again to finish it."
       })
-  private final class Renew implements Callable<Integer> {
+  private final class Rotate implements Callable<Integer> {
     @Mixin private final WithoutOption without = new WithoutOption();
 
     @Override
@@ -115,16 +114,14 @@ public record KeyCommands(Context context) {
           page -> {
             page.add(
                 Line.GOOD,
-                Line.of("the cluster has another key; its nodes accept no other: ")
+                Line.of("rotated the cluster key; these nodes accept only the new key: ")
                     .plus(Phrases.list(renewed.nodes())));
             for (NodeName node : renewed.without()) {
               page.add(
                   Line.WARNING,
                   Line.of(
                           node
-                              + " has the old key, and the others do not hear it: before had starts"
-                              + " there,")
-                      .plus(" copy /etc/had/key to it from another node"));
+                              + " still has the old key and cannot rejoin. Before you start had there,").plus(" copy /etc/had/key to it from another node"));
             }
           });
       return ExitCode.OK;

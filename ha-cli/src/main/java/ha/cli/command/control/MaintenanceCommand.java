@@ -1,4 +1,7 @@
 package ha.cli.command.control;
+import ha.api.ApiError;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.cli.command.support.Verdict;
 import ha.cli.command.support.UntilOption;
 import ha.cli.command.support.SimilarNames;
@@ -24,21 +27,20 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "maintenance",
     description =
-        "Hands off: nothing is started, stopped or fenced, of the whole cluster, a node or a"
-            + " resource.")
+        {"Turn maintenance mode on or off for the cluster, a node or a resource.", "In maintenance mode, the cluster does not start, stop or fence anything."})
 public final class MaintenanceCommand implements Callable<Integer> {
   private final Context context;
 
   @Mixin private final RequestOptions options = new RequestOptions();
 
-  @Parameters(index = "0", paramLabel = "on|off", description = "Hands off, or on again.")
+  @Parameters(index = "0", paramLabel = "on|off", description = "Start or end maintenance mode.")
   private String onOrOff = "";
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "NODE|RESOURCE",
-      description = "Else the whole cluster. node/NAME and resource/NAME where both exist.")
+      description = "Node or resource (default: the whole cluster). If the name is ambiguous, write node/NAME or resource/NAME.")
   private String name = "";
 
   @Mixin private final UntilOption until = new UntilOption();
@@ -50,8 +52,7 @@ public final class MaintenanceCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (!isSwitch(onOrOff)) {
-      throw new CommandFailure(
-          Kind.USAGE, "'" + onOrOff + "' stands where on or off is expected", meant());
+      throw new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "expected on or off, but got '" + onOrOff + "'", meant());
     }
     boolean on = onOrOff.equalsIgnoreCase("on");
     RequestRunner runner = new RequestRunner(context, options);
@@ -60,20 +61,20 @@ public final class MaintenanceCommand implements Callable<Integer> {
     return runner.run(
         new Order.MaintenanceOrder(
             target.node(), target.resource(), on, until.moment(context), options.reason()),
-        on ? Verdict.settled("hands off " + what) : status -> handsOn(status, target, what));
+        on ? Verdict.settled(what + " is in maintenance mode") : status -> handsOn(status, target, what));
   }
 
   private static boolean isSwitch(String word) {
     return word.equalsIgnoreCase("on") || word.equalsIgnoreCase("off");
   }
 
-  /** Of who has left the first word out, or said it last, or mistyped it. */
-  private String meant() {
+  /** For a user who omitted or mistyped the first word, or put it last. */
+  private Fix[] meant() {
     if (isSwitch(name)) {
-      return "hactl maintenance " + name + " " + onOrOff;
+      return new Fix[] {Fix.hactl("maintenance", name, onOrOff)};
     }
-    return "hactl maintenance on %1$s, or to end it: hactl maintenance off %1$s"
-        .formatted(name.isEmpty() ? onOrOff : name);
+    String target = name.isEmpty() ? onOrOff : name;
+    return new Fix[] {Fix.hactl("maintenance", "on", target), Fix.hactl("maintenance", "off", target)};
   }
 
   /** The definitions may say maintenance as well, and that for a greater part of the cluster. */
@@ -88,8 +89,8 @@ public final class MaintenanceCommand implements Callable<Integer> {
                 .isPresent();
     return off
         ? new Verdict(
-            false, "still hands off " + what + ": the definitions say so, or a greater maintenance")
-        : new Verdict(true, what + " is looked after again");
+            false, what + " is still in maintenance mode, because of the configuration or another maintenance override")
+        : new Verdict(true, what + " is no longer in maintenance mode");
   }
 
   /** What the name means. */
@@ -102,12 +103,7 @@ public final class MaintenanceCommand implements Callable<Integer> {
     boolean node = !name.startsWith("resource/") && SimilarNames.nodes(status).contains(plain);
     boolean resource = !name.startsWith("node/") && SimilarNames.resources(status).contains(plain);
     if (node && resource) {
-      throw new CommandFailure(
-          Kind.USAGE,
-          "'" + plain + "' is the name of a node and of a resource",
-          "",
-          "node/" + plain + " or resource/" + plain,
-          "say which");
+      throw new CommandFailure(ApiError.of(Kind.USAGE, RequestError.INVALID_ARGUMENT, "'" + plain + "' is the name of both a node and a resource", Fix.hactl("maintenance", onOrOff, "node/" + plain), Fix.hactl("maintenance", onOrOff, "resource/" + plain)).at("", "node/" + plain + " or resource/" + plain));
     }
     if (!node && !resource) {
       throw SimilarNames.notFound(plain, status);

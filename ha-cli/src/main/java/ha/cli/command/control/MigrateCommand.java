@@ -25,13 +25,13 @@ public final class MigrateCommand implements Callable<Integer> {
           .type(ResourceId.class)
           .required(true)
           .paramLabel("RESOURCE")
-          .description("What to move.")
+          .description("Resource to move.")
           .build();
   private final OptionSpec to =
       OptionSpec.builder("--to")
           .type(NodeName.class)
           .paramLabel("NODE")
-          .description("Where to (else wherever is best).")
+          .description("Target node (default: the best other node).")
           .build();
 
   public MigrateCommand(Context context) {
@@ -43,8 +43,8 @@ public final class MigrateCommand implements Callable<Integer> {
     CommandSpec spec = CommandSpec.wrapWithoutInspection(this).name("migrate");
     spec.usageMessage()
         .description(
-            "Moves a resource to another node: live where it can, else stopped and started there.",
-            "Leaves nothing behind: no constraint, no preference.");
+            "Move a resource to another node.",
+            "Uses live migration if the resource supports it. Otherwise the resource is stopped and started, and the command asks first if it runs on a terminal. No constraint is left behind.");
     options.addTo(spec);
     return spec.addPositional(what).addOption(to);
   }
@@ -57,8 +57,9 @@ public final class MigrateCommand implements Callable<Integer> {
     // Where it ran counts only if any other place will do.
     SortedSet<NodeName> before =
         target.isPresent() ? new TreeSet<>() : Verdict.running(runner.session().status(), resource);
-    return runner.run(
+    return runner.runAskingOnTerminal(
         new Order.MigrateOrder(resource, target, Optional.empty(), options.reason()),
+        "Move " + resource + "?",
         Verdict.moved(resource, target, before));
   }
 }

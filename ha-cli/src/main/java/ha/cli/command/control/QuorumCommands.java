@@ -1,4 +1,7 @@
 package ha.cli.command.control;
+import ha.api.ApiError;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.cli.command.support.Verdict;
 import ha.cli.command.support.RequestRunner;
 import ha.cli.command.support.RequestOptions;
@@ -23,16 +26,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Whether this node may act, and the way out if the others do not come. */
+/** {@code hactl quorum} and {@code hactl quorum force}. */
 public record QuorumCommands(Context context) {
   public CommandLine group() {
-    return new CommandLine(new Show()).addSubcommand(new LeadAlone());
+    return new CommandLine(new Show()).addSubcommand(new Force());
   }
 
   /** {@code hactl quorum}. */
   @Command(
       name = "quorum",
-      description = "Shows whether this node may act, and why (exits with 4 if not).")
+      description = "Show whether the cluster has quorum. Exits with 4 if it does not.")
   private final class Show implements Callable<Integer> {
     @Override
     public Integer call() {
@@ -46,7 +49,7 @@ public record QuorumCommands(Context context) {
             String leader =
                 status
                     .leader()
-                    .map(node -> "led by " + node + ", term " + status.term())
+                    .map(node -> "leader " + node + ", term " + status.term())
                     .orElse("no leader");
             Line answer =
                 quorum.held() ? Line.of(Tone.GOOD, "✔ quorum") : Line.of(Tone.BAD, "✖ no quorum");
@@ -60,18 +63,19 @@ public record QuorumCommands(Context context) {
     }
   }
 
-  /** {@code hactl quorum lead-alone}. */
+  /** {@code hactl quorum force}. */
   @Command(
-      name = "lead-alone",
-      description = "Lets this node lead without quorum, on your word that the others are off.")
-  private final class LeadAlone implements Callable<Integer> {
+      name = "force",
+      aliases = "lead-alone",
+      description = "Force quorum on this node after you have verified that the other node is powered off.")
+  private final class Force implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
     @Option(
         names = "--off",
         paramLabel = "NODE",
         split = ",",
-        description = "The nodes that you have seen to be off: all that are waited for.")
+        description = "Nodes that you have verified to be powered off. Must include every missing node.")
     private List<NodeName> off = new ArrayList<>();
 
     @Override
@@ -79,25 +83,24 @@ public record QuorumCommands(Context context) {
       RequestRunner runner = new RequestRunner(context, options);
       ClusterStatus status = runner.session().status();
       if (status.quorum().held()) {
-        throw new CommandFailure(
-            Kind.REFUSED, "there is quorum; nobody needs to lead alone", "hactl status");
+        throw new CommandFailure(Kind.REFUSED, RequestError.QUORUM_ALREADY_HELD, "the cluster already has quorum", Fix.hactl("status"));
       }
       List<NodeName> vouched = off.isEmpty() ? askWhichAreOff(runner, status) : List.copyOf(off);
       String names = Phrases.list(vouched);
-      String reason = runner.requiredReason("how you made sure that " + names + " is off");
+      String reason = runner.requiredReason("how you verified that " + names + " is off");
       runner.confirm(
           List.of(
-              status.answeredBy() + " leads alone and starts everything that it can.",
-              "Whatever only " + names + " knows (newer definitions, newer data) is passed over.",
-              "If " + names + " still runs, both sides write to the same disks and data is lost."),
-          "Is " + names + " certainly off?");
+              status.answeredBy() + " will become the leader and start every resource that it can run.",
+              "Newer configuration or data that exists only on " + names + " will be ignored.",
+              "If " + names + " is still running, both nodes will write to the same disks and data will be lost."),
+          "Are you sure that " + names + " is powered off?");
       return runner.carryOut(
           new Order.LeadAloneOrder(vouched, reason),
           after ->
               new Verdict(
                   after.quorum().held(),
                   after.quorum().held()
-                      ? after.answeredBy() + " leads"
+                      ? after.answeredBy() + " is the leader"
                       : "no quorum: " + after.quorum().reason()));
     }
 
@@ -110,12 +113,7 @@ public record QuorumCommands(Context context) {
               ? context.ask("Type the names of the nodes that are off (" + names + "): ")
               : "";
       if (waited.isEmpty() || !typed.replace(" ", "").equals(names)) {
-        throw new CommandFailure(
-            Kind.USAGE,
-            "the nodes that are off must be named",
-            "",
-            names.isEmpty() ? "" : "--off " + names,
-            "make sure that they are off, then name them");
+        throw new CommandFailure(ApiError.of(Kind.USAGE, RequestError.OFF_NODES_REQUIRED, "you must name the nodes that are powered off", Fix.advice("make sure that the missing nodes are powered off, then name them with --off")).at("", names.isEmpty() ? "" : "--off " + names));
       }
       return waited;
     }

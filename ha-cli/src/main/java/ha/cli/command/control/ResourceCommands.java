@@ -25,11 +25,11 @@ import picocli.CommandLine.Parameters;
 /** The orders that start and stop a resource, or let it be tried again. */
 public record ResourceCommands(Context context) {
   /** {@code hactl start}. */
-  @Command(name = "start", description = "Lets a resource run that was stopped on purpose.")
+  @Command(name = "start", description = "Start a resource that an administrator has stopped.")
   public final class Start implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
-    @Parameters(paramLabel = "RESOURCE", description = "What to start.")
+    @Parameters(paramLabel = "RESOURCE", description = "Resource to start.")
     private ResourceId resource = new ResourceId("none");
 
     @Mixin private final UntilOption until = new UntilOption();
@@ -47,11 +47,11 @@ public record ResourceCommands(Context context) {
   /** {@code hactl stop}. */
   @Command(
       name = "stop",
-      description = "Stops a resource, and what depends on it, until it is started again.")
+      description = "Stop a resource and the resources that depend on it, until you start it again.")
   public final class Stop implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
-    @Parameters(paramLabel = "RESOURCE", description = "What to stop.")
+    @Parameters(paramLabel = "RESOURCE", description = "Resource to stop.")
     private ResourceId resource = new ResourceId("none");
 
     @Mixin private final UntilOption until = new UntilOption();
@@ -70,11 +70,11 @@ public record ResourceCommands(Context context) {
   /** {@code hactl restart}. */
   @Command(
       name = "restart",
-      description = "Stops a resource, and what depends on it, and starts them again.")
+      description = "Restart a resource and the resources that depend on it.")
   public final class Restart implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
-    @Parameters(paramLabel = "RESOURCE", description = "What to restart.")
+    @Parameters(paramLabel = "RESOURCE", description = "Resource to restart.")
     private ResourceId resource = new ResourceId("none");
 
     @Override
@@ -88,14 +88,14 @@ public record ResourceCommands(Context context) {
   }
 
   /** {@code hactl cleanup}. */
-  @Command(name = "cleanup", description = "Forgets failures, so that what failed is tried again.")
+  @Command(name = "cleanup", description = "Clear recorded failures, so that the cluster retries the failed resources.")
   public final class Cleanup implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
-    @Parameters(paramLabel = "RESOURCE", arity = "0..1", description = "Only of this resource.")
+    @Parameters(paramLabel = "RESOURCE", arity = "0..1", description = "Resource whose failures to clear (default: all).")
     private @Nullable ResourceId resource;
 
-    @Option(names = "--node", paramLabel = "NODE", description = "Only on this node.")
+    @Option(names = "--node", paramLabel = "NODE", description = "Clear only the failures on this node.")
     private @Nullable NodeName node;
 
     @Override
@@ -126,7 +126,7 @@ public record ResourceCommands(Context context) {
               .filter(f -> on.isEmpty() || on.orElseThrow().equals(f.node()))
               .toList();
       return left.isEmpty()
-          ? new Verdict(true, "no failures are left")
+          ? new Verdict(true, "no failures remain")
           : new Verdict(
               false,
               "failed again: "

@@ -21,11 +21,11 @@ public record StandbyCommands(Context context) {
   /** {@code hactl standby}. */
   @Command(
       name = "standby",
-      description = "Moves everything off a node and keeps it free, until unstandby or a time.")
+      description = "Put a node in standby: move all resources off it until you run unstandby.")
   public final class Standby implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
-    @Parameters(paramLabel = "NODE", description = "Which node.")
+    @Parameters(paramLabel = "NODE", description = "Node to put in standby.")
     private NodeName node = new NodeName("none");
 
     @Mixin private final UntilOption until = new UntilOption();
@@ -41,11 +41,11 @@ public record StandbyCommands(Context context) {
   }
 
   /** {@code hactl unstandby}. */
-  @Command(name = "unstandby", description = "Lets a node take part again.")
+  @Command(name = "unstandby", description = "Take a node out of standby, so that it can run resources again.")
   public final class Unstandby implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
-    @Parameters(paramLabel = "NODE", description = "Which node.")
+    @Parameters(paramLabel = "NODE", description = "Node to take out of standby.")
     private NodeName node = new NodeName("none");
 
     @Override
@@ -57,11 +57,11 @@ public record StandbyCommands(Context context) {
     private Verdict back(ClusterStatus status) {
       Optional<NodeStatus> found = status.node(node);
       if (found.filter(NodeStatus::standby).isPresent()) {
-        return new Verdict(false, node + " is still on standby: the definitions say so");
+        return new Verdict(false, node + " is still in standby, because the configuration sets it");
       }
       return found.filter(n -> n.standing() == Standing.MEMBER).isPresent()
-          ? new Verdict(true, node + " takes part again")
-          : new Verdict(true, node + " takes part again as soon as it is a member");
+          ? new Verdict(true, node + " can run resources again")
+          : new Verdict(true, node + " can run resources again when it is back online");
     }
   }
 }

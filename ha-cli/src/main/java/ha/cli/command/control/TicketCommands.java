@@ -1,4 +1,6 @@
 package ha.cli.command.control;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.cli.command.support.Verdict;
 import ha.cli.command.support.UntilOption;
 import ha.cli.command.support.RequestRunner;
@@ -35,7 +37,7 @@ public final class TicketCommands implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "TICKET",
-      description = "Which ticket, as the constraints in the definitions name it.")
+      description = "Name of the ticket, as used in the constraints.")
   private String ticket = "";
 
   @Mixin private final UntilOption until = new UntilOption();
@@ -49,8 +51,8 @@ public final class TicketCommands implements Callable<Integer> {
   public static CommandLine group(Context context) {
     return CommandGroup.of(
         "ticket",
-        "Whether this site may run what needs a ticket; status shows which it holds.",
-        "say grant, standby or revoke",
+        "Grant or revoke tickets, which allow this site to run certain resources.",
+        "a subcommand is required: grant, standby or revoke",
         Stream.of(TicketOrder.State.values())
             .map(state -> new TicketCommands(context, state).line())
             .toArray());
@@ -69,11 +71,11 @@ public final class TicketCommands implements Callable<Integer> {
         .description(
             switch (state) {
               case GRANTED ->
-                  "This site holds the ticket: what needs it may run. No other site may hold it.";
+                  "Grant a ticket to this site. Make sure that no other site has it.";
               case STANDBY ->
-                  "The site keeps the ticket, but what needs it stops or is demoted in order.";
+                  "Keep a ticket, but cleanly stop or demote the resources that need it.";
               case REVOKED ->
-                  "This site holds the ticket no longer; the loss policy says what happens.";
+                  "Revoke a ticket. Its loss-policy decides what happens to the resources.";
             });
     return line;
   }
@@ -81,11 +83,7 @@ public final class TicketCommands implements Callable<Integer> {
   @Override
   public Integer call() {
     if (state == TicketOrder.State.REVOKED && until.isGiven()) {
-      String word = Shell.word(ticket);
-      throw new CommandFailure(
-          ApiError.Kind.USAGE,
-          "--until says how long a ticket is held; what is revoked is not held",
-          "hactl ticket revoke " + word + ", or hactl ticket grant " + word + " --until TIME");
+      throw new CommandFailure(ApiError.Kind.USAGE, RequestError.INVALID_ARGUMENT, "--until limits how long a ticket is granted, so it does not apply to revoke", Fix.hactl("ticket", "revoke", ticket), Fix.hactl("ticket", "grant", ticket, "--until", "TIME"));
     }
     TicketOrder order = new TicketOrder(ticket, state, until.moment(context), options.reason());
     RequestRunner runner = new RequestRunner(context, options);
@@ -100,12 +98,12 @@ public final class TicketCommands implements Callable<Integer> {
             .toList();
     return runner.runDisruptive(
         order,
-        "Take the ticket " + ticket + " back?",
+        state == TicketOrder.State.REVOKED ? "Revoke the ticket " + ticket + "?" : "Put the ticket " + ticket + " on standby?",
         status -> {
           List<String> left = needing.stream().flatMap(set -> active(status, set)).toList();
           return left.isEmpty()
               ? new Verdict(true, now)
-              : new Verdict(false, now + ", but this goes on: " + String.join(", ", left));
+              : new Verdict(false, now + ", but these resources are still active: " + String.join(", ", left));
         });
   }
 
@@ -129,9 +127,9 @@ public final class TicketCommands implements Callable<Integer> {
 
   private String word() {
     return switch (state) {
-      case GRANTED -> "held by this site";
+      case GRANTED -> "granted to this site";
       case STANDBY -> "on standby";
-      case REVOKED -> "not held by this site";
+      case REVOKED -> "revoked";
     };
   }
 }

@@ -1,33 +1,25 @@
 package ha.cli.command.support;
-
 import ha.cli.Context;
 
-/**
- * Says, should a command be interrupted while it only looks on, that what it ordered stands. The
- * signal ends this process; the cluster does not hear of it.
- */
-final class InterruptNotice {
+/** Prints a notice if a signal, such as Ctrl-C, ends the process before {@link #cancel}. */
+public final class InterruptNotice {
   private final Thread hook;
 
-  InterruptNotice(Context context) {
+  public InterruptNotice(Context context, String notice) {
     hook =
         Thread.ofPlatform()
             .unstarted(() -> {
-              context
-                  .err()
-                  .println(
-                      "\nThe command stands, and the cluster goes on with it: hactl status -w");
+              context.err().println("\n" + notice);
               context.err().flush();
             });
     Runtime.getRuntime().addShutdownHook(hook);
   }
 
-  /** The command looks no longer on. */
-  void takeBack() {
+  public void cancel() {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException e) {
-      // Interrupted at this very moment: it is being said.
+      // The process is already exiting, and the notice is being printed.
     }
   }
 }

@@ -16,9 +16,9 @@ public final class PlanView {
 
   public static void onto(Page page, PlanSummary plan) {
     if (plan.steps().isEmpty()) {
-      page.gap().remark("Nothing is started, stopped or moved.");
+      page.gap().remark("No resources will be started, stopped or moved.");
     } else {
-      page.heading("What will be done");
+      page.heading("Planned actions");
       Table table = Table.of(3);
       for (Step step : plan.steps()) {
         table.row(
@@ -29,7 +29,7 @@ public final class PlanView {
       table.onto(page, 2);
     }
     if (!plan.downtime().isEmpty()) {
-      page.heading("Not available meanwhile");
+      page.heading("Expected downtime");
       Table table = Table.of(2);
       for (Downtime downtime : plan.downtime()) {
         table.row(
@@ -37,7 +37,7 @@ public final class PlanView {
             Line.of(
                 downtime.estimate().isZero()
                     ? ""
-                    : "for about " + Times.precise(downtime.estimate())));
+                    : "about " + Times.precise(downtime.estimate())));
       }
       table.onto(page, 2);
     }

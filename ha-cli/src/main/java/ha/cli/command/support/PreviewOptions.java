@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 public final class PreviewOptions {
   @Option(
       names = {"-n", "--dry-run"},
-      description = "Only show what it would change and cause.")
+      description = "Show the diff and the planned actions, but change nothing.")
   private boolean dryRun;
 
   @Option(

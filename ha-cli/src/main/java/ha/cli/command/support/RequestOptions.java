@@ -11,27 +11,27 @@ public final class RequestOptions {
       OptionSpec.builder("-y", "--yes")
           .type(boolean.class)
           .initialValue(false)
-          .description("Do not ask.")
+          .description("Do not ask for confirmation.")
           .build();
   private final OptionSpec reason =
       OptionSpec.builder("--reason")
           .type(String.class)
           .initialValue("")
           .paramLabel("TEXT")
-          .description("Why; kept in the history for whoever wonders later.")
+          .description("Reason for the change, recorded in the history.")
           .build();
   private final OptionSpec noWait =
       OptionSpec.builder("--no-wait")
           .type(boolean.class)
           .initialValue(false)
-          .description("Do not wait until the cluster has settled.")
+          .description("Return as soon as the request is accepted.")
           .build();
   private final OptionSpec timeout =
       OptionSpec.builder("--timeout")
           .type(Duration.class)
           .initialValue(Duration.ofMinutes(2))
           .paramLabel("TIME")
-          .description("How long to wait for that (default: 2min).")
+          .description("Maximum time to wait for the result (default: 2min).")
           .build();
 
   @Mixin

@@ -1,4 +1,8 @@
 package ha.cli.command.support;
+import ha.model.ResourceId;
+import ha.model.Phrases;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
@@ -22,7 +26,7 @@ import ha.model.plan.Problem.Severity;
 import java.time.Duration;
 import java.util.List;
 
-/** Shows consequences, asks, orders, follows, looks. The same for every change. */
+/** Runs a request: shows its consequences, asks, sends it, waits, and reports the result. */
 public final class RequestRunner {
   private final Context context;
   private final RequestOptions options;
@@ -45,25 +49,46 @@ public final class RequestRunner {
     }
     String answer = canAsk() ? context.ask("Reason (" + why + "): ") : "";
     if (answer.isBlank()) {
-      throw new CommandFailure(Kind.USAGE, "a reason is needed: " + why, "add --reason TEXT");
+      throw new CommandFailure(Kind.USAGE, RequestError.REASON_REQUIRED, "a reason is required: " + why, Fix.advice("add --reason TEXT"));
     }
     return answer;
   }
 
-  /** Orders what harms nothing as a rule; asks only if risks are known. */
+  /** Sends a request that is usually harmless. Asks only if the preview finds risks. */
   public int run(Order order, Verdict.Test test) {
     if (!options.yes()) {
-      PlanSummary plan = session.ask(Endpoints.PREVIEW, new OrderRequest(order));
+      PlanSummary plan = preview(order);
       if (!plan.risks().isEmpty()) {
-        consent().ask(page -> PlanView.onto(page, plan), "Go on?");
+        consent().ask(page -> PlanView.onto(page, plan), "Continue?");
       }
     }
     return carryOut(order, test);
   }
 
+  /**
+   * As {@link #run}, but also asks before an interruption if there is a terminal. Without one it
+   * only warns, because existing scripts run the command without {@code --yes}.
+   */
+  public int runAskingOnTerminal(Order order, String question, Verdict.Test test) {
+    if (!options.yes()) {
+      PlanSummary plan = preview(order);
+      List<ResourceId> interrupted = plan.downtime().stream().map(PlanSummary.Downtime::resource).toList();
+      if (!plan.risks().isEmpty() || (!interrupted.isEmpty() && canAsk())) {
+        consent().ask(page -> PlanView.onto(page, plan), question);
+      } else if (!interrupted.isEmpty() && !context.json()) {
+        context.print(context.page().add(Line.WARNING, "This interrupts " + Phrases.list(interrupted) + "."));
+      }
+    }
+    return carryOut(order, test);
+  }
+
+  public PlanSummary preview(Order order) {
+    return session.ask(Endpoints.PREVIEW, new OrderRequest(order));
+  }
+
   /** Orders what interrupts or could lose something; always asks. */
   public int runDisruptive(Order order, String question, Verdict.Test test) {
-    PlanSummary plan = session.ask(Endpoints.PREVIEW, new OrderRequest(order));
+    PlanSummary plan = preview(order);
     consent().ask(page -> PlanView.onto(page, plan), question);
     return carryOut(order, test);
   }
@@ -96,12 +121,12 @@ public final class RequestRunner {
       context.print(context.page().add(accepted));
     }
     long began = System.nanoTime();
-    InterruptNotice leftAlone = new InterruptNotice(context);
+    InterruptNotice notice = new InterruptNotice(context, "The cluster continues with the request. To follow it, run: hactl status -w");
     boolean settled;
     try {
       settled = new Progress(context, session).awaitSettled(cursor, options.timeout());
     } finally {
-      leftAlone.takeBack();
+      notice.cancel();
     }
     Duration took = Duration.ofNanos(System.nanoTime() - began);
     ClusterStatus status = session.status();
@@ -109,31 +134,20 @@ public final class RequestRunner {
         settled
             ? test.of(status)
             : new Verdict(
-                false, "not settled after " + Times.rough(options.timeout()) + "; it goes on");
+                false, "not finished after " + Times.rough(options.timeout()) + "; the cluster continues with the request");
     List<StatusProblem> left =
         status.problems().stream()
             .filter(p -> p.severity() == Severity.ERROR || verdict.why().contains(p))
             .toList();
     int code = finish(new RequestOutcome(verdict.ok(), settled, verdict.text(), cursor, left), took);
-    if (!context.json()) {
-      tell(left, verdict.text(), status);
+    if (!context.json() && !left.isEmpty()) {
+      Page page = context.page();
+      page.heading("Problems");
+      ProblemsView view = new ProblemsView(status, context::zone);
+      left.forEach(problem -> view.show(page, problem));
+      context.print(page);
     }
     return code;
-  }
-
-  /** Of what the verdict has told only what happens next, and what to do. */
-  private void tell(List<StatusProblem> problems, String told, ClusterStatus status) {
-    Page page = context.page();
-    ProblemsView view = new ProblemsView(status, context::zone);
-    problems.stream()
-        .filter(p -> told.contains(p.text()))
-        .forEach(problem -> view.wayOut(page, problem));
-    List<StatusProblem> others = problems.stream().filter(p -> !told.contains(p.text())).toList();
-    if (!others.isEmpty()) {
-      page.heading("Problems");
-      others.forEach(problem -> view.show(page, problem));
-    }
-    context.print(page);
   }
 
   /** Says what came of an order. */

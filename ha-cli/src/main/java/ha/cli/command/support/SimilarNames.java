@@ -1,4 +1,7 @@
 package ha.cli.command.support;
+import ha.api.ApiError;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
@@ -27,17 +30,16 @@ public final class SimilarNames {
   /** Neither a node nor a resource has that name. */
   public static CommandFailure notFound(String name, ClusterStatus status) {
     List<String> known = Stream.concat(nodes(status).stream(), resources(status).stream()).toList();
-    return notFound("node or resource", name, known);
+    return notFound(RequestError.NO_SUCH_NAME, "node or resource", name, known);
   }
 
-  /** There is no such thing; names the nearest, or all. */
+  /** The error for an unknown name; {@code kind} is "node" or "resource". */
   public static CommandFailure notFound(String kind, String name, List<String> known) {
+    return notFound(kind.equals("node") ? RequestError.NO_SUCH_NODE : RequestError.NO_SUCH_RESOURCE, kind, name, known);
+  }
 
-    return new CommandFailure(
-        Kind.NOT_FOUND,
-        "there is no " + kind + " '" + name + "'",
-        "",
-        Phrases.perhaps(name, known),
-        "hactl status");
+  private static CommandFailure notFound(RequestError code, String kind, String name, List<String> known) {
+
+    return new CommandFailure(ApiError.of(Kind.NOT_FOUND, code, "there is no " + kind + " '" + name + "'", Fix.hactl("status")).at("", Phrases.perhaps(name, known)));
   }
 }

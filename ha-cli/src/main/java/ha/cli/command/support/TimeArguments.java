@@ -1,4 +1,7 @@
 package ha.cli.command.support;
+import ha.api.ApiError;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
@@ -60,12 +63,7 @@ public final class TimeArguments {
       Duration distance = Times.parse(text);
       return direction == AHEAD ? from.plus(distance) : from.minus(distance);
     } catch (DateTimeException | IllegalArgumentException e) {
-      throw new CommandFailure(
-          Kind.USAGE,
-          "'" + text + "' is not a time",
-          "",
-          "for example 2h, 14:00 or 2026-01-31T14:00",
-          "correct the time");
+      throw new CommandFailure(ApiError.of(Kind.USAGE, RequestError.INVALID_TIME, "'" + text + "' is not a valid time", Fix.advice("correct the time")).at("", "a duration or a time, such as 2h, 14:00 or 2026-01-31T14:00"));
     }
   }
 }

@@ -1,4 +1,6 @@
 package ha.cli.command.support;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 
 import ha.api.ApiError.Kind;
 import ha.cli.CommandFailure;
@@ -13,7 +15,7 @@ public final class UntilOption {
   @Option(
       names = "--until",
       paramLabel = "TIME",
-      description = "End by itself: 2h, 14:00, 2026-01-31T14:00.")
+      description = "End automatically after a duration or at a time: 2h, 14:00, 2026-01-31T14:00.")
   private @Nullable String text;
 
   public boolean isGiven() {
@@ -32,8 +34,7 @@ public final class UntilOption {
 
     Instant end = TimeArguments.ahead(text, context);
     if (!end.isAfter(context.now())) {
-      throw new CommandFailure(
-          Kind.USAGE, "'" + text + "' is past", "name a later time, or a duration such as 2h");
+      throw new CommandFailure(Kind.USAGE, RequestError.INVALID_TIME, "'" + text + "' is in the past", Fix.advice("give a later time, or a duration such as 2h"));
     }
     return Optional.of(end);
   }

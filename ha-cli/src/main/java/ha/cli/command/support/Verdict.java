@@ -1,4 +1,7 @@
 package ha.cli.command.support;
+import ha.model.message.Fix;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import ha.api.ClusterStatus;
 import ha.api.ResourceStatus;
@@ -31,7 +34,7 @@ public record Verdict(boolean ok, String text, List<StatusProblem> why) {
   }
 
   private static final Verdict UNKNOWN =
-      new Verdict(false, "nobody leads any more, so what runs where is unknown");
+      new Verdict(false, "the cluster no longer has a leader, so the state of the resources is unknown");
 
   /** Looks at the cluster once it has settled. */
   public interface Test {
@@ -51,16 +54,10 @@ public record Verdict(boolean ok, String text, List<StatusProblem> why) {
   /** The resource runs, and the order to restart it has been carried out. */
   public static Test restarted(ResourceId resource) {
     return status -> {
-      boolean waits =
-          status.overrides().stream()
-              .anyMatch(active ->
-                  active.override() instanceof OperatorOverride.Restart restart
-                      && restart.resource().equals(resource));
-      if (!waits) {
-        return runs(resource).of(status);
-      }
-      Verdict verdict = failed(resource + " was not restarted", status, resource);
-      return new Verdict(false, verdict.text() + "; the order stays in force", verdict.why());
+      String key = new OperatorOverride.Restart(resource, Optional.empty()).key();
+      return isPending(key, status)
+          ? failed(resource + " was not restarted", status, resource).pending(key, status)
+          : runs(resource).of(status);
     };
   }
 
@@ -77,8 +74,29 @@ public record Verdict(boolean ok, String text, List<StatusProblem> why) {
           to.isPresent()
               ? nodes.contains(to.orElseThrow())
               : !nodes.isEmpty() && !nodes.equals(before);
-      return about(resource, status, there);
+      if (there || status.leader().isEmpty()) {
+        return about(resource, status, there);
+      }
+      String target = to.map(node -> " to " + node).orElse("");
+      Verdict verdict = failed(resource + " was not moved" + target + "; " + where(status, resource), status, resource);
+      // The cause may be another resource that has to move along and failed on the target.
+      List<StatusProblem> why =
+          status.problems().stream()
+              .filter(p -> verdict.why().contains(p) || (p.resource().isPresent() && p.node().isPresent() && (to.isEmpty() || p.node().equals(to))))
+              .toList();
+      String key = new OperatorOverride.Move(resource, Optional.empty(), to, Optional.empty()).key();
+      return new Verdict(false, verdict.text(), why).pending(key, status);
     };
+  }
+
+  /** True if the request with this key has not been carried out or canceled yet. */
+  public static boolean isPending(String key, ClusterStatus status) {
+    return status.overrides().stream().anyMatch(active -> active.override().key().equals(key));
+  }
+
+  private Verdict pending(String key, ClusterStatus status) {
+    String note = "; the request is still pending (to withdraw it: " + Fix.hactl("cancel", key).text() + ")";
+    return isPending(key, status) ? new Verdict(ok, text + note, why) : this;
   }
 
   /** Nothing runs on the node. */
@@ -90,8 +108,8 @@ public record Verdict(boolean ok, String text, List<StatusProblem> why) {
       SortedSet<ResourceId> left = StatusLookup.activeOn(status, node);
 
       return left.isEmpty()
-          ? new Verdict(true, "nothing runs on " + node)
-          : new Verdict(false, "still on " + node + ": " + Phrases.list(left));
+          ? new Verdict(true, "no resources are running on " + node)
+          : new Verdict(false, "still running on " + node + ": " + Phrases.list(left));
     };
   }
 
@@ -101,7 +119,7 @@ public record Verdict(boolean ok, String text, List<StatusProblem> why) {
       boolean over =
           status.node(node).stream()
               .anyMatch(n -> n.standing() == Standing.FENCED || n.incarnation().newerThan(life));
-      String why = status.maintenance() ? ": the cluster is in maintenance" : "";
+      String why = status.maintenance() ? ": the cluster is in maintenance mode" : "";
       return over
           ? new Verdict(true, node + " was fenced")
           : new Verdict(false, node + " was not fenced and may be running" + why);
@@ -134,41 +152,39 @@ public record Verdict(boolean ok, String text, List<StatusProblem> why) {
     SortedSet<NodeName> active = nodes(status, resource);
     SortedSet<NodeName> running = running(status, resource);
     if (active.isEmpty()) {
-      return resource + " does not run";
+      return resource + " is not running";
     }
     return running.isEmpty()
-        ? resource + " may still run on " + Phrases.list(active)
+        ? resource + " may still be running on " + Phrases.list(active)
         : resource + " runs on " + Phrases.list(running);
   }
 
-  /** With what the status says of why the resource is not as it should be, if it says something. */
+  /** A failure, with the problems of the resource and of its members or instances. */
   private static Verdict failed(String how, ClusterStatus status, ResourceId resource) {
-    Optional<String> handsOff = handsOff(status, resource);
-    if (handsOff.isPresent()) {
-      return new Verdict(false, how + ": " + handsOff.get());
-    }
+    Set<ResourceId> parts =
+        StatusLookup.resource(status, resource).stream()
+            .flatMap(found -> found.all().stream())
+            .map(ResourceStatus::id)
+            .collect(Collectors.toSet());
     List<StatusProblem> why =
         status.problems().stream()
-            .filter(p -> p.resource().equals(Optional.of(resource)))
-            .limit(1)
+            .filter(p -> p.resource().flatMap(id -> StatusLookup.resource(status, id)).filter(about -> parts.contains(about.id())).isPresent())
             .toList();
-    String because = why.isEmpty() ? "" : why.getFirst().text();
-    String text = because.startsWith(how) ? because : how + (why.isEmpty() ? "" : ": " + because);
-    return new Verdict(false, text, why);
+    return new Verdict(false, how + handsOff(status, resource).map(mode -> ": " + mode).orElse(""), why);
   }
 
   /** The maintenance for which nothing is done to the resource. */
   private static Optional<String> handsOff(ClusterStatus status, ResourceId resource) {
     if (status.maintenance()) {
-      return Optional.of("the cluster is in maintenance");
+      return Optional.of("the cluster is in maintenance mode");
     }
     if (StatusLookup.resource(status, resource).filter(r -> !r.managed()).isPresent()) {
-      return Optional.of("hands off " + resource);
+      return Optional.of(resource + " is unmanaged or in maintenance mode");
     }
     SortedSet<NodeName> nodes = nodes(status, resource);
     return status.nodes().stream()
         .filter(node -> node.maintenance() && nodes.contains(node.name()))
         .findFirst()
-        .map(node -> "hands off " + node.name());
+        .map(node -> node.name() + " is in maintenance mode");
   }
 }

@@ -10,7 +10,7 @@ public final class WithoutOption {
   @Option(
       names = "--without",
       paramLabel = "NODE",
-      description = "Do not wait for this node, which is away; may be given several times.")
+      description = "Skip this offline node. Can be repeated.")
   private final List<NodeName> nodes = new ArrayList<>();
 
   public List<NodeName> nodes() {

@@ -1,0 +1,143 @@
+package ha.cli.command.config;
+import ha.model.yaml.syntax.YamlEdit;
+import ha.model.yaml.syntax.Yaml;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import ha.cli.command.support.SimilarNames;
+import java.util.Set;
+import ha.api.RequestError;
+import java.util.Optional;
+import java.util.Map;
+import java.util.List;
+import ha.api.ApiError.Kind;
+import ha.model.message.Fix;
+import ha.cli.CommandFailure;
+import java.util.stream.Collectors;
+import ha.model.yaml.read.CloneReader;
+
+import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
+
+/** The changes that {@code hactl resource} makes to the text of a configuration. */
+final class ResourceEdits {
+  private static final String RESOURCES = "resources";
+  private static final String GROUP = "group";
+  private static final String WITH = "with";
+  private static final List<String> CLONES = List.of("clone", "promotable");
+
+  private YamlEdit edit;
+
+  /** A resource in the file. {@code names} includes the name of its clone. */
+  private record Located(List<String> path, Yaml value, List<String> names) {
+    List<String> at(String... keys) {
+      return Stream.concat(path.stream(), Stream.of(keys)).toList();
+    }
+  }
+
+  ResourceEdits(YamlEdit edit) {
+    this.edit = edit;
+  }
+
+  String text() {
+    return edit.text();
+  }
+
+  /** Adds a resource, at the end of a group if one is named. A missing group is created. */
+  void add(String name, Optional<String> group, Map<String, Object> definition) throws UnsafeEdit {
+    if (find(name).isPresent()) {
+      throw new CommandFailure(Kind.CONFLICT, RequestError.RESOURCE_EXISTS, "the resource '" + name + "' already exists", Fix.advice("choose another name"), Fix.hactl("resource", "set", name, "PARAMETER=VALUE"));
+    }
+    if (group.isEmpty()) {
+      edit = edit.put(List.of(RESOURCES, name), definition);
+      return;
+    }
+    Optional<Located> existing = find(group.get());
+    if (group.get().equals(name) || existing.filter(found -> !found.value().has(GROUP)).isPresent()) {
+      throw new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "'" + group.get() + "' is the name of a resource that is not a group", Fix.advice("give --group the name of a group, or a new name"));
+    }
+    edit = edit.put(existing.map(found -> found.at(GROUP, name)).orElse(List.of(RESOURCES, group.get(), GROUP, name)), definition);
+  }
+
+  void setParameter(String name, String key, String value) throws UnsafeEdit {
+    edit = edit.put(require(name).at(WITH, key), value);
+  }
+
+  void setOption(String name, String key, String value) throws UnsafeEdit {
+    Located resource = require(name);
+    edit = edit.put(optionPath(resource, key).orElse(resource.at(key)), value);
+  }
+
+  /** Removes a parameter or an option. */
+  void unset(String name, String key) throws UnsafeEdit {
+    Located resource = require(name);
+    Optional<Yaml> with = resource.value().get(WITH).filter(parameters -> parameters.has(key));
+    Optional<List<String>> option = optionPath(resource, key);
+    if (with.isPresent() == option.isPresent()) {
+      String problem = with.isPresent() ? "' has both a parameter and an option '" : "' itself sets no parameter or option '";
+      throw new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "'" + name + problem + key + "'", Fix.hactl("config", "edit"));
+    }
+    boolean lastParameter = with.filter(parameters -> parameters.entries().size() == 1).isPresent();
+    edit = edit.remove(option.orElse(lastParameter ? resource.at(WITH) : resource.at(WITH, key)));
+  }
+
+  /** The place of an option that is set. The options of a clone may be nested under its key. */
+  private static Optional<List<String>> optionPath(Located resource, String key) {
+    return resource.value().has(key)
+        ? Optional.of(resource.at(key))
+        : CLONES.stream()
+            .filter(clone -> resource.value().get(clone).filter(nested -> nested.has(key)).isPresent())
+            .findFirst()
+            .map(clone -> resource.at(clone, key));
+  }
+
+  /**
+   * Removes a resource with its members, and a group with its last member.
+   *
+   * @return true if constraints or tags were changed too
+   */
+  boolean remove(String name) throws UnsafeEdit {
+    List<String> path = require(name).path();
+    Located top = require(path.get(1));
+    if (path.size() > 2 && top.value().entries(path.get(2)).size() == 1) {
+      path = path.get(2).equals(GROUP) ? top.path() : top.at(path.get(2));
+    }
+    Set<String> before = names();
+    edit = edit.remove(path);
+    Set<String> remaining = names();
+    before.removeAll(remaining);
+    String withoutResource = edit.text();
+    edit = new ReferenceRemoval(edit, before, remaining).run();
+    return !edit.text().equals(withoutResource);
+  }
+
+  private Set<String> names() {
+    return all().flatMap(resource -> resource.names().stream()).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private Optional<Located> find(String name) {
+    return all().filter(resource -> resource.names().contains(name)).findFirst();
+  }
+
+  private Located require(String name) {
+    return find(name).orElseThrow(() -> SimilarNames.notFound("resource", name, List.copyOf(names())));
+  }
+
+  private Stream<Located> all() {
+    return edit.root().entries(RESOURCES).stream().flatMap(top -> located(List.of(RESOURCES), top));
+  }
+
+  /** A resource, followed by the members of its group or bundle. */
+  private static Stream<Located> located(List<String> parent, Yaml.Entry entry) {
+    Stream<String> clone =
+        CLONES.stream()
+            .flatMap(key -> entry.value().get(key).stream())
+            .map(options -> options.text("id").orElse(CloneReader.standardId(entry.key())));
+    Located resource =
+        new Located(
+            Stream.concat(parent.stream(), Stream.of(entry.key())).toList(),
+            entry.value(),
+            Stream.concat(Stream.of(entry.key()), clone).toList());
+    return Stream.concat(
+        Stream.of(resource),
+        Stream.of(GROUP, "run").flatMap(key -> entry.value().entries(key).stream().flatMap(member -> located(resource.at(key), member))));
+  }
+}
