@@ -98,8 +98,16 @@ public sealed interface Order {
     }
   }
 
-  /** Fences a node now, whatever its state. */
-  record FenceOrder(NodeName node, FenceMode mode, String reason) implements Order {}
+  /**
+   * Fences a node now, whatever its state.
+   *
+   * @param test true if the fence only tests the devices
+   */
+  record FenceOrder(NodeName node, FenceMode mode, String reason, Optional<Boolean> test) implements Order {
+    public FenceOrder(NodeName node, FenceMode mode, String reason) {
+      this(node, mode, reason, Optional.empty());
+    }
+  }
 
   /** Has every other member ask the node's fence devices whether they would fence; harmless. */
   record FenceTestOrder(NodeName node, String reason) implements Order {}

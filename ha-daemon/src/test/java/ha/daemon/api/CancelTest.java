@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.policy.Scheduler;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,14 @@ class CancelTest extends HandlerScene {
     commit(new LedgerEntry.NodeLost(AT, BOB, new Incarnation(1), "no heartbeats"));
 
     assertRefused();
+  }
+
+  @Test
+  void aFenceTestIsMarkedAsOne() {
+    submit(new Order.FenceOrder(BOB, FenceMode.REBOOT, "yearly", Optional.of(true)));
+
+    OperatorOverride.FenceWanted plain = (OperatorOverride.FenceWanted) leading().fence(BOB, FenceMode.REBOOT);
+    assertThat(record.override("fence/bob").map(OverrideFact::override)).contains(plain.asTest());
   }
 
   private void assertRefused() {

@@ -67,9 +67,11 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
     if (o.mode() == FenceMode.OFF) {
       entries.add(StaysOff.requested(situation.at(), node, fact.incarnation(), author));
     }
-    entries.add(
-        new LedgerEntry.OverrideSet(
-            situation.at(), situation.fence(node, o.mode()), author, o.reason()));
+    OperatorOverride request = situation.fence(node, o.mode());
+    if (o.test().orElse(false) && request instanceof OperatorOverride.FenceWanted wanted) {
+      request = wanted.asTest();
+    }
+    entries.add(new LedgerEntry.OverrideSet(situation.at(), request, author, o.reason()));
     boolean earlier = o.mode() != FenceMode.OFF && StaysOff.isRequested(situation.record(), node);
     return accepted(
         entries, node + " will be fenced" + (earlier ? " and stay off, as requested earlier" : ""));
