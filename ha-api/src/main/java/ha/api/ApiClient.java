@@ -1,8 +1,8 @@
 package ha.api;
-import ha.model.message.Fix;
 
 import ha.api.ApiError.Kind;
 import ha.model.json.QuickJson;
+import ha.model.message.Fix;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -67,7 +67,14 @@ public final class ApiClient {
         Selector selector = Selector.open()) {
       if (!ApiSocket.peerIsTrusted(channel)) {
         throw new Refusal(
-            ApiError.of(Kind.DENIED, RequestError.SOCKET_UNTRUSTED, "the socket is served by user '" + ApiSocket.peer(channel).user().getName() + "'", otherSocket()).at(socket.toString(), "a daemon that runs as root or as your user"));
+            ApiError.of(
+                    Kind.DENIED,
+                    RequestError.SOCKET_UNTRUSTED,
+                    "the socket is served by user '"
+                        + ApiSocket.peer(channel).user().getName()
+                        + "'",
+                    otherSocket())
+                .at(socket.toString(), "a daemon that runs as root or as your user"));
       }
       channel.configureBlocking(false);
       SelectionKey key = channel.register(selector, SelectionKey.OP_WRITE);
@@ -98,7 +105,12 @@ public final class ApiClient {
     long leftMillis = (end - System.nanoTime() + 999_999) / 1_000_000;
     if (leftMillis <= 0 || selector.select(leftMillis) == 0) {
       throw new Refusal(
-          ApiError.of(Kind.UNREACHABLE, RequestError.DAEMON_TIMEOUT, "the daemon did not respond within " + limit.toMillis() + " ms", readLog().after("check its log")).at(socket.toString(), ""));
+          ApiError.of(
+                  Kind.UNREACHABLE,
+                  RequestError.DAEMON_TIMEOUT,
+                  "the daemon did not respond within " + limit.toMillis() + " ms",
+                  readLog().after("check its log"))
+              .at(socket.toString(), ""));
     }
     selector.selectedKeys().clear();
   }
@@ -107,7 +119,12 @@ public final class ApiClient {
     int length = socket.toString().getBytes(StandardCharsets.UTF_8).length;
     if (length > ApiSocket.LONGEST_PATH) {
       throw new Refusal(
-          ApiError.of(Kind.USAGE, RequestError.SOCKET_PATH_TOO_LONG, "the socket path is " + length + " bytes long", Fix.advice("use a shorter path")).at(socket.toString(), "at most " + ApiSocket.LONGEST_PATH));
+          ApiError.of(
+                  Kind.USAGE,
+                  RequestError.SOCKET_PATH_TOO_LONG,
+                  "the socket path is " + length + " bytes long",
+                  Fix.advice("use a shorter path"))
+              .at(socket.toString(), "at most " + ApiSocket.LONGEST_PATH));
     }
     SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
     try {
@@ -121,14 +138,34 @@ public final class ApiClient {
 
   private ApiError notConnected(IOException e) {
     if (e instanceof AccessDeniedException || String.valueOf(e.getMessage()).contains("denied")) {
-      return ApiError.of(Kind.DENIED, RequestError.PERMISSION_DENIED, "you do not have permission to connect to the daemon", Fix.advice("run the command as root"), Fix.advice("ask an administrator for a role (docs/ACCESS.md)")).at(socket.toString(), "");
+      return ApiError.of(
+              Kind.DENIED,
+              RequestError.PERMISSION_DENIED,
+              "you do not have permission to connect to the daemon",
+              Fix.advice("run the command as root"),
+              Fix.advice("ask an administrator for a role (docs/ACCESS.md)"))
+          .at(socket.toString(), "");
     }
     if (socket.equals(ApiSocket.DEFAULT) && Files.notExists(Path.of(NodeConfig.USUAL_FILE))) {
-      return ApiError.of(Kind.UNREACHABLE, RequestError.NOT_IN_CLUSTER, "this server is not in a cluster yet", Fix.hactl("init").after("to create a cluster"), Fix.advice("run the hactl join command that another server printed"));
+      return ApiError.of(
+          Kind.UNREACHABLE,
+          RequestError.NOT_IN_CLUSTER,
+          "this server is not in a cluster yet",
+          Fix.hactl("init").after("to create a cluster"),
+          Fix.advice("run the hactl join command that another server printed"));
     }
-    String state = Files.exists(socket) ? "the daemon is not listening on its socket" : "the daemon is not running";
+    String state =
+        Files.exists(socket)
+            ? "the daemon is not listening on its socket"
+            : "the daemon is not running";
     String cause = state + ExitReasonFile.read(socket).map(why -> ": " + why).orElse("");
-    return ApiError.of(Kind.UNREACHABLE, RequestError.DAEMON_NOT_RUNNING, cause, Fix.run("systemctl", "start", "had"), otherSocket()).at(socket.toString(), "");
+    return ApiError.of(
+            Kind.UNREACHABLE,
+            RequestError.DAEMON_NOT_RUNNING,
+            cause,
+            Fix.run("systemctl", "start", "had"),
+            otherSocket())
+        .at(socket.toString(), "");
   }
 
   private <Q extends Record, A> Reply<A> read(Endpoint<Q, A> endpoint, HttpAnswer answer) {
@@ -157,6 +194,11 @@ public final class ApiClient {
   }
 
   private ApiError broken(String how) {
-    return ApiError.of(Kind.UNREACHABLE, RequestError.DAEMON_CONNECTION_FAILED, "communication with the daemon failed: " + how, readLog().after("check that hactl and had have the same version, and read the log")).at(socket.toString(), "");
+    return ApiError.of(
+            Kind.UNREACHABLE,
+            RequestError.DAEMON_CONNECTION_FAILED,
+            "communication with the daemon failed: " + how,
+            readLog().after("check that hactl and had have the same version, and read the log"))
+        .at(socket.toString(), "");
   }
 }

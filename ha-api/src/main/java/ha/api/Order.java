@@ -1,9 +1,9 @@
 package ha.api;
-import ha.model.ledger.OperatorOverride;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
+import ha.model.ledger.OperatorOverride;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import java.time.Instant;
@@ -103,7 +103,8 @@ public sealed interface Order {
    *
    * @param test true if the fence only tests the devices
    */
-  record FenceOrder(NodeName node, FenceMode mode, String reason, Optional<Boolean> test) implements Order {
+  record FenceOrder(NodeName node, FenceMode mode, String reason, Optional<Boolean> test)
+      implements Order {
     public FenceOrder(NodeName node, FenceMode mode, String reason) {
       this(node, mode, reason, Optional.empty());
     }

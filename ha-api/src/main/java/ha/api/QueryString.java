@@ -46,7 +46,10 @@ public final class QueryString {
       String name = decode(equals < 0 ? part : part.substring(0, equals));
       if (!known.contains(name)) {
         throw new IllegalArgumentException(
-            "unknown query parameter '" + name + "'; valid parameters: " + String.join(", ", known));
+            "unknown query parameter '"
+                + name
+                + "'; valid parameters: "
+                + String.join(", ", known));
       }
       values.put(name, equals < 0 ? "" : decode(part.substring(equals + 1)));
     }

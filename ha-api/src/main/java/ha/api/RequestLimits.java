@@ -1,11 +1,11 @@
 package ha.api;
-import ha.model.message.Fix;
 
 import ha.model.definition.AccessRole;
 import ha.model.json.Json;
 import ha.model.limit.Bounds;
 import ha.model.limit.FieldBounds;
 import ha.model.limit.LimitExceededException;
+import ha.model.message.Fix;
 import java.util.List;
 import java.util.Map;
 
@@ -65,7 +65,11 @@ public final class RequestLimits {
 
   /** The error for a request that exceeds a limit. */
   public static ApiError error(String message) {
-    return ApiError.of(ApiError.Kind.USAGE, RequestError.REQUEST_TOO_LARGE, message, Fix.advice("see Limits in docs/API.md"));
+    return ApiError.of(
+        ApiError.Kind.USAGE,
+        RequestError.REQUEST_TOO_LARGE,
+        message,
+        Fix.advice("see Limits in docs/API.md"));
   }
 
   /** The error for a part of a request that has too many bytes. */

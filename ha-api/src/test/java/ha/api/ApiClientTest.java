@@ -1,5 +1,4 @@
 package ha.api;
-import ha.model.message.Fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +6,7 @@ import ha.api.ApiError.Kind;
 import ha.api.Queries.OfResource;
 import ha.model.ResourceId;
 import ha.model.ledger.Revision;
+import ha.model.message.Fix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +64,12 @@ class ApiClientTest {
     try (ScriptedServer server = serve(answer("404 Not Found", error))) {
       assertThat(failed(server))
           .isEqualTo(
-              ApiError.of(Kind.NOT_FOUND, RequestError.NO_SUCH_RESOURCE, "no resource weg", Fix.hactl("status")).at("", "one of: web"));
+              ApiError.of(
+                      Kind.NOT_FOUND,
+                      RequestError.NO_SUCH_RESOURCE,
+                      "no resource weg",
+                      Fix.hactl("status"))
+                  .at("", "one of: web"));
     }
   }
 

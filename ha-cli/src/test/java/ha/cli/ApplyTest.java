@@ -141,7 +141,8 @@ class ApplyTest extends CommandTest {
 
     Run run = run().hactl("apply", file());
 
-    assertThat(run.out()).isEqualTo("✔ no changes: the configuration is identical to revision 12\n");
+    assertThat(run.out())
+        .isEqualTo("✔ no changes: the configuration is identical to revision 12\n");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
     assertThat(daemon().received(ApplyRequest.class)).hasSize(1);
   }

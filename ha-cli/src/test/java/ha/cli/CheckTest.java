@@ -85,7 +85,9 @@ class CheckTest {
     Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-r-----"));
     String device = "{agent: ipmi, address: 10.0.9.1, user: ha, password-file: alice}";
 
-    assertThat(checkWith(device).out()).contains("is readable by other users").contains("chmod 600");
+    assertThat(checkWith(device).out())
+        .contains("is readable by other users")
+        .contains("chmod 600");
     Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
     assertThat(checkWith(device).out()).doesNotContain("is readable by other users");
   }

@@ -1,26 +1,26 @@
 package ha.cli;
-import ha.model.yaml.YamlReader;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import ha.model.ledger.Revision;
-import ha.api.RequestError;
-import java.nio.file.attribute.PosixFilePermissions;
-import ha.api.PlanSummary;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import ha.api.ApiError.Kind;
-import java.io.IOException;
-import java.nio.file.Files;
-import ha.api.Endpoints;
-import org.junit.jupiter.api.BeforeEach;
-import ha.api.ApplyRequest;
-import ha.api.ApplyAnswer;
-import ha.api.ApiError;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.ApiError;
+import ha.api.ApiError.Kind;
+import ha.api.ApplyAnswer;
+import ha.api.ApplyRequest;
+import ha.api.Endpoints;
+import ha.api.PlanSummary;
+import ha.api.RequestError;
+import ha.model.ledger.Revision;
+import ha.model.yaml.YamlReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** {@code hactl resource} and {@code hactl config edit}. */
 class EditingTest extends CommandTest {
@@ -112,13 +112,16 @@ class EditingTest extends CommandTest {
                       app: {agent: systemd:app, priority: 5}
                 """);
     assertThat(commits().getLast().reason()).isEqualTo("added resource app: launch");
-    assertThat(daemon().received(ApplyRequest.class)).allMatch(r -> r.base().equals(Optional.of(12L)));
+    assertThat(daemon().received(ApplyRequest.class))
+        .allMatch(r -> r.base().equals(Optional.of(12L)));
   }
 
   @Test
   void setChangesOnlyTheNamedValues() {
     assertThat(applied("set app run=/bin/app2 --option stickiness=9"))
-        .isEqualTo(YAML.replace("/bin/app ", "/bin/app2 ").replace("wrapper\n", "wrapper\n    stickiness: 9\n"));
+        .isEqualTo(
+            YAML.replace("/bin/app ", "/bin/app2 ")
+                .replace("wrapper\n", "wrapper\n    stickiness: 9\n"));
     assertThat(applied("update disk-clone --option interleave=false"))
         .isEqualTo(YAML.replace("interleave: true", "interleave: false"));
     assertThat(applied("set app --unset run"))
@@ -157,7 +160,8 @@ class EditingTest extends CommandTest {
             "set app", "invalid-argument",
             "set app --unset user", "invalid-argument",
             "remove apq", "no-such-resource")
-        .forEach((arguments, code) -> assertThat(resource(arguments + " -o json").err()).as(arguments).contains(code));
+        .forEach((arguments, code) ->
+            assertThat(resource(arguments + " -o json").err()).as(arguments).contains(code));
     assertThat(resource("set app --option stickiness=much").code()).isEqualTo(ExitCode.FAILED);
     assertThat(resource("add x dummy --dry-run").out()).contains("+changed");
 
@@ -167,7 +171,12 @@ class EditingTest extends CommandTest {
   }
 
   private Run edit(String editor, String typed) {
-    return run().terminal().typing(typed).env("TMPDIR", temporary.toString()).env("EDITOR", editor).hactl("config", "edit");
+    return run()
+        .terminal()
+        .typing(typed)
+        .env("TMPDIR", temporary.toString())
+        .env("EDITOR", editor)
+        .hactl("config", "edit");
   }
 
   private List<Path> drafts() throws IOException {
@@ -181,12 +190,15 @@ class EditingTest extends CommandTest {
     // The first run breaks the file, and the second one repairs it.
     Run run = edit("sed -i -e s/score:.x/score:\\ 6/ -e s/score:.5/score:\\ x/", "\ny\n");
 
-    assertThat(run.out()).containsSubsequence("error:", "Edit again? [Y/n]", "+changed", "Apply? [y/N]");
+    assertThat(run.out())
+        .containsSubsequence("error:", "Edit again? [Y/n]", "+changed", "Apply? [y/N]");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
-    assertThat(commits()).singleElement().satisfies(commit -> {
-      assertThat(commit.yaml()).isEqualTo(YAML.replace("score: 5", "score: 6"));
-      assertThat(commit.base()).contains(12L);
-    });
+    assertThat(commits())
+        .singleElement()
+        .satisfies(commit -> {
+          assertThat(commit.yaml()).isEqualTo(YAML.replace("score: 5", "score: 6"));
+          assertThat(commit.base()).contains(12L);
+        });
     assertThat(temporary).isEmptyDirectory();
   }
 
@@ -205,7 +217,10 @@ class EditingTest extends CommandTest {
     assertKept(edit("sed -i s/only/kept:/", "")); // The input ends, and the errors stay.
     assertKept(edit("f() { echo kept >>\"$1\"; return 1; }; f", ""));
 
-    daemon().fail(Endpoints.APPLY, ApiError.of(Kind.CONFLICT, RequestError.CONFIGURATION_CONFLICT, "changed"));
+    daemon()
+        .fail(
+            Endpoints.APPLY,
+            ApiError.of(Kind.CONFLICT, RequestError.CONFIGURATION_CONFLICT, "changed"));
     assertKept(edit("sed -i s/only/kept/", "y\n"));
     assertThat(commits()).isEmpty();
   }
@@ -215,13 +230,15 @@ class EditingTest extends CommandTest {
     Path draft = drafts().getFirst();
     assertThat(run.err()).contains(temporary.relativize(draft).toString());
     assertThat(Files.readString(draft)).contains("kept");
-    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(draft))).isEqualTo("rw-------");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(draft)))
+        .isEqualTo("rw-------");
     Files.delete(draft);
   }
 
   @Test
   void secretValuesAreWrittenBackUnmasked() {
-    String yaml = YAML.replace("fs: {agent: dummy}", "fs: {agent: dummy, x-password: hunter2hunter2}");
+    String yaml =
+        YAML.replace("fs: {agent: dummy}", "fs: {agent: dummy, x-password: hunter2hunter2}");
     configurationIs(yaml);
 
     edit("sed -i s/only/other/", "y\n");

@@ -49,7 +49,8 @@ class ImportTest {
     String report = run("import", "pacemaker", cib, "--output", to.toString()).out();
 
     String checked = run("check", to.toString()).out();
-    String findings = checked.substring(0, checked.indexOf("Timeouts that the file leaves")).strip();
+    String findings =
+        checked.substring(0, checked.indexOf("Timeouts that the file leaves")).strip();
     assertThat(findings).containsIgnoringWhitespaces("hactl fence confirm carol");
     assertThat(report).contains(findings);
   }

@@ -1,6 +1,4 @@
 package ha.cli;
-import ha.api.RequestError;
-import ha.model.message.Fix;
 
 import static ha.model.snapshot.Standing.FENCED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,10 +10,12 @@ import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.PlanSummary;
 import ha.api.ProgressPage;
+import ha.api.RequestError;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.ledger.Revision;
+import ha.model.message.Fix;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import java.util.List;
@@ -84,7 +84,8 @@ class OrdersTest extends CommandTest {
 
     Run run = run().hactl("start", "web", "--timeout", "50ms");
 
-    assertThat(run.out()).contains("not finished after 50 ms; the cluster continues with the request");
+    assertThat(run.out())
+        .contains("not finished after 50 ms; the cluster continues with the request");
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
   }
 
@@ -141,7 +142,8 @@ class OrdersTest extends CommandTest {
         .last()
         .isEqualTo(
             new Order.TicketOrder("north", Order.TicketOrder.State.REVOKED, Optional.empty(), ""));
-    assertThat(run().hactl("ticket").err()).contains("a subcommand is required: grant, standby or revoke");
+    assertThat(run().hactl("ticket").err())
+        .contains("a subcommand is required: grant, standby or revoke");
     Run nonsense = run().hactl("ticket", "revoke", "north", "--until", "14:00", "--yes");
     assertThat(nonsense.err()).contains("--until").contains("hactl ticket revoke north");
     assertThat(nonsense.code()).isEqualTo(ExitCode.USAGE);
@@ -254,7 +256,8 @@ class OrdersTest extends CommandTest {
 
   @Test
   void maintenanceOfTheClusterANodeAndAResource() {
-    assertThat(run().hactl("maintenance", "on").out()).contains("✔ the cluster is in maintenance mode");
+    assertThat(run().hactl("maintenance", "on").out())
+        .contains("✔ the cluster is in maintenance mode");
     assertThat(orders()).last().isEqualTo(maintenance(null, null, true));
 
     run().hactl("maintenance", "off", "bob");
@@ -384,7 +387,11 @@ class OrdersTest extends CommandTest {
     daemon()
         .fail(
             Endpoints.ORDER,
-            ApiError.of(Kind.NO_QUORUM, RequestError.NO_LEADER, "nothing can be changed without quorum", Fix.hactl("quorum")));
+            ApiError.of(
+                Kind.NO_QUORUM,
+                RequestError.NO_LEADER,
+                "nothing can be changed without quorum",
+                Fix.hactl("quorum")));
 
     Run run = run().hactl("start", "web");
 

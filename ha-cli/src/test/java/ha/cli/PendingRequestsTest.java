@@ -1,25 +1,25 @@
 package ha.cli;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import ha.api.StatusProblem;
-import ha.model.ResourceId;
-import ha.model.message.ProblemKind;
-import ha.model.plan.Problem;
-import ha.api.PlanSummary;
-import ha.model.ledger.ClusterRecord.OverrideFact;
-import ha.api.Order;
-import java.util.Optional;
-import ha.model.ledger.OperatorOverride;
-import java.util.List;
-import ha.api.ApiError.Kind;
-import ha.model.message.Fix;
-import ha.api.Endpoints;
-import java.time.Duration;
-import ha.api.ClusterStatus;
-import ha.api.ApiError;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.ApiError;
+import ha.api.ApiError.Kind;
+import ha.api.ClusterStatus;
+import ha.api.Endpoints;
+import ha.api.Order;
+import ha.api.PlanSummary;
+import ha.api.StatusProblem;
+import ha.model.ResourceId;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.OperatorOverride;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
+import ha.model.plan.Problem;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** {@code hactl cancel}, and moves that interrupt a service or fail. */
 class PendingRequestsTest extends CommandTest {
@@ -42,26 +42,34 @@ class PendingRequestsTest extends CommandTest {
                 .toList(),
             List.of()));
 
-    assertThat(run().hactl("cancel").out()).containsSubsequence("restart/web", "by root@bob", "expires", "update").doesNotContain("maintenance");
+    assertThat(run().hactl("cancel").out())
+        .containsSubsequence("restart/web", "by root@bob", "expires", "update")
+        .doesNotContain("maintenance");
     assertThat(run().hactl("restart", "web", "--yes").out()).contains("hactl cancel restart/web");
   }
 
   @Test
   void cancelSendsTheRequest() {
-    assertThat(run().hactl("cancel", "restart", "web", "--reason", "later").out()).contains("✔ canceled restart/web");
+    assertThat(run().hactl("cancel", "restart", "web", "--reason", "later").out())
+        .contains("✔ canceled restart/web");
     assertThat(orders()).last().isEqualTo(new Order.CancelOrder("restart/web", "later"));
   }
 
   @Test
   void anOlderLeaderCannotCancel() {
-    daemon().fail(Endpoints.PREVIEW, new ApiError(Kind.USAGE, "unknown type", "", "", "", Optional.empty(), List.of()));
+    daemon()
+        .fail(
+            Endpoints.PREVIEW,
+            new ApiError(Kind.USAGE, "unknown type", "", "", "", Optional.empty(), List.of()));
 
     assertThat(run().hactl("cancel", "move/web").err()).contains("older version of had");
   }
 
   @Test
   void aMoveAsksBeforeAnInterruptionOnlyOnATerminal() {
-    orderWouldCause(new PlanSummary(List.of(), List.of(new PlanSummary.Downtime(WEB, Duration.ZERO)), List.of()));
+    orderWouldCause(
+        new PlanSummary(
+            List.of(), List.of(new PlanSummary.Downtime(WEB, Duration.ZERO)), List.of()));
 
     Run declined = run().terminal().typing("n\n").hactl("move", "web", "--to", "alice");
     assertThat(declined.out()).contains("Move web? [y/N]");
@@ -76,12 +84,29 @@ class PendingRequestsTest extends CommandTest {
   @Test
   void aFailedMoveOfAGroupShowsTheProblemOfItsMember() {
     ClusterStatus healthy = Samples.healthy();
-    StatusProblem failure = StatusProblem.of(Problem.Severity.WARNING, Optional.of(new ResourceId("web-server")), Optional.of(Samples.BOB), new StartFailed());
-    clusterIs(Samples.cluster(healthy.quorum(), healthy.leader(), healthy.nodes(), healthy.resources(), List.of(), List.of(failure)));
+    StatusProblem failure =
+        StatusProblem.of(
+            Problem.Severity.WARNING,
+            Optional.of(new ResourceId("web-server")),
+            Optional.of(Samples.BOB),
+            new StartFailed());
+    clusterIs(
+        Samples.cluster(
+            healthy.quorum(),
+            healthy.leader(),
+            healthy.nodes(),
+            healthy.resources(),
+            List.of(),
+            List.of(failure)));
 
     Run run = run().hactl("move", "web", "--to", "bob");
 
-    assertThat(run.out()).containsSubsequence("✖ web was not moved to bob; web runs on alice", "Problems", failure.text(), "hactl cleanup web-server");
+    assertThat(run.out())
+        .containsSubsequence(
+            "✖ web was not moved to bob; web runs on alice",
+            "Problems",
+            failure.text(),
+            "hactl cleanup web-server");
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
   }
 

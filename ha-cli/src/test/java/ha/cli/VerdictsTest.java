@@ -50,7 +50,8 @@ class VerdictsTest extends CommandTest {
       Run run = run().width(200).hactl(command, "web-server", "--yes");
 
       assertThat(run.out())
-          .containsSubsequence("✖ ", "web-server may still be running on alice", "web-server could not be stopped");
+          .containsSubsequence(
+              "✖ ", "web-server may still be running on alice", "web-server could not be stopped");
       assertThat(run.code()).as(command).isEqualTo(ExitCode.FAILED);
     }
   }
@@ -64,7 +65,9 @@ class VerdictsTest extends CommandTest {
     Run run = run().hactl("restart", "web", "--yes");
 
     assertThat(run.out())
-        .contains("✖ web was not restarted: web is unmanaged or in maintenance mode; the request is still pending");
+        .contains(
+            "✖ web was not restarted: web is unmanaged or in maintenance mode; the request is still"
+                + " pending");
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
 
     clusterHolds(web(true));
@@ -78,7 +81,9 @@ class VerdictsTest extends CommandTest {
     for (String command : List.of("stop", "start")) {
       Run run = run().hactl(command, "vm1", "--yes");
 
-      assertThat(run.out()).contains("✖ the cluster no longer has a leader, so the state of the resources is unknown");
+      assertThat(run.out())
+          .contains(
+              "✖ the cluster no longer has a leader, so the state of the resources is unknown");
       assertThat(run.code()).isEqualTo(ExitCode.FAILED);
     }
     assertThat(run().hactl("standby", "alice", "--yes").code()).isEqualTo(ExitCode.FAILED);
@@ -93,7 +98,8 @@ class VerdictsTest extends CommandTest {
 
     assertThat(away.out()).contains("✔ carol can run resources again when it is back online");
     assertThat(away.code()).isEqualTo(ExitCode.OK);
-    assertThat(defined.out()).contains("✖ carol is still in standby, because the configuration sets it");
+    assertThat(defined.out())
+        .contains("✖ carol is still in standby, because the configuration sets it");
     assertThat(defined.code()).isEqualTo(ExitCode.FAILED);
   }
 

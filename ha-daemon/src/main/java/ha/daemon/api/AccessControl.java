@@ -1,15 +1,15 @@
 package ha.daemon.api;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.Endpoint;
 import ha.api.Order;
+import ha.api.RequestError;
 import ha.daemon.call.ApiCall;
 import ha.model.definition.AccessRole;
 import ha.model.definition.Definitions;
 import ha.model.key.Spelling;
+import ha.model.message.Fix;
 import java.util.Optional;
 
 /**
@@ -31,7 +31,11 @@ public final class AccessControl {
       case SOCKET_ONLY ->
           call.browser()
               .map(_ ->
-                  ApiError.of(Kind.DENIED, RequestError.NOT_ALLOWED_IN_CONSOLE, "this request is not available in the web console", Fix.advice("use hactl on a node")));
+                  ApiError.of(
+                      Kind.DENIED,
+                      RequestError.NOT_ALLOWED_IN_CONSOLE,
+                      "this request is not available in the web console",
+                      Fix.advice("use hactl on a node")));
     };
   }
 
@@ -51,9 +55,21 @@ public final class AccessControl {
     }
     String role = Spelling.of(needed);
     String message =
-        "this request requires the " + role + " role, but " + call.user() + has.map(r -> " has the " + Spelling.of(r) + " role").orElse(" has no role");
+        "this request requires the "
+            + role
+            + " role, but "
+            + call.user()
+            + has.map(r -> " has the " + Spelling.of(r) + " role").orElse(" has no role");
     return Optional.of(
-        ApiError.of(Kind.DENIED, RequestError.PERMISSION_DENIED, message, Fix.advice("run the command as root"), Fix.advice("ask an administrator to add you to '" + role + "' in the 'access' section of the configuration")));
+        ApiError.of(
+            Kind.DENIED,
+            RequestError.PERMISSION_DENIED,
+            message,
+            Fix.advice("run the command as root"),
+            Fix.advice(
+                "ask an administrator to add you to '"
+                    + role
+                    + "' in the 'access' section of the configuration")));
   }
 
   /** What an order takes. */

@@ -1,8 +1,4 @@
 package ha.daemon.api;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.daemon.api.config.ApplyHandler;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -12,8 +8,11 @@ import ha.api.OrderAccepted;
 import ha.api.ProgressPage.ProgressEvent;
 import ha.api.Queries;
 import ha.api.QueryString;
+import ha.api.RequestError;
 import ha.daemon.api.CallQueue.Queued;
 import ha.daemon.api.CallQueue.Running;
+import ha.daemon.api.config.ApplyHandler;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.ApiReply;
@@ -23,6 +22,7 @@ import ha.daemon.controller.plan.Decider;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
+import ha.model.message.Fix;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -73,7 +73,8 @@ public final class ApiHandler {
           Endpoints.CLOSE_CONSOLE);
 
   private static final Fix RETRY = Fix.advice("retry in a few seconds");
-  private static final Fix CHECK_RESULT = Fix.hactl("status").after("check the result before you repeat the command");
+  private static final Fix CHECK_RESULT =
+      Fix.hactl("status").after("check the result before you repeat the command");
 
   private final ProgressFeed feed = new ProgressFeed();
   private final CallQueue queue = new CallQueue();
@@ -140,7 +141,14 @@ public final class ApiHandler {
     return handsOff
         ? Optional.empty()
         : Optional.of(
-            ApiReply.failed(Kind.CONFLICT, RequestError.MAINTENANCE_REQUIRED, s.self() + " is not in maintenance mode, so restarting had would move or stop its resources", Fix.hactl("upgrade"), Fix.hactl("maintenance", "on", s.self()).after("first run")));
+            ApiReply.failed(
+                Kind.CONFLICT,
+                RequestError.MAINTENANCE_REQUIRED,
+                s.self()
+                    + " is not in maintenance mode, so restarting had would move or stop its"
+                    + " resources",
+                Fix.hactl("upgrade"),
+                Fix.hactl("maintenance", "on", s.self()).after("first run")));
   }
 
   /** Takes a call in. Every call is answered exactly once, now or by a later step. */
@@ -164,7 +172,8 @@ public final class ApiHandler {
         next(queued.lane(), situation, now, out);
       } else {
         String message = "the daemon has too many requests in its queue";
-        answer(number, ApiReply.failed(Kind.TIMED_OUT, RequestError.DAEMON_BUSY, message, RETRY), out);
+        answer(
+            number, ApiReply.failed(Kind.TIMED_OUT, RequestError.DAEMON_BUSY, message, RETRY), out);
       }
     }
     return out;
@@ -195,7 +204,10 @@ public final class ApiHandler {
     Optional<Queued> next = queue.next(lane);
     while (next.isPresent() && !now.before(next.get().until())) {
       String message = "the request timed out in the daemon's queue";
-      answer(next.get().number(), ApiReply.failed(Kind.TIMED_OUT, RequestError.DAEMON_BUSY, message, RETRY), out);
+      answer(
+          next.get().number(),
+          ApiReply.failed(Kind.TIMED_OUT, RequestError.DAEMON_BUSY, message, RETRY),
+          out);
       next = queue.next(lane);
     }
     next.ifPresent(queued -> consider(queued, situation.get(), out));
@@ -213,7 +225,11 @@ public final class ApiHandler {
 
   /** What came of {@link ApiEffect.Consider}. */
   public List<ApiEffect> considered(
-      long number, Considered what, Precondition ground, Supplier<ApiView> situation, MonoTime now) {
+      long number,
+      Considered what,
+      Precondition ground,
+      Supplier<ApiView> situation,
+      MonoTime now) {
     List<ApiEffect> out = new ArrayList<>();
     Running running = queue.ended(number).orElse(null);
     if (running == null) { // An answer that was only to be written.
@@ -229,7 +245,10 @@ public final class ApiHandler {
     }
     if (stale) {
       String message = "the cluster state kept changing while the request was being checked";
-      answer(number, ApiReply.failed(Kind.CONFLICT, RequestError.CLUSTER_STATE_CHANGED, message, RETRY), out);
+      answer(
+          number,
+          ApiReply.failed(Kind.CONFLICT, RequestError.CLUSTER_STATE_CHANGED, message, RETRY),
+          out);
     } else {
       conclude(number, queued.lane(), what, ground.record(), out);
     }
@@ -253,8 +272,13 @@ public final class ApiHandler {
       case Considered.ToRecord r -> {
         if (r.definitions() && recording.values().stream().anyMatch(o -> o.what().definitions())) {
           String message = "another configuration change is being recorded";
-          Fix compare = Fix.hactl("config", "diff", "FILE").after("review the other change before you apply again");
-          answer(number, ApiReply.failed(Kind.CONFLICT, RequestError.CONFIGURATION_CONFLICT, message, compare), out);
+          Fix compare =
+              Fix.hactl("config", "diff", "FILE")
+                  .after("review the other change before you apply again");
+          answer(
+              number,
+              ApiReply.failed(Kind.CONFLICT, RequestError.CONFIGURATION_CONFLICT, message, compare),
+              out);
         } else if (r.entries().isEmpty()) {
           write(number, lane, r.answer().apply(feed.cursor(), record), out);
         } else {
@@ -277,7 +301,11 @@ public final class ApiHandler {
     if (!committed) {
       answer(
           what.number(),
-          ApiReply.failed(Kind.NO_QUORUM, RequestError.REQUEST_NOT_COMMITTED, "the request may not have been recorded: " + why, CHECK_RESULT),
+          ApiReply.failed(
+              Kind.NO_QUORUM,
+              RequestError.REQUEST_NOT_COMMITTED,
+              "the request may not have been recorded: " + why,
+              CHECK_RESULT),
           out);
     } else {
       Record answer = what.what().answer().apply(feed.cursor(), record);
@@ -342,7 +370,11 @@ public final class ApiHandler {
     recording.forEach((token, what) ->
         answer(
             what.number(),
-            ApiReply.failed(Kind.NO_QUORUM, RequestError.REQUEST_NOT_COMMITTED, "the request may not have been recorded: the leader changed", CHECK_RESULT),
+            ApiReply.failed(
+                Kind.NO_QUORUM,
+                RequestError.REQUEST_NOT_COMMITTED,
+                "the request may not have been recorded: the leader changed",
+                CHECK_RESULT),
             out));
     recording.clear();
     return out;

@@ -1,11 +1,11 @@
 package ha.daemon.call;
-import ha.api.RequestError;
-import ha.model.message.Fix;
-import ha.model.message.Coded;
 
 import ha.api.ApiError;
 import ha.api.ApiJson;
+import ha.api.RequestError;
 import ha.model.json.Json;
+import ha.model.message.Coded;
+import ha.model.message.Fix;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -38,7 +38,11 @@ public record ApiReply(int status, String body) {
 
   /** The answer to a call whose query or body cannot be read. */
   public static ApiReply malformed(IllegalArgumentException why) {
-    return failed(ApiError.Kind.USAGE, RequestError.MALFORMED_REQUEST, String.valueOf(why.getMessage()), Fix.advice("see docs/API.md"));
+    return failed(
+        ApiError.Kind.USAGE,
+        RequestError.MALFORMED_REQUEST,
+        String.valueOf(why.getMessage()),
+        Fix.advice("see docs/API.md"));
   }
 
   /** Whether it is the answer to what was asked. */

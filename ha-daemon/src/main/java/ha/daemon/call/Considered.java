@@ -1,13 +1,13 @@
 package ha.daemon.call;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.NodeLacks;
 import ha.api.NodeNeeds;
+import ha.api.RequestError;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import ha.model.message.Fix;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -40,7 +40,11 @@ public sealed interface Considered {
     StringWriter stack = new StringWriter();
     cause.printStackTrace(new PrintWriter(stack));
     return new Answered(
-        ApiReply.failed(ApiError.Kind.INTERNAL, RequestError.INTERNAL_ERROR, "internal error: " + cause, Fix.run("journalctl", "-u", "had")),
+        ApiReply.failed(
+            ApiError.Kind.INTERNAL,
+            RequestError.INTERNAL_ERROR,
+            "internal error: " + cause,
+            Fix.run("journalctl", "-u", "had")),
         Optional.of("Bug in " + where + ": " + stack));
   }
 

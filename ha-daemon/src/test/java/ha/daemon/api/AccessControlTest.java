@@ -111,9 +111,12 @@ final class AccessControlTest {
 
   @Test
   void refusalSaysWhatIsMissing() {
-    assertThat(AccessControl.refusal(call(Endpoints.ORDER, "carl", "staff"), DEFINITIONS).orElseThrow())
+    assertThat(
+            AccessControl.refusal(call(Endpoints.ORDER, "carl", "staff"), DEFINITIONS)
+                .orElseThrow())
         .satisfies(error -> {
-          assertThat(error.message()).isEqualTo("this request requires the operator role, but carl has the viewer role");
+          assertThat(error.message())
+              .isEqualTo("this request requires the operator role, but carl has the viewer role");
           assertThat(error.remedy()).contains("run the command as root", "'access'");
         });
   }

@@ -1,5 +1,4 @@
 package ha.daemon.api;
-import ha.daemon.api.config.ApplyHandler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import ha.api.OrderAccepted;
 import ha.api.OrderRequest;
 import ha.api.PlanSummary;
 import ha.api.ProgressPage;
+import ha.daemon.api.config.ApplyHandler;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
 import ha.membership.agreement.Build;
@@ -208,7 +208,8 @@ final class ApiHandlerTest extends HandlerScene {
         new LedgerEntry.OverrideSet(
             AT, new OperatorOverride.Standby(BOB, Optional.empty()), "root@alice", ""));
     var toBob = new Order.MigrateOrder(WEB, Optional.of(BOB), Optional.empty(), "");
-    assertThat(error(order(toBob, leading())).message()).contains("the node is offline, in standby or shutting down");
+    assertThat(error(order(toBob, leading())).message())
+        .contains("the node is offline, in standby or shutting down");
   }
 
   @Test
@@ -299,7 +300,8 @@ final class ApiHandlerTest extends HandlerScene {
     // Of three voters, no later leader would learn of it.
     assertThat(doubt(confirm)).isEqualTo(Kind.NO_QUORUM);
     Order.LeadAloneOrder leadAlone = new Order.LeadAloneOrder(List.of(BOB), "I looked");
-    assertThat(error(order(leadAlone, alone())).message()).contains("the voters are alice, bob, carol");
+    assertThat(error(order(leadAlone, alone())).message())
+        .contains("the voters are alice, bob, carol");
 
     inForce = read(YAML.replace("127.0.0.3]", "127.0.0.3], votes: 0"));
     assertThat(order(confirm, alone())).hasAtLeastOneElementOfType(ApiEffect.VouchOff.class);

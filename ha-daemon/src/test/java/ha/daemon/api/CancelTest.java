@@ -1,20 +1,20 @@
 package ha.daemon.api;
-import ha.model.ledger.ClusterRecord.OverrideFact;
-import ha.model.plan.PlannedAction.FenceMode;
-import ha.policy.Scheduler;
-import org.junit.jupiter.api.Test;
-import ha.model.ledger.StaysOff;
-import ha.model.Role;
-import ha.api.RequestError;
-import ha.api.Order;
-import java.util.Optional;
-import ha.model.ledger.OperatorOverride;
-import java.util.List;
-import ha.model.ledger.LedgerEntry;
-import ha.model.Incarnation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.Order;
+import ha.api.RequestError;
+import ha.model.Incarnation;
+import ha.model.Role;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.StaysOff;
+import ha.model.plan.PlannedAction.FenceMode;
+import ha.policy.Scheduler;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class CancelTest extends HandlerScene {
   private static final Order CANCEL_FENCE = new Order.CancelOrder("fence/bob", "wrong node");
@@ -27,12 +27,15 @@ class CancelTest extends HandlerScene {
     assertThat(entries(new Order.CancelOrder("restart/web", "later")))
         .containsExactly(new LedgerEntry.OverrideLifted(AT, "restart/web", "root@alice", "later"));
     submit(new Order.CancelOrder("move/web", ""));
-    assertThat(record.overrides()).extracting(o -> o.override().key()).containsExactly("restart/web");
+    assertThat(record.overrides())
+        .extracting(o -> o.override().key())
+        .containsExactly("restart/web");
   }
 
   @Test
   void lastingOverridesAreNotRequests() {
-    commit(new LedgerEntry.OverrideSet(AT, new OperatorOverride.ReplicaBehind(WEB, BOB, 1), "x", ""));
+    commit(
+        new LedgerEntry.OverrideSet(AT, new OperatorOverride.ReplicaBehind(WEB, BOB, 1), "x", ""));
     submit(new Order.TargetRoleOrder(WEB, Role.STOPPED, Optional.empty(), ""));
 
     for (String key : List.of("replica-behind/web/bob", "target-role/web", "restart/web")) {
@@ -59,14 +62,17 @@ class CancelTest extends HandlerScene {
     assertRefused();
 
     commit(new LedgerEntry.FenceFailed(AT, BOB, new Incarnation(1), "pdu", "timeout"));
-    submit(new Order.MaintenanceOrder(Optional.empty(), Optional.empty(), true, Optional.empty(), ""));
+    submit(
+        new Order.MaintenanceOrder(Optional.empty(), Optional.empty(), true, Optional.empty(), ""));
     assertRefused();
   }
 
   @Test
   void aPlannedFenceIsNotCanceled() {
     submit(new Order.FenceOrder(BOB, FenceMode.REBOOT, "test"));
-    plan = Scheduler.decide(inForce.orElseThrow(), leading().planInputs(inForce.orElseThrow()).snapshot(), AT);
+    plan =
+        Scheduler.decide(
+            inForce.orElseThrow(), leading().planInputs(inForce.orElseThrow()).snapshot(), AT);
 
     assertRefused();
   }
@@ -83,12 +89,14 @@ class CancelTest extends HandlerScene {
   void aFenceTestIsMarkedAsOne() {
     submit(new Order.FenceOrder(BOB, FenceMode.REBOOT, "yearly", Optional.of(true)));
 
-    OperatorOverride.FenceWanted plain = (OperatorOverride.FenceWanted) leading().fence(BOB, FenceMode.REBOOT);
+    OperatorOverride.FenceWanted plain =
+        (OperatorOverride.FenceWanted) leading().fence(BOB, FenceMode.REBOOT);
     assertThat(record.override("fence/bob").map(OverrideFact::override)).contains(plain.asTest());
   }
 
   private void assertRefused() {
-    assertThat(error(order(CANCEL_FENCE, leading())).code()).contains(RequestError.FENCE_NOT_CANCELABLE.code());
+    assertThat(error(order(CANCEL_FENCE, leading())).code())
+        .contains(RequestError.FENCE_NOT_CANCELABLE.code());
   }
 
   private void submit(Order order) {

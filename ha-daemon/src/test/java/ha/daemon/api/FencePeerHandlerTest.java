@@ -1,8 +1,4 @@
 package ha.daemon.api;
-import ha.api.RequestError;
-import ha.daemon.api.config.ApplyHandler;
-import ha.daemon.api.view.ApiView;
-import ha.daemon.controller.state.LeaderView;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -12,9 +8,13 @@ import ha.api.ApiError;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.FencePeerRequest;
 import ha.api.MetricFacts;
+import ha.api.RequestError;
+import ha.daemon.api.config.ApplyHandler;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.ApiReply;
+import ha.daemon.controller.state.LeaderView;
 import ha.daemon.controller.state.NodeReport;
 import ha.daemon.http.ApiServer;
 import ha.membership.agreement.Build;
@@ -30,9 +30,9 @@ import ha.model.ledger.Position;
 import ha.model.plan.Plan;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
-import ha.posix.ProgramFiles;
 import ha.model.yaml.YamlReader;
 import ha.policy.Scheduler;
+import ha.posix.ProgramFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -380,7 +380,9 @@ final class FencePeerHandlerTest {
       assertThat(server).isNotNull();
       assertThat(end(builder.start())).isEqualTo(KEEP_WAITING);
     }
-    assertThat(text()).contains("bob may still write").contains("'r7' is used by no cluster resource");
+    assertThat(text())
+        .contains("bob may still write")
+        .contains("'r7' is used by no cluster resource");
   }
 
   @Test

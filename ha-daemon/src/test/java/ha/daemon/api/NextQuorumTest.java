@@ -1,10 +1,10 @@
 package ha.daemon.api;
-import ha.daemon.api.config.NodeChanges;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ApiError;
 import ha.api.Refusal;
+import ha.daemon.api.config.NodeChanges;
 import ha.model.definition.Definitions;
 import ha.model.yaml.YamlReader;
 import java.util.Optional;

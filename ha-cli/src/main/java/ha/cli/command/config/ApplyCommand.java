@@ -1,10 +1,10 @@
 package ha.cli.command.config;
-import java.util.Optional;
-import ha.cli.command.support.PreviewOptions;
-import ha.cli.command.support.RequestOptions;
 
 import ha.cli.Context;
+import ha.cli.command.support.PreviewOptions;
+import ha.cli.command.support.RequestOptions;
 import ha.cli.input.DefinitionsFile;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

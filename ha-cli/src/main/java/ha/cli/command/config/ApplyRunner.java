@@ -1,11 +1,4 @@
 package ha.cli.command.config;
-import ha.api.RequestError;
-import ha.model.message.Fix;
-import ha.cli.command.support.Verdict;
-import ha.cli.command.support.PreviewOptions;
-import ha.cli.command.support.PlanView;
-import ha.cli.command.support.RequestRunner;
-import ha.cli.command.support.RequestOptions;
 
 import ha.api.ApiError.Kind;
 import ha.api.ApplyAnswer;
@@ -14,10 +7,16 @@ import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.PlanSummary;
 import ha.api.PlanSummary.Step;
+import ha.api.RequestError;
 import ha.api.ResourceStatus;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
+import ha.cli.command.support.PlanView;
+import ha.cli.command.support.PreviewOptions;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.command.support.RequestRunner;
+import ha.cli.command.support.Verdict;
 import ha.cli.input.DefinitionsFile;
 import ha.cli.input.FindingsView;
 import ha.cli.status.StatusLookup;
@@ -27,7 +26,7 @@ import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.Revision;
-import ha.model.yaml.syntax.Finding;
+import ha.model.message.Fix;
 import ha.model.yaml.YamlReader;
 import java.util.List;
 import java.util.NavigableSet;
@@ -52,7 +51,8 @@ final class ApplyRunner {
    * @param base the revision that the file was made from, if known; the daemon refuses the file if
    *     another revision is current
    */
-  ApplyRunner(Context context, RequestOptions options, PreviewOptions preview, Optional<Long> base) {
+  ApplyRunner(
+      Context context, RequestOptions options, PreviewOptions preview, Optional<Long> base) {
     this.context = context;
     this.options = options;
     this.preview = preview;
@@ -80,7 +80,8 @@ final class ApplyRunner {
    *
    * @param committed is called as soon as the cluster has recorded the file
    */
-  int run(DefinitionsFile file, ApplyAnswer dry, String reason, boolean alwaysAsk, Runnable committed) {
+  int run(
+      DefinitionsFile file, ApplyAnswer dry, String reason, boolean alwaysAsk, Runnable committed) {
     List<String> failures = dry.plan().failures();
     if (!failures.isEmpty() && (preview.dryRun() || preview.strict())) {
       String last = "failure predicted, nothing was changed: " + String.join("; ", failures);
@@ -109,7 +110,9 @@ final class ApplyRunner {
     }
     committed.run();
     if (!unused.isEmpty() && !context.json()) {
-      String hint = "These password files are no longer used. Delete them on every node, unless you may roll back: ";
+      String hint =
+          "These password files are no longer used. Delete them on every node, unless you may roll"
+              + " back: ";
       context.print(context.page().remark(hint + String.join(", ", unused)));
     }
     String text = "revision " + done.revision().orElseThrow() + " is active";
@@ -119,7 +122,10 @@ final class ApplyRunner {
         .map(cursor -> runner.follow(cursor, accepted, status -> verdict(excused, status, text)))
         .orElseThrow(() ->
             new CommandFailure(
-                Kind.INTERNAL, RequestError.INTERNAL_ERROR, text + ", but the daemon does not report its progress", Fix.hactl("status")));
+                Kind.INTERNAL,
+                RequestError.INTERNAL_ERROR,
+                text + ", but the daemon does not report its progress",
+                Fix.hactl("status")));
   }
 
   /** Resources that are already down or failing, and that the file does not affect. */

@@ -14,9 +14,9 @@ import ha.cli.input.OfflineCheck;
 import ha.cli.input.SuggestedTimes;
 import ha.cli.text.Line;
 import ha.model.definition.Definitions;
+import ha.model.yaml.YamlReader;
 import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.syntax.Finding.Severity;
-import ha.model.yaml.YamlReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,8 @@ import picocli.CommandLine.Parameters;
     name = "check",
     description = {
       "Check a configuration file or a node's had.yaml. Exits with 1 on errors.",
-      "Works without a daemon. If the daemon is running, the nodes also check the prerequisites of each resource."
+      "Works without a daemon. If the daemon is running, the nodes also check the prerequisites of"
+          + " each resource."
     })
 public final class CheckCommand implements Callable<Integer> {
   private final Context context;

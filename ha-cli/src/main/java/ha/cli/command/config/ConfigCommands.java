@@ -1,7 +1,4 @@
 package ha.cli.command.config;
-import ha.cli.command.support.PreviewOptions;
-import ha.cli.command.support.RequestOptions;
-import ha.cli.command.support.CommandGroup;
 
 import ha.api.ApplyAnswer;
 import ha.api.ConfigRevisions;
@@ -10,6 +7,9 @@ import ha.api.Endpoints;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
+import ha.cli.command.support.CommandGroup;
+import ha.cli.command.support.PreviewOptions;
+import ha.cli.command.support.RequestOptions;
 import ha.cli.input.DefinitionsFile;
 import ha.cli.input.FindingsView;
 import ha.cli.text.Line;
@@ -43,7 +43,10 @@ public record ConfigCommands(Context context) {
   /** {@code hactl config show}. */
   @Command(name = "show", description = "Print the configuration exactly as it was applied.")
   private final class Show implements Callable<Integer> {
-    @Parameters(arity = "0..1", paramLabel = "REVISION", description = "Revision to show (default: the current one).")
+    @Parameters(
+        arity = "0..1",
+        paramLabel = "REVISION",
+        description = "Revision to show (default: the current one).")
     private @Nullable Long revision;
 
     @Override
@@ -72,7 +75,9 @@ public record ConfigCommands(Context context) {
     @Override
     public Integer call() {
       DefinitionsFile file = DefinitionsFile.read(name, context);
-      ApplyAnswer answer = new ApplyRunner(context, new RequestOptions(), new PreviewOptions(), Optional.empty()).dryRun(file);
+      ApplyAnswer answer =
+          new ApplyRunner(context, new RequestOptions(), new PreviewOptions(), Optional.empty())
+              .dryRun(file);
       context.show(
           answer,
           page -> {
@@ -87,7 +92,9 @@ public record ConfigCommands(Context context) {
   }
 
   /** {@code hactl config history}. */
-  @Command(name = "history", description = "List the revisions of the configuration, with time, author and reason.")
+  @Command(
+      name = "history",
+      description = "List the revisions of the configuration, with time, author and reason.")
   private final class History implements Callable<Integer> {
     @Override
     public Integer call() {
@@ -116,13 +123,13 @@ public record ConfigCommands(Context context) {
   }
 
   /** {@code hactl config rollback}. */
-  @Command(
-      name = "rollback",
-      description = "Apply an earlier revision again, as a new revision.")
+  @Command(name = "rollback", description = "Apply an earlier revision again, as a new revision.")
   private final class Rollback implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
-    @Parameters(paramLabel = "REVISION", description = "Revision to restore, as listed by hactl config history.")
+    @Parameters(
+        paramLabel = "REVISION",
+        description = "Revision to restore, as listed by hactl config history.")
     private long revision;
 
     @Mixin private final PreviewOptions preview = new PreviewOptions();

@@ -1,17 +1,18 @@
 package ha.cli.command.config;
-import java.nio.charset.StandardCharsets;
-import ha.api.RequestError;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.Objects;
+
 import ha.api.ApiError.Kind;
-import java.io.IOException;
-import ha.model.message.Fix;
-import java.nio.file.Files;
-import ha.cli.Context;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.model.message.Fix;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
 
 /** A copy of the configuration that the user edits, in a private temporary directory. */
 final class Draft {
@@ -31,11 +32,17 @@ final class Draft {
     byte[] original = yaml.getBytes(StandardCharsets.UTF_8);
     try {
       // The directory has mode 0700, which also protects the editor's swap and backup files.
-      Path file = Files.createTempDirectory(parent, "hactl-edit-").resolve("cluster.yaml").toAbsolutePath();
-      Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      Path file =
+          Files.createTempDirectory(parent, "hactl-edit-").resolve("cluster.yaml").toAbsolutePath();
+      Files.createFile(
+          file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
       return new Draft(context, Files.write(file, original), original);
     } catch (IOException e) {
-      throw new CommandFailure(Kind.INTERNAL, RequestError.FILE_NOT_WRITABLE, "cannot create a temporary file in " + parent + ": " + e.getMessage(), Fix.advice("set TMPDIR to a writable directory"));
+      throw new CommandFailure(
+          Kind.INTERNAL,
+          RequestError.FILE_NOT_WRITABLE,
+          "cannot create a temporary file in " + parent + ": " + e.getMessage(),
+          Fix.advice("set TMPDIR to a writable directory"));
     }
   }
 
@@ -47,11 +54,17 @@ final class Draft {
   boolean edit() {
     Optional<String> chosen = variable(context, "VISUAL").or(() -> variable(context, "EDITOR"));
     if (chosen.isEmpty() && !context.surroundings().inputIsTerminal()) {
-      throw new CommandFailure(Kind.USAGE, RequestError.EDITOR_FAILED, "there is no terminal to run an editor on", Fix.advice("with ssh, add the option -t"), Fix.hactl("apply", "FILE").after("in a script, use"));
+      throw new CommandFailure(
+          Kind.USAGE,
+          RequestError.EDITOR_FAILED,
+          "there is no terminal to run an editor on",
+          Fix.advice("with ssh, add the option -t"),
+          Fix.hactl("apply", "FILE").after("in a script, use"));
     }
     String editor = chosen.orElse(Files.isExecutable(Path.of("/usr/bin/editor")) ? "editor" : "vi");
     // By convention, the variable is a shell command and may contain options.
-    ProcessBuilder command = new ProcessBuilder("/bin/sh", "-c", editor + " \"$1\"", "sh", file.toString());
+    ProcessBuilder command =
+        new ProcessBuilder("/bin/sh", "-c", editor + " \"$1\"", "sh", file.toString());
     command.environment().putAll(context.environment());
     byte[] before = content();
     try {
@@ -66,7 +79,11 @@ final class Draft {
   }
 
   private static CommandFailure editorFailed(String message) {
-    return new CommandFailure(Kind.INVALID, RequestError.EDITOR_FAILED, message, Fix.advice("to use another editor, set VISUAL or EDITOR"));
+    return new CommandFailure(
+        Kind.INVALID,
+        RequestError.EDITOR_FAILED,
+        message,
+        Fix.advice("to use another editor, set VISUAL or EDITOR"));
   }
 
   /** True if the file exists and contains changes. */

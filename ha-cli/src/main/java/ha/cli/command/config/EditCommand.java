@@ -1,34 +1,36 @@
 package ha.cli.command.config;
-import ha.cli.text.Tone;
-import java.util.Set;
-import ha.cli.Session;
-import ha.model.ledger.Revision;
-import ha.cli.command.support.RequestOptions;
-import ha.cli.command.support.PreviewOptions;
-import ha.cli.text.Page;
-import java.util.Optional;
-import picocli.CommandLine.Mixin;
-import java.util.Locale;
-import ha.cli.text.Line;
-import ha.api.ApiError.Kind;
-import ha.cli.command.support.InterruptNotice;
-import ha.model.message.Fix;
-import ha.cli.ExitCode;
-import ha.cli.input.DefinitionsFile;
-import ha.cli.Context;
-import ha.cli.Consent;
-import ha.cli.CommandFailure;
-import picocli.CommandLine.Command;
-import java.util.concurrent.Callable;
-import ha.api.ApplyAnswer;
+
 import ha.api.ApiError;
+import ha.api.ApiError.Kind;
+import ha.api.ApplyAnswer;
+import ha.cli.CommandFailure;
+import ha.cli.Consent;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.cli.command.support.InterruptNotice;
+import ha.cli.command.support.PreviewOptions;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.input.DefinitionsFile;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.cli.text.Tone;
+import ha.model.ledger.Revision;
+import ha.model.message.Fix;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code hactl config edit}. */
 @Command(
     name = "edit",
     description = {
       "Edit the configuration in your editor, review the changes and apply them.",
-      "The editor is $VISUAL, $EDITOR or the system's default. If your changes are not applied, they are kept in a file, and the command prints its name."
+      "The editor is $VISUAL, $EDITOR or the system's default. If your changes are not applied,"
+          + " they are kept in a file, and the command prints its name."
     })
 final class EditCommand implements Callable<Integer> {
   /** Errors that another edit of the file can fix. */
@@ -61,12 +63,15 @@ final class EditCommand implements Callable<Integer> {
               });
       if (draft.isModified()) {
         context.err().println("Your changes were not applied. They are " + kept);
-        context.err().println("To apply them later, run: " + Fix.hactl("apply", draft.file()).text());
+        context
+            .err()
+            .println("To apply them later, run: " + Fix.hactl("apply", draft.file()).text());
       }
       return exitCode;
     } catch (CommandFailure e) {
       throw draft.isModified()
-          ? new CommandFailure(e.error().withMessage(e.error().message() + "; your changes are " + kept))
+          ? new CommandFailure(
+              e.error().withMessage(e.error().message() + "; your changes are " + kept))
           : e;
     } finally {
       notice.cancel();

@@ -1,12 +1,12 @@
 package ha.cli.command.config;
-import ha.api.ApiError;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.input.InputFile;
+import ha.model.message.Fix;
 import ha.pacemaker.cib.CibDocument;
 import ha.pacemaker.cib.CorosyncConf;
 import ha.pacemaker.cib.FileFormat;
@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
       "  hactl import heartbeat haresources --ha-cf ha.cf -o ha.yaml",
       "  hactl import keepalived keepalived.conf -o ha.yaml",
       "%n--output names the file to write. An existing file is never overwritten.",
-      "Without --output, the configuration goes to standard output and the report to standard error."
+      "Without --output, the configuration goes to standard output and the report to standard"
+          + " error."
     })
 public final class ImportCommand implements Callable<Integer> {
   private static final int LARGEST_MIB = 512;
@@ -48,8 +49,9 @@ public final class ImportCommand implements Callable<Integer> {
       paramLabel = "[TOOL] FILE",
       hideParamSyntax = true,
       description = {
-        "FILE is the output of cibadmin --query or crm configure show, a Pacemaker pe-input file, haresources or keepalived.conf. Use - for standard input.",
- "TOOL is pacemaker, heartbeat or keepalived (default: detected from the file)."
+        "FILE is the output of cibadmin --query or crm configure show, a Pacemaker pe-input file,"
+            + " haresources or keepalived.conf. Use - for standard input.",
+        "TOOL is pacemaker, heartbeat or keepalived (default: detected from the file)."
       })
   private List<String> words = List.of();
 
@@ -118,7 +120,13 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   private static CommandFailure wrong(String message, String where) {
-    return new CommandFailure(ApiError.of(Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.hactl("import", "pacemaker", "cib.xml")).at(where, "pacemaker, heartbeat or keepalived, followed by its configuration file"));
+    return new CommandFailure(
+        ApiError.of(
+                Kind.USAGE,
+                RequestError.INVALID_ARGUMENT,
+                message,
+                Fix.hactl("import", "pacemaker", "cib.xml"))
+            .at(where, "pacemaker, heartbeat or keepalived, followed by its configuration file"));
   }
 
   private Imported imported(Tool tool, InputFile file) {

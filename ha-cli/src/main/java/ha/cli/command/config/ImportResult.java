@@ -1,9 +1,8 @@
 package ha.cli.command.config;
-import ha.api.ApiError;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -15,6 +14,7 @@ import ha.cli.text.Page;
 import ha.cli.text.Tone;
 import ha.model.Phrases;
 import ha.model.json.Json;
+import ha.model.message.Fix;
 import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.write.YamlWriter;
 import ha.pacemaker.importing.ImportNote;
@@ -61,7 +61,11 @@ record ImportResult(Context context, boolean json) {
     try {
       return importing.get();
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(Kind.INVALID, RequestError.IMPORT_FAILED, String.valueOf(e.getMessage()), Fix.advice("correct the file"));
+      throw new CommandFailure(
+          Kind.INVALID,
+          RequestError.IMPORT_FAILED,
+          String.valueOf(e.getMessage()),
+          Fix.advice("correct the file"));
     }
   }
 
@@ -78,9 +82,20 @@ record ImportResult(Context context, boolean json) {
     try {
       Files.writeString(to, yaml, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     } catch (FileAlreadyExistsException e) {
-      throw new CommandFailure(ApiError.of(Kind.REFUSED, RequestError.OUTPUT_FILE_EXISTS, "the output file already exists", Fix.advice("choose another name"), Fix.advice("move the file away")).at(to.toString(), ""));
+      throw new CommandFailure(
+          ApiError.of(
+                  Kind.REFUSED,
+                  RequestError.OUTPUT_FILE_EXISTS,
+                  "the output file already exists",
+                  Fix.advice("choose another name"),
+                  Fix.advice("move the file away"))
+              .at(to.toString(), ""));
     } catch (IOException e) {
-      throw new CommandFailure(Kind.INTERNAL, RequestError.FILE_NOT_WRITABLE, "cannot write " + to + ": " + e.getMessage(), Fix.advice("choose another file"));
+      throw new CommandFailure(
+          Kind.INTERNAL,
+          RequestError.FILE_NOT_WRITABLE,
+          "cannot write " + to + ": " + e.getMessage(),
+          Fix.advice("choose another file"));
     }
   }
 

@@ -1,12 +1,12 @@
 package ha.cli.command.config;
-import ha.model.yaml.syntax.YamlEdit;
-import ha.model.yaml.syntax.Yaml;
-import java.util.stream.Stream;
-import java.util.Set;
-import java.util.List;
-import java.util.HashSet;
 
+import ha.model.yaml.syntax.Yaml;
+import ha.model.yaml.syntax.YamlEdit;
 import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Removes the names of deleted resources from tags and constraints. A chain such as {@code order:
@@ -21,7 +21,16 @@ final class ReferenceRemoval {
 
   /** The keys under which constraints and resource sets name resources. */
   private static final List<String> REFERENCES =
-      List.of("order", "together", "apart", "location", "order-sets", "together-sets", "sets", "resources", "resource");
+      List.of(
+          "order",
+          "together",
+          "apart",
+          "location",
+          "order-sets",
+          "together-sets",
+          "sets",
+          "resources",
+          "resource");
 
   private final Set<String> deleted;
   private final Set<String> remaining;
@@ -35,7 +44,9 @@ final class ReferenceRemoval {
 
   YamlEdit run() throws UnsafeEdit {
     Yaml root = edit.root();
-    Stream.of(TAGS, "templates").flatMap(key -> root.entries(key).stream()).forEach(entry -> remaining.add(entry.key()));
+    Stream.of(TAGS, "templates")
+        .flatMap(key -> root.entries(key).stream())
+        .forEach(entry -> remaining.add(entry.key()));
     for (Yaml.Entry tag : root.entries(TAGS)) {
       if (!prune(List.of(TAGS, tag.key()), tag.value())) {
         deleted.add(tag.key());
@@ -80,7 +91,8 @@ final class ReferenceRemoval {
   private boolean isObsolete(Yaml value) {
     return switch (value) {
       case Yaml.Scalar reference -> isDeleted(reference.text());
-      case Yaml.Sequence list -> !list.items().isEmpty() && list.items().stream().allMatch(this::isObsolete);
+      case Yaml.Sequence list ->
+          !list.items().isEmpty() && list.items().stream().allMatch(this::isObsolete);
       case Yaml.Mapping mapping -> mapping.entries().stream().anyMatch(this::isObsolete);
     };
   }
@@ -92,14 +104,19 @@ final class ReferenceRemoval {
   }
 
   private long countRemaining(Yaml list) {
-    return list.items().stream().flatMap(item -> item.items().stream()).filter(item -> !isObsolete(item)).count();
+    return list.items().stream()
+        .flatMap(item -> item.items().stream())
+        .filter(item -> !isObsolete(item))
+        .count();
   }
 
   /** A reference may end with a role or an action, but a name may contain a dot too. */
   private boolean isDeleted(String reference) {
     int dot = reference.lastIndexOf('.');
     return deleted.contains(reference)
-        || (dot > 0 && !remaining.contains(reference) && deleted.contains(reference.substring(0, dot)));
+        || (dot > 0
+            && !remaining.contains(reference)
+            && deleted.contains(reference.substring(0, dot)));
   }
 
   private static List<Object> append(List<Object> path, Object name) {

@@ -1,32 +1,32 @@
 package ha.cli.command.config;
-import ha.model.yaml.syntax.YamlEdit;
-import ha.cli.Session;
-import ha.model.ledger.Revision;
-import ha.model.ResourceId;
-import ha.cli.command.support.RequestOptions;
-import ha.api.RequestError;
-import ha.cli.command.support.PreviewOptions;
-import picocli.CommandLine.Parameters;
-import java.util.Optional;
-import picocli.CommandLine.Option;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
-import ha.cli.text.Line;
-import ha.api.ApiError.Kind;
-import ha.model.message.Fix;
-import ha.cli.input.DefinitionsFile;
-import ha.cli.Context;
-import picocli.CommandLine;
-import ha.cli.command.support.CommandGroup;
-import ha.cli.CommandFailure;
-import picocli.CommandLine.Command;
-import java.util.concurrent.Callable;
-import java.util.ArrayList;
 
+import ha.api.ApiError.Kind;
+import ha.api.RequestError;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.Session;
+import ha.cli.command.support.CommandGroup;
+import ha.cli.command.support.PreviewOptions;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.input.DefinitionsFile;
+import ha.cli.text.Line;
+import ha.model.ResourceId;
+import ha.model.ledger.Revision;
+import ha.model.message.Fix;
+import ha.model.yaml.syntax.YamlEdit;
 import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code hactl resource}. */
 public record ResourceEditCommands(Context context) {
@@ -65,16 +65,24 @@ public record ResourceEditCommands(Context context) {
     public final Integer call() {
       Revision current = new Session(context).revision(Optional.empty());
       ResourceEdits edits =
-          new ResourceEdits(YamlEdit.of(current.yaml()).orElseThrow(() -> manualEdit("the configuration is not valid YAML")));
+          new ResourceEdits(
+              YamlEdit.of(current.yaml())
+                  .orElseThrow(() -> manualEdit("the configuration is not valid YAML")));
       boolean alwaysAsk;
       try {
         alwaysAsk = change(edits, name.value());
       } catch (UnsafeEdit e) {
-        throw manualEdit("cannot change '" + e.getMessage() + "' without changing other settings; it may be a list, or be shared through a YAML anchor");
+        throw manualEdit(
+            "cannot change '"
+                + e.getMessage()
+                + "' without changing other settings; it may be a list, or be shared through a YAML"
+                + " anchor");
       }
       DefinitionsFile file = new DefinitionsFile(LABEL, edits.text());
-      ApplyRunner runner = new ApplyRunner(context, options, preview, Optional.of(current.number()));
-      String reason = verb + " resource " + name + (options.reason().isEmpty() ? "" : ": " + options.reason());
+      ApplyRunner runner =
+          new ApplyRunner(context, options, preview, Optional.of(current.number()));
+      String reason =
+          verb + " resource " + name + (options.reason().isEmpty() ? "" : ": " + options.reason());
       try {
         return runner.run(file, runner.dryRun(file), reason, alwaysAsk, () -> {});
       } catch (CommandFailure e) {
@@ -82,13 +90,18 @@ public record ResourceEditCommands(Context context) {
           throw e;
         }
         // The daemon suggests comparing a file, but the user has none.
-        throw new CommandFailure(Kind.CONFLICT, RequestError.CONFIGURATION_CONFLICT, e.error().message(), Fix.advice("repeat the command"));
+        throw new CommandFailure(
+            Kind.CONFLICT,
+            RequestError.CONFIGURATION_CONFLICT,
+            e.error().message(),
+            Fix.advice("repeat the command"));
       }
     }
   }
 
   private static CommandFailure manualEdit(String message) {
-    return new CommandFailure(Kind.INVALID, RequestError.MANUAL_EDIT_REQUIRED, message, Fix.hactl("config", "edit"));
+    return new CommandFailure(
+        Kind.INVALID, RequestError.MANUAL_EDIT_REQUIRED, message, Fix.hactl("config", "edit"));
   }
 
   /** Parses KEY=VALUE arguments and keeps their order. */
@@ -97,7 +110,9 @@ public record ResourceEditCommands(Context context) {
     for (String argument : arguments) {
       int equals = argument.indexOf('=');
       if (equals <= 0) {
-        throw invalid("expected KEY=VALUE, but got '" + argument + "'", "write it as in address=10.0.0.101, without spaces around the equals sign");
+        throw invalid(
+            "expected KEY=VALUE, but got '" + argument + "'",
+            "write it as in address=10.0.0.101, without spaces around the equals sign");
       }
       String key = argument.substring(0, equals);
       if (values.put(key, argument.substring(equals + 1)) != null) {
@@ -112,7 +127,8 @@ public record ResourceEditCommands(Context context) {
   }
 
   private static CommandFailure invalid(String message, String advice) {
-    return new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.advice(advice));
+    return new CommandFailure(
+        Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.advice(advice));
   }
 
   @Command(
@@ -128,16 +144,29 @@ public record ResourceEditCommands(Context context) {
         "  hactl resource add app systemd:app --group shop"
       })
   private final class Add extends Edit {
-    @Parameters(index = "1", paramLabel = "AGENT", description = "Agent, such as ip, systemd:nginx or ocf:heartbeat:pgsql. See hactl agents list.")
+    @Parameters(
+        index = "1",
+        paramLabel = "AGENT",
+        description =
+            "Agent, such as ip, systemd:nginx or ocf:heartbeat:pgsql. See hactl agents list.")
     private String agent = "";
 
-    @Parameters(index = "2..*", paramLabel = "PARAMETER=VALUE", description = "Parameters of the agent. See hactl agents show AGENT.")
+    @Parameters(
+        index = "2..*",
+        paramLabel = "PARAMETER=VALUE",
+        description = "Parameters of the agent. See hactl agents show AGENT.")
     private List<String> parameters = new ArrayList<>();
 
-    @Option(names = "--group", paramLabel = "GROUP", description = "Add the resource at the end of this group. A missing group is created.")
+    @Option(
+        names = "--group",
+        paramLabel = "GROUP",
+        description = "Add the resource at the end of this group. A missing group is created.")
     private @Nullable ResourceId group;
 
-    @Option(names = "--option", paramLabel = "KEY=VALUE", description = "Set a resource option, such as target-role=stopped. Can be repeated.")
+    @Option(
+        names = "--option",
+        paramLabel = "KEY=VALUE",
+        description = "Set a resource option, such as target-role=stopped. Can be repeated.")
     private List<String> resourceOptions = new ArrayList<>();
 
     Add() {
@@ -147,7 +176,9 @@ public record ResourceEditCommands(Context context) {
     @Override
     boolean change(ResourceEdits edits, String resource) throws UnsafeEdit {
       if (agent.contains("=")) {
-        throw invalid("the agent is missing before '" + agent + "'", "name the agent first, as in: hactl resource add vip ip address=10.0.0.101");
+        throw invalid(
+            "the agent is missing before '" + agent + "'",
+            "name the agent first, as in: hactl resource add vip ip address=10.0.0.101");
       }
       Map<String, Object> definition = new LinkedHashMap<>(Map.of("agent", agent));
       if (!parameters.isEmpty()) {
@@ -177,13 +208,22 @@ public record ResourceEditCommands(Context context) {
         "  hactl resource set app --unset migration-threshold"
       })
   private final class Update extends Edit {
-    @Parameters(index = "1..*", paramLabel = "PARAMETER=VALUE", description = "Parameters of the agent to set.")
+    @Parameters(
+        index = "1..*",
+        paramLabel = "PARAMETER=VALUE",
+        description = "Parameters of the agent to set.")
     private List<String> parameters = new ArrayList<>();
 
-    @Option(names = "--option", paramLabel = "KEY=VALUE", description = "Set a resource option, such as stickiness=100. Can be repeated.")
+    @Option(
+        names = "--option",
+        paramLabel = "KEY=VALUE",
+        description = "Set a resource option, such as stickiness=100. Can be repeated.")
     private List<String> resourceOptions = new ArrayList<>();
 
-    @Option(names = "--unset", paramLabel = "KEY", description = "Remove a parameter or option, so that its default applies. Can be repeated.")
+    @Option(
+        names = "--unset",
+        paramLabel = "KEY",
+        description = "Remove a parameter or option, so that its default applies. Can be repeated.")
     private List<String> unset = new ArrayList<>();
 
     Update() {
@@ -193,7 +233,8 @@ public record ResourceEditCommands(Context context) {
     @Override
     boolean change(ResourceEdits edits, String resource) throws UnsafeEdit {
       if (parameters.isEmpty() && resourceOptions.isEmpty() && unset.isEmpty()) {
-        throw invalid("no change was given", "add PARAMETER=VALUE, --option KEY=VALUE or --unset KEY");
+        throw invalid(
+            "no change was given", "add PARAMETER=VALUE, --option KEY=VALUE or --unset KEY");
       }
       Map<String, String> newParameters = assignments(parameters);
       Map<String, String> newOptions = assignments(resourceOptions);
@@ -218,7 +259,8 @@ public record ResourceEditCommands(Context context) {
       aliases = "delete",
       description = {
         "Stop a resource and remove it from the configuration. Asks first.",
-        "The resource is also removed from all constraints and tags. A group is removed with its members, or with its last member. No data is deleted."
+        "The resource is also removed from all constraints and tags. A group is removed with its"
+            + " members, or with its last member. No data is deleted."
       })
   private final class Remove extends Edit {
     Remove() {
@@ -228,7 +270,11 @@ public record ResourceEditCommands(Context context) {
     @Override
     boolean change(ResourceEdits edits, String resource) throws UnsafeEdit {
       if (edits.remove(resource) && !context.json()) {
-        String warning = "This also removes " + resource + " from constraints or tags. Resources that depend on it may keep running without it.";
+        String warning =
+            "This also removes "
+                + resource
+                + " from constraints or tags. Resources that depend on it may keep running without"
+                + " it.";
         context.print(context.page().add(Line.WARNING, warning));
       }
       return true;

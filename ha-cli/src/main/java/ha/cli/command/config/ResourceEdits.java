@@ -1,21 +1,21 @@
 package ha.cli.command.config;
-import ha.model.yaml.syntax.YamlEdit;
-import ha.model.yaml.syntax.Yaml;
-import java.util.TreeSet;
-import java.util.stream.Stream;
-import ha.cli.command.support.SimilarNames;
-import java.util.Set;
-import ha.api.RequestError;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import ha.api.ApiError.Kind;
-import ha.model.message.Fix;
-import ha.cli.CommandFailure;
-import java.util.stream.Collectors;
-import ha.model.yaml.read.CloneReader;
 
+import ha.api.ApiError.Kind;
+import ha.api.RequestError;
+import ha.cli.CommandFailure;
+import ha.cli.command.support.SimilarNames;
+import ha.model.message.Fix;
+import ha.model.yaml.read.CloneReader;
+import ha.model.yaml.syntax.Yaml;
+import ha.model.yaml.syntax.YamlEdit;
 import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The changes that {@code hactl resource} makes to the text of a configuration. */
 final class ResourceEdits {
@@ -44,17 +44,32 @@ final class ResourceEdits {
   /** Adds a resource, at the end of a group if one is named. A missing group is created. */
   void add(String name, Optional<String> group, Map<String, Object> definition) throws UnsafeEdit {
     if (find(name).isPresent()) {
-      throw new CommandFailure(Kind.CONFLICT, RequestError.RESOURCE_EXISTS, "the resource '" + name + "' already exists", Fix.advice("choose another name"), Fix.hactl("resource", "set", name, "PARAMETER=VALUE"));
+      throw new CommandFailure(
+          Kind.CONFLICT,
+          RequestError.RESOURCE_EXISTS,
+          "the resource '" + name + "' already exists",
+          Fix.advice("choose another name"),
+          Fix.hactl("resource", "set", name, "PARAMETER=VALUE"));
     }
     if (group.isEmpty()) {
       edit = edit.put(List.of(RESOURCES, name), definition);
       return;
     }
     Optional<Located> existing = find(group.get());
-    if (group.get().equals(name) || existing.filter(found -> !found.value().has(GROUP)).isPresent()) {
-      throw new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "'" + group.get() + "' is the name of a resource that is not a group", Fix.advice("give --group the name of a group, or a new name"));
+    if (group.get().equals(name)
+        || existing.filter(found -> !found.value().has(GROUP)).isPresent()) {
+      throw new CommandFailure(
+          Kind.USAGE,
+          RequestError.INVALID_ARGUMENT,
+          "'" + group.get() + "' is the name of a resource that is not a group",
+          Fix.advice("give --group the name of a group, or a new name"));
     }
-    edit = edit.put(existing.map(found -> found.at(GROUP, name)).orElse(List.of(RESOURCES, group.get(), GROUP, name)), definition);
+    edit =
+        edit.put(
+            existing
+                .map(found -> found.at(GROUP, name))
+                .orElse(List.of(RESOURCES, group.get(), GROUP, name)),
+            definition);
   }
 
   void setParameter(String name, String key, String value) throws UnsafeEdit {
@@ -72,8 +87,15 @@ final class ResourceEdits {
     Optional<Yaml> with = resource.value().get(WITH).filter(parameters -> parameters.has(key));
     Optional<List<String>> option = optionPath(resource, key);
     if (with.isPresent() == option.isPresent()) {
-      String problem = with.isPresent() ? "' has both a parameter and an option '" : "' itself sets no parameter or option '";
-      throw new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "'" + name + problem + key + "'", Fix.hactl("config", "edit"));
+      String problem =
+          with.isPresent()
+              ? "' has both a parameter and an option '"
+              : "' itself sets no parameter or option '";
+      throw new CommandFailure(
+          Kind.USAGE,
+          RequestError.INVALID_ARGUMENT,
+          "'" + name + problem + key + "'",
+          Fix.hactl("config", "edit"));
     }
     boolean lastParameter = with.filter(parameters -> parameters.entries().size() == 1).isPresent();
     edit = edit.remove(option.orElse(lastParameter ? resource.at(WITH) : resource.at(WITH, key)));
@@ -84,7 +106,8 @@ final class ResourceEdits {
     return resource.value().has(key)
         ? Optional.of(resource.at(key))
         : CLONES.stream()
-            .filter(clone -> resource.value().get(clone).filter(nested -> nested.has(key)).isPresent())
+            .filter(
+                clone -> resource.value().get(clone).filter(nested -> nested.has(key)).isPresent())
             .findFirst()
             .map(clone -> resource.at(clone, key));
   }
@@ -110,7 +133,9 @@ final class ResourceEdits {
   }
 
   private Set<String> names() {
-    return all().flatMap(resource -> resource.names().stream()).collect(Collectors.toCollection(TreeSet::new));
+    return all()
+        .flatMap(resource -> resource.names().stream())
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private Optional<Located> find(String name) {
@@ -118,7 +143,8 @@ final class ResourceEdits {
   }
 
   private Located require(String name) {
-    return find(name).orElseThrow(() -> SimilarNames.notFound("resource", name, List.copyOf(names())));
+    return find(name)
+        .orElseThrow(() -> SimilarNames.notFound("resource", name, List.copyOf(names())));
   }
 
   private Stream<Located> all() {
@@ -138,6 +164,9 @@ final class ResourceEdits {
             Stream.concat(Stream.of(entry.key()), clone).toList());
     return Stream.concat(
         Stream.of(resource),
-        Stream.of(GROUP, "run").flatMap(key -> entry.value().entries(key).stream().flatMap(member -> located(resource.at(key), member))));
+        Stream.of(GROUP, "run")
+            .flatMap(key ->
+                entry.value().entries(key).stream()
+                    .flatMap(member -> located(resource.at(key), member))));
   }
 }

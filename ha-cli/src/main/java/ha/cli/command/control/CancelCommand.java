@@ -1,38 +1,45 @@
 package ha.cli.command.control;
-import ha.cli.command.support.Verdict;
-import ha.cli.text.Tone;
-import ha.cli.text.Times;
-import ha.cli.text.Table;
-import ha.cli.command.support.RequestRunner;
-import ha.cli.command.support.RequestOptions;
-import ha.api.RequestError;
-import picocli.CommandLine.Parameters;
-import ha.model.ledger.ClusterRecord.OverrideFact;
-import ha.api.Order;
-import picocli.CommandLine.Mixin;
-import java.util.List;
-import ha.cli.text.Line;
+
 import ha.api.ApiError.Kind;
-import ha.model.message.Fix;
-import ha.cli.ExitCode;
-import ha.cli.Context;
-import ha.cli.CommandFailure;
-import picocli.CommandLine.Command;
 import ha.api.ClusterStatus;
+import ha.api.Order;
+import ha.api.RequestError;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.command.support.RequestRunner;
+import ha.cli.command.support.Verdict;
+import ha.cli.text.Line;
+import ha.cli.text.Table;
+import ha.cli.text.Times;
+import ha.cli.text.Tone;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.message.Fix;
+import java.util.List;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
 /** {@code hactl cancel}. */
 @Command(
     name = "cancel",
     description = {
       "Cancel a pending restart, move or fence request, or list these requests.",
-      "Actions that have already started are not undone. A fence that the cluster has already ordered cannot be canceled."
+      "Actions that have already started are not undone. A fence that the cluster has already"
+          + " ordered cannot be canceled."
     })
 public final class CancelCommand implements Callable<Integer> {
   private final Context context;
   @Mixin private final RequestOptions options = new RequestOptions();
 
-  @Parameters(arity = "0..2", paramLabel = "[REQUEST]", hideParamSyntax = true, description = "restart/RESOURCE, move/RESOURCE or fence/NODE. Omit it to list the pending requests.")
+  @Parameters(
+      arity = "0..2",
+      paramLabel = "[REQUEST]",
+      hideParamSyntax = true,
+      description =
+          "restart/RESOURCE, move/RESOURCE or fence/NODE. Omit it to list the pending requests.")
   private List<String> words = List.of();
 
   public CancelCommand(Context context) {
@@ -48,11 +55,17 @@ public final class CancelCommand implements Callable<Integer> {
     String key = String.join("/", words); // "restart web" works too.
     Order order = new Order.CancelOrder(key, options.reason());
     try {
-      return runner.runAskingOnTerminal(order, "Cancel " + key + "?", Verdict.settled("canceled " + key));
+      return runner.runAskingOnTerminal(
+          order, "Cancel " + key + "?", Verdict.settled("canceled " + key));
     } catch (CommandFailure e) {
       // A leader that does not know this request cannot parse it, and its errors have no code.
       if (e.error().kind() == Kind.USAGE && e.error().code().isEmpty()) {
-        throw new CommandFailure(Kind.REFUSED, RequestError.UPGRADE_REQUIRED, "the leader runs an older version of had, which cannot cancel requests", Fix.hactl("upgrade"), Fix.advice("wait until the request expires"));
+        throw new CommandFailure(
+            Kind.REFUSED,
+            RequestError.UPGRADE_REQUIRED,
+            "the leader runs an older version of had, which cannot cancel requests",
+            Fix.hactl("upgrade"),
+            Fix.advice("wait until the request expires"));
       }
       throw e;
     }
@@ -60,7 +73,9 @@ public final class CancelCommand implements Callable<Integer> {
 
   private int list(ClusterStatus status) {
     List<OverrideFact> pending =
-        status.overrides().stream().filter(fact -> Order.CancelOrder.appliesTo(fact.override())).toList();
+        status.overrides().stream()
+            .filter(fact -> Order.CancelOrder.appliesTo(fact.override()))
+            .toList();
     context.show(
         pending,
         page -> {
@@ -74,7 +89,11 @@ public final class CancelCommand implements Callable<Integer> {
             table.row(
                 Line.of(Tone.STRONG, fact.override().key()),
                 Line.of(Times.ago(fact.since(), status.at()) + " by " + fact.author()),
-                Line.of(fact.override().expires().map(end -> "expires " + Times.ahead(end, status.at(), context.zone())).orElse("")),
+                Line.of(
+                    fact.override()
+                        .expires()
+                        .map(end -> "expires " + Times.ahead(end, status.at(), context.zone()))
+                        .orElse("")),
                 Line.of(Tone.FAINT, fact.reason()));
           }
           table.onto(page, 2);

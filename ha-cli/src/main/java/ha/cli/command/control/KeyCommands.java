@@ -1,8 +1,4 @@
 package ha.cli.command.control;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.cli.command.support.WithoutOption;
-import ha.cli.command.support.CommandGroup;
 
 import ha.api.ApiError;
 import ha.api.Endpoints;
@@ -10,13 +6,17 @@ import ha.api.KeyAcceptance;
 import ha.api.KeyRenewal;
 import ha.api.KeyRenewed;
 import ha.api.NodeKeyList;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
+import ha.cli.command.support.CommandGroup;
+import ha.cli.command.support.WithoutOption;
 import ha.cli.text.Line;
 import ha.model.NodeName;
 import ha.model.Phrases;
+import ha.model.message.Fix;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -40,7 +40,7 @@ public record KeyCommands(Context context) {
       name = "show",
       description = {
         "Show the public key of this node and the keys that it has accepted for the other nodes.",
- "Public keys are not secret."
+        "Public keys are not secret."
       })
   private final class Show implements Callable<Integer> {
     @Override
@@ -64,13 +64,17 @@ public record KeyCommands(Context context) {
       name = "accept",
       description = {
         "Accept the new key of a reinstalled node.",
- "Any server with that key can then act as the node, so copy the key from hactl key show on the node itself. Works without quorum."
+        "Any server with that key can then act as the node, so copy the key from hactl key show on"
+            + " the node itself. Works without quorum."
       })
   private final class Accept implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "NODE", description = "The reinstalled node.")
     private String node = "";
 
-    @Parameters(index = "1", paramLabel = "KEY", description = "The node's public key (43 characters).")
+    @Parameters(
+        index = "1",
+        paramLabel = "KEY",
+        description = "The node's public key (43 characters).")
     private String key = "";
 
     @Override
@@ -82,14 +86,15 @@ public record KeyCommands(Context context) {
               .filter(known -> known.value().equals(node))
               .findFirst()
               .orElseThrow(() ->
-                  new CommandFailure(ApiError.Kind.NOT_FOUND, RequestError.NO_SUCH_NODE, "there is no node '" + node + "'", Fix.hactl("status")));
+                  new CommandFailure(
+                      ApiError.Kind.NOT_FOUND,
+                      RequestError.NO_SUCH_NODE,
+                      "there is no node '" + node + "'",
+                      Fix.hactl("status")));
       NodeKeyList keys = session.ask(Endpoints.ACCEPT_KEY, new KeyAcceptance(name, key));
       context.show(
           keys,
-          page ->
-              page.add(
-                  Line.GOOD,
-                  keys.node() + " now accepts only this key for " + name));
+          page -> page.add(Line.GOOD, keys.node() + " now accepts only this key for " + name));
       return ExitCode.OK;
     }
   }
@@ -100,7 +105,8 @@ public record KeyCommands(Context context) {
       aliases = "renew",
       description = {
         "Replace the cluster key, which encrypts the traffic between the nodes.",
- "Nothing is restarted. If the rotation is interrupted, the cluster keeps running; run the command again to finish it."
+        "Nothing is restarted. If the rotation is interrupted, the cluster keeps running; run the"
+            + " command again to finish it."
       })
   private final class Rotate implements Callable<Integer> {
     @Mixin private final WithoutOption without = new WithoutOption();
@@ -121,7 +127,9 @@ public record KeyCommands(Context context) {
                   Line.WARNING,
                   Line.of(
                           node
-                              + " still has the old key and cannot rejoin. Before you start had there,").plus(" copy /etc/had/key to it from another node"));
+                              + " still has the old key and cannot rejoin. Before you start had"
+                              + " there,")
+                      .plus(" copy /etc/had/key to it from another node"));
             }
           });
       return ExitCode.OK;

@@ -1,22 +1,22 @@
 package ha.cli.command.control;
-import ha.api.ApiError;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.cli.command.support.Verdict;
-import ha.cli.command.support.UntilOption;
-import ha.cli.command.support.SimilarNames;
-import ha.cli.command.support.RequestRunner;
-import ha.cli.command.support.RequestOptions;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.api.NodeStatus;
 import ha.api.Order;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.command.support.RequestRunner;
+import ha.cli.command.support.SimilarNames;
+import ha.cli.command.support.UntilOption;
+import ha.cli.command.support.Verdict;
 import ha.cli.status.StatusLookup;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.message.Fix;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -26,8 +26,10 @@ import picocli.CommandLine.Parameters;
 /** {@code hactl maintenance}. */
 @Command(
     name = "maintenance",
-    description =
-        {"Turn maintenance mode on or off for the cluster, a node or a resource.", "In maintenance mode, the cluster does not start, stop or fence anything."})
+    description = {
+      "Turn maintenance mode on or off for the cluster, a node or a resource.",
+      "In maintenance mode, the cluster does not start, stop or fence anything."
+    })
 public final class MaintenanceCommand implements Callable<Integer> {
   private final Context context;
 
@@ -40,7 +42,9 @@ public final class MaintenanceCommand implements Callable<Integer> {
       index = "1",
       arity = "0..1",
       paramLabel = "NODE|RESOURCE",
-      description = "Node or resource (default: the whole cluster). If the name is ambiguous, write node/NAME or resource/NAME.")
+      description =
+          "Node or resource (default: the whole cluster). If the name is ambiguous, write node/NAME"
+              + " or resource/NAME.")
   private String name = "";
 
   @Mixin private final UntilOption until = new UntilOption();
@@ -52,7 +56,11 @@ public final class MaintenanceCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (!isSwitch(onOrOff)) {
-      throw new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "expected on or off, but got '" + onOrOff + "'", meant());
+      throw new CommandFailure(
+          Kind.USAGE,
+          RequestError.INVALID_ARGUMENT,
+          "expected on or off, but got '" + onOrOff + "'",
+          meant());
     }
     boolean on = onOrOff.equalsIgnoreCase("on");
     RequestRunner runner = new RequestRunner(context, options);
@@ -61,7 +69,9 @@ public final class MaintenanceCommand implements Callable<Integer> {
     return runner.run(
         new Order.MaintenanceOrder(
             target.node(), target.resource(), on, until.moment(context), options.reason()),
-        on ? Verdict.settled(what + " is in maintenance mode") : status -> handsOn(status, target, what));
+        on
+            ? Verdict.settled(what + " is in maintenance mode")
+            : status -> handsOn(status, target, what));
   }
 
   private static boolean isSwitch(String word) {
@@ -74,7 +84,9 @@ public final class MaintenanceCommand implements Callable<Integer> {
       return new Fix[] {Fix.hactl("maintenance", name, onOrOff)};
     }
     String target = name.isEmpty() ? onOrOff : name;
-    return new Fix[] {Fix.hactl("maintenance", "on", target), Fix.hactl("maintenance", "off", target)};
+    return new Fix[] {
+      Fix.hactl("maintenance", "on", target), Fix.hactl("maintenance", "off", target)
+    };
   }
 
   /** The definitions may say maintenance as well, and that for a greater part of the cluster. */
@@ -89,7 +101,10 @@ public final class MaintenanceCommand implements Callable<Integer> {
                 .isPresent();
     return off
         ? new Verdict(
-            false, what + " is still in maintenance mode, because of the configuration or another maintenance override")
+            false,
+            what
+                + " is still in maintenance mode, because of the configuration or another"
+                + " maintenance override")
         : new Verdict(true, what + " is no longer in maintenance mode");
   }
 
@@ -103,7 +118,14 @@ public final class MaintenanceCommand implements Callable<Integer> {
     boolean node = !name.startsWith("resource/") && SimilarNames.nodes(status).contains(plain);
     boolean resource = !name.startsWith("node/") && SimilarNames.resources(status).contains(plain);
     if (node && resource) {
-      throw new CommandFailure(ApiError.of(Kind.USAGE, RequestError.INVALID_ARGUMENT, "'" + plain + "' is the name of both a node and a resource", Fix.hactl("maintenance", onOrOff, "node/" + plain), Fix.hactl("maintenance", onOrOff, "resource/" + plain)).at("", "node/" + plain + " or resource/" + plain));
+      throw new CommandFailure(
+          ApiError.of(
+                  Kind.USAGE,
+                  RequestError.INVALID_ARGUMENT,
+                  "'" + plain + "' is the name of both a node and a resource",
+                  Fix.hactl("maintenance", onOrOff, "node/" + plain),
+                  Fix.hactl("maintenance", onOrOff, "resource/" + plain))
+              .at("", "node/" + plain + " or resource/" + plain));
     }
     if (!node && !resource) {
       throw SimilarNames.notFound(plain, status);

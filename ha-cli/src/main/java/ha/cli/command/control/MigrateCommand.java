@@ -1,10 +1,10 @@
 package ha.cli.command.control;
-import ha.cli.command.support.Verdict;
-import ha.cli.command.support.RequestRunner;
-import ha.cli.command.support.RequestOptions;
 
 import ha.api.Order;
 import ha.cli.Context;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.command.support.RequestRunner;
+import ha.cli.command.support.Verdict;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.util.Optional;
@@ -44,7 +44,9 @@ public final class MigrateCommand implements Callable<Integer> {
     spec.usageMessage()
         .description(
             "Move a resource to another node.",
-            "Uses live migration if the resource supports it. Otherwise the resource is stopped and started, and the command asks first if it runs on a terminal. No constraint is left behind.");
+            "Uses live migration if the resource supports it. Otherwise the resource is stopped and"
+                + " started, and the command asks first if it runs on a terminal. No constraint is"
+                + " left behind.");
     options.addTo(spec);
     return spec.addPositional(what).addOption(to);
   }

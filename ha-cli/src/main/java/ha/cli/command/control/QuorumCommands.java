@@ -1,23 +1,23 @@
 package ha.cli.command.control;
-import ha.api.ApiError;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.cli.command.support.Verdict;
-import ha.cli.command.support.RequestRunner;
-import ha.cli.command.support.RequestOptions;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.api.Order;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.command.support.RequestRunner;
+import ha.cli.command.support.Verdict;
 import ha.cli.status.ProblemsView;
 import ha.cli.text.Line;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
 import ha.model.Phrases;
+import ha.model.message.Fix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -67,7 +67,8 @@ public record QuorumCommands(Context context) {
   @Command(
       name = "force",
       aliases = "lead-alone",
-      description = "Force quorum on this node after you have verified that the other node is powered off.")
+      description =
+          "Force quorum on this node after you have verified that the other node is powered off.")
   private final class Force implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
@@ -75,7 +76,8 @@ public record QuorumCommands(Context context) {
         names = "--off",
         paramLabel = "NODE",
         split = ",",
-        description = "Nodes that you have verified to be powered off. Must include every missing node.")
+        description =
+            "Nodes that you have verified to be powered off. Must include every missing node.")
     private List<NodeName> off = new ArrayList<>();
 
     @Override
@@ -83,16 +85,24 @@ public record QuorumCommands(Context context) {
       RequestRunner runner = new RequestRunner(context, options);
       ClusterStatus status = runner.session().status();
       if (status.quorum().held()) {
-        throw new CommandFailure(Kind.REFUSED, RequestError.QUORUM_ALREADY_HELD, "the cluster already has quorum", Fix.hactl("status"));
+        throw new CommandFailure(
+            Kind.REFUSED,
+            RequestError.QUORUM_ALREADY_HELD,
+            "the cluster already has quorum",
+            Fix.hactl("status"));
       }
       List<NodeName> vouched = off.isEmpty() ? askWhichAreOff(runner, status) : List.copyOf(off);
       String names = Phrases.list(vouched);
       String reason = runner.requiredReason("how you verified that " + names + " is off");
       runner.confirm(
           List.of(
-              status.answeredBy() + " will become the leader and start every resource that it can run.",
+              status.answeredBy()
+                  + " will become the leader and start every resource that it can run.",
               "Newer configuration or data that exists only on " + names + " will be ignored.",
-              "If " + names + " is still running, both nodes will write to the same disks and data will be lost."),
+              "If "
+                  + names
+                  + " is still running, both nodes will write to the same disks and data will be"
+                  + " lost."),
           "Are you sure that " + names + " is powered off?");
       return runner.carryOut(
           new Order.LeadAloneOrder(vouched, reason),
@@ -113,7 +123,15 @@ public record QuorumCommands(Context context) {
               ? context.ask("Type the names of the nodes that are off (" + names + "): ")
               : "";
       if (waited.isEmpty() || !typed.replace(" ", "").equals(names)) {
-        throw new CommandFailure(ApiError.of(Kind.USAGE, RequestError.OFF_NODES_REQUIRED, "you must name the nodes that are powered off", Fix.advice("make sure that the missing nodes are powered off, then name them with --off")).at("", names.isEmpty() ? "" : "--off " + names));
+        throw new CommandFailure(
+            ApiError.of(
+                    Kind.USAGE,
+                    RequestError.OFF_NODES_REQUIRED,
+                    "you must name the nodes that are powered off",
+                    Fix.advice(
+                        "make sure that the missing nodes are powered off, then name them with"
+                            + " --off"))
+                .at("", names.isEmpty() ? "" : "--off " + names));
       }
       return waited;
     }

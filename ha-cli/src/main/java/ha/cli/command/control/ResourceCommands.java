@@ -1,14 +1,14 @@
 package ha.cli.command.control;
-import ha.cli.command.support.Verdict;
-import ha.cli.command.support.UntilOption;
-import ha.cli.command.support.RequestRunner;
-import ha.cli.command.support.RequestOptions;
 
 import ha.api.ClusterStatus;
 import ha.api.Order;
 import ha.api.ResourceStatus;
 import ha.api.ResourceStatus.Failure;
 import ha.cli.Context;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.command.support.RequestRunner;
+import ha.cli.command.support.UntilOption;
+import ha.cli.command.support.Verdict;
 import ha.cli.status.StatusLookup;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -47,7 +47,8 @@ public record ResourceCommands(Context context) {
   /** {@code hactl stop}. */
   @Command(
       name = "stop",
-      description = "Stop a resource and the resources that depend on it, until you start it again.")
+      description =
+          "Stop a resource and the resources that depend on it, until you start it again.")
   public final class Stop implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
@@ -88,14 +89,22 @@ public record ResourceCommands(Context context) {
   }
 
   /** {@code hactl cleanup}. */
-  @Command(name = "cleanup", description = "Clear recorded failures, so that the cluster retries the failed resources.")
+  @Command(
+      name = "cleanup",
+      description = "Clear recorded failures, so that the cluster retries the failed resources.")
   public final class Cleanup implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
-    @Parameters(paramLabel = "RESOURCE", arity = "0..1", description = "Resource whose failures to clear (default: all).")
+    @Parameters(
+        paramLabel = "RESOURCE",
+        arity = "0..1",
+        description = "Resource whose failures to clear (default: all).")
     private @Nullable ResourceId resource;
 
-    @Option(names = "--node", paramLabel = "NODE", description = "Clear only the failures on this node.")
+    @Option(
+        names = "--node",
+        paramLabel = "NODE",
+        description = "Clear only the failures on this node.")
     private @Nullable NodeName node;
 
     @Override

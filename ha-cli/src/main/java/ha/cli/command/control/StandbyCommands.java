@@ -1,13 +1,13 @@
 package ha.cli.command.control;
-import ha.cli.command.support.Verdict;
-import ha.cli.command.support.UntilOption;
-import ha.cli.command.support.RequestRunner;
-import ha.cli.command.support.RequestOptions;
 
 import ha.api.ClusterStatus;
 import ha.api.NodeStatus;
 import ha.api.Order;
 import ha.cli.Context;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.command.support.RequestRunner;
+import ha.cli.command.support.UntilOption;
+import ha.cli.command.support.Verdict;
 import ha.model.NodeName;
 import ha.model.snapshot.Standing;
 import java.util.Optional;
@@ -41,7 +41,9 @@ public record StandbyCommands(Context context) {
   }
 
   /** {@code hactl unstandby}. */
-  @Command(name = "unstandby", description = "Take a node out of standby, so that it can run resources again.")
+  @Command(
+      name = "unstandby",
+      description = "Take a node out of standby, so that it can run resources again.")
   public final class Unstandby implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 

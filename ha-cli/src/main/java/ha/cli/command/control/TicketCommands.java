@@ -1,23 +1,22 @@
 package ha.cli.command.control;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.cli.command.support.Verdict;
-import ha.cli.command.support.UntilOption;
-import ha.cli.command.support.RequestRunner;
-import ha.cli.command.support.RequestOptions;
-import ha.cli.command.support.CommandGroup;
 
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.Order.TicketOrder;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
+import ha.cli.command.support.CommandGroup;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.command.support.RequestRunner;
+import ha.cli.command.support.UntilOption;
+import ha.cli.command.support.Verdict;
 import ha.cli.status.StatusLookup;
 import ha.model.ResourceId;
 import ha.model.Role;
-import ha.model.Shell;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.ResourceSet;
+import ha.model.message.Fix;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -70,8 +69,7 @@ public final class TicketCommands implements Callable<Integer> {
         .usageMessage()
         .description(
             switch (state) {
-              case GRANTED ->
-                  "Grant a ticket to this site. Make sure that no other site has it.";
+              case GRANTED -> "Grant a ticket to this site. Make sure that no other site has it.";
               case STANDBY ->
                   "Keep a ticket, but cleanly stop or demote the resources that need it.";
               case REVOKED ->
@@ -83,7 +81,12 @@ public final class TicketCommands implements Callable<Integer> {
   @Override
   public Integer call() {
     if (state == TicketOrder.State.REVOKED && until.isGiven()) {
-      throw new CommandFailure(ApiError.Kind.USAGE, RequestError.INVALID_ARGUMENT, "--until limits how long a ticket is granted, so it does not apply to revoke", Fix.hactl("ticket", "revoke", ticket), Fix.hactl("ticket", "grant", ticket, "--until", "TIME"));
+      throw new CommandFailure(
+          ApiError.Kind.USAGE,
+          RequestError.INVALID_ARGUMENT,
+          "--until limits how long a ticket is granted, so it does not apply to revoke",
+          Fix.hactl("ticket", "revoke", ticket),
+          Fix.hactl("ticket", "grant", ticket, "--until", "TIME"));
     }
     TicketOrder order = new TicketOrder(ticket, state, until.moment(context), options.reason());
     RequestRunner runner = new RequestRunner(context, options);
@@ -98,12 +101,16 @@ public final class TicketCommands implements Callable<Integer> {
             .toList();
     return runner.runDisruptive(
         order,
-        state == TicketOrder.State.REVOKED ? "Revoke the ticket " + ticket + "?" : "Put the ticket " + ticket + " on standby?",
+        state == TicketOrder.State.REVOKED
+            ? "Revoke the ticket " + ticket + "?"
+            : "Put the ticket " + ticket + " on standby?",
         status -> {
           List<String> left = needing.stream().flatMap(set -> active(status, set)).toList();
           return left.isEmpty()
               ? new Verdict(true, now)
-              : new Verdict(false, now + ", but these resources are still active: " + String.join(", ", left));
+              : new Verdict(
+                  false,
+                  now + ", but these resources are still active: " + String.join(", ", left));
         });
   }
 

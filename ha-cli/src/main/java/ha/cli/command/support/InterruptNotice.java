@@ -1,4 +1,5 @@
 package ha.cli.command.support;
+
 import ha.cli.Context;
 
 /** Prints a notice if a signal, such as Ctrl-C, ends the process before {@link #cancel}. */

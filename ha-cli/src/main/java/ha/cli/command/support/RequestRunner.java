@@ -1,8 +1,4 @@
 package ha.cli.command.support;
-import ha.model.ResourceId;
-import ha.model.Phrases;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
@@ -11,6 +7,7 @@ import ha.api.Order;
 import ha.api.OrderAccepted;
 import ha.api.OrderRequest;
 import ha.api.PlanSummary;
+import ha.api.RequestError;
 import ha.api.StatusProblem;
 import ha.cli.CommandFailure;
 import ha.cli.Consent;
@@ -22,6 +19,9 @@ import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.message.Fix;
 import ha.model.plan.Problem.Severity;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +49,11 @@ public final class RequestRunner {
     }
     String answer = canAsk() ? context.ask("Reason (" + why + "): ") : "";
     if (answer.isBlank()) {
-      throw new CommandFailure(Kind.USAGE, RequestError.REASON_REQUIRED, "a reason is required: " + why, Fix.advice("add --reason TEXT"));
+      throw new CommandFailure(
+          Kind.USAGE,
+          RequestError.REASON_REQUIRED,
+          "a reason is required: " + why,
+          Fix.advice("add --reason TEXT"));
     }
     return answer;
   }
@@ -72,11 +76,13 @@ public final class RequestRunner {
   public int runAskingOnTerminal(Order order, String question, Verdict.Test test) {
     if (!options.yes()) {
       PlanSummary plan = preview(order);
-      List<ResourceId> interrupted = plan.downtime().stream().map(PlanSummary.Downtime::resource).toList();
+      List<ResourceId> interrupted =
+          plan.downtime().stream().map(PlanSummary.Downtime::resource).toList();
       if (!plan.risks().isEmpty() || (!interrupted.isEmpty() && canAsk())) {
         consent().ask(page -> PlanView.onto(page, plan), question);
       } else if (!interrupted.isEmpty() && !context.json()) {
-        context.print(context.page().add(Line.WARNING, "This interrupts " + Phrases.list(interrupted) + "."));
+        context.print(
+            context.page().add(Line.WARNING, "This interrupts " + Phrases.list(interrupted) + "."));
       }
     }
     return carryOut(order, test);
@@ -121,7 +127,9 @@ public final class RequestRunner {
       context.print(context.page().add(accepted));
     }
     long began = System.nanoTime();
-    InterruptNotice notice = new InterruptNotice(context, "The cluster continues with the request. To follow it, run: hactl status -w");
+    InterruptNotice notice =
+        new InterruptNotice(
+            context, "The cluster continues with the request. To follow it, run: hactl status -w");
     boolean settled;
     try {
       settled = new Progress(context, session).awaitSettled(cursor, options.timeout());
@@ -134,12 +142,16 @@ public final class RequestRunner {
         settled
             ? test.of(status)
             : new Verdict(
-                false, "not finished after " + Times.rough(options.timeout()) + "; the cluster continues with the request");
+                false,
+                "not finished after "
+                    + Times.rough(options.timeout())
+                    + "; the cluster continues with the request");
     List<StatusProblem> left =
         status.problems().stream()
             .filter(p -> p.severity() == Severity.ERROR || verdict.why().contains(p))
             .toList();
-    int code = finish(new RequestOutcome(verdict.ok(), settled, verdict.text(), cursor, left), took);
+    int code =
+        finish(new RequestOutcome(verdict.ok(), settled, verdict.text(), cursor, left), took);
     if (!context.json() && !left.isEmpty()) {
       Page page = context.page();
       page.heading("Problems");

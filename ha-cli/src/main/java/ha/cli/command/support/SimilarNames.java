@@ -1,12 +1,12 @@
 package ha.cli.command.support;
-import ha.api.ApiError;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.model.Phrases;
+import ha.model.message.Fix;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -35,11 +35,22 @@ public final class SimilarNames {
 
   /** The error for an unknown name; {@code kind} is "node" or "resource". */
   public static CommandFailure notFound(String kind, String name, List<String> known) {
-    return notFound(kind.equals("node") ? RequestError.NO_SUCH_NODE : RequestError.NO_SUCH_RESOURCE, kind, name, known);
+    return notFound(
+        kind.equals("node") ? RequestError.NO_SUCH_NODE : RequestError.NO_SUCH_RESOURCE,
+        kind,
+        name,
+        known);
   }
 
-  private static CommandFailure notFound(RequestError code, String kind, String name, List<String> known) {
+  private static CommandFailure notFound(
+      RequestError code, String kind, String name, List<String> known) {
 
-    return new CommandFailure(ApiError.of(Kind.NOT_FOUND, code, "there is no " + kind + " '" + name + "'", Fix.hactl("status")).at("", Phrases.perhaps(name, known)));
+    return new CommandFailure(
+        ApiError.of(
+                Kind.NOT_FOUND,
+                code,
+                "there is no " + kind + " '" + name + "'",
+                Fix.hactl("status"))
+            .at("", Phrases.perhaps(name, known)));
   }
 }

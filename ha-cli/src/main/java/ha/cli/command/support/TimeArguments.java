@@ -1,12 +1,12 @@
 package ha.cli.command.support;
-import ha.api.ApiError;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.text.Times;
+import ha.model.message.Fix;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,7 +63,13 @@ public final class TimeArguments {
       Duration distance = Times.parse(text);
       return direction == AHEAD ? from.plus(distance) : from.minus(distance);
     } catch (DateTimeException | IllegalArgumentException e) {
-      throw new CommandFailure(ApiError.of(Kind.USAGE, RequestError.INVALID_TIME, "'" + text + "' is not a valid time", Fix.advice("correct the time")).at("", "a duration or a time, such as 2h, 14:00 or 2026-01-31T14:00"));
+      throw new CommandFailure(
+          ApiError.of(
+                  Kind.USAGE,
+                  RequestError.INVALID_TIME,
+                  "'" + text + "' is not a valid time",
+                  Fix.advice("correct the time"))
+              .at("", "a duration or a time, such as 2h, 14:00 or 2026-01-31T14:00"));
     }
   }
 }

@@ -1,10 +1,10 @@
 package ha.cli.command.support;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
 import ha.api.ApiError.Kind;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
+import ha.model.message.Fix;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,11 @@ public final class UntilOption {
 
     Instant end = TimeArguments.ahead(text, context);
     if (!end.isAfter(context.now())) {
-      throw new CommandFailure(Kind.USAGE, RequestError.INVALID_TIME, "'" + text + "' is in the past", Fix.advice("give a later time, or a duration such as 2h"));
+      throw new CommandFailure(
+          Kind.USAGE,
+          RequestError.INVALID_TIME,
+          "'" + text + "' is in the past",
+          Fix.advice("give a later time, or a duration such as 2h"));
     }
     return Optional.of(end);
   }

@@ -1,7 +1,4 @@
 package ha.cli.command.support;
-import ha.model.message.Fix;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 import ha.api.ClusterStatus;
 import ha.api.ResourceStatus;
@@ -12,11 +9,14 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.ledger.OperatorOverride;
+import ha.model.message.Fix;
 import ha.model.snapshot.Standing;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Whether the cluster is as a command wanted it.
@@ -34,7 +34,8 @@ public record Verdict(boolean ok, String text, List<StatusProblem> why) {
   }
 
   private static final Verdict UNKNOWN =
-      new Verdict(false, "the cluster no longer has a leader, so the state of the resources is unknown");
+      new Verdict(
+          false, "the cluster no longer has a leader, so the state of the resources is unknown");
 
   /** Looks at the cluster once it has settled. */
   public interface Test {
@@ -78,13 +79,22 @@ public record Verdict(boolean ok, String text, List<StatusProblem> why) {
         return about(resource, status, there);
       }
       String target = to.map(node -> " to " + node).orElse("");
-      Verdict verdict = failed(resource + " was not moved" + target + "; " + where(status, resource), status, resource);
+      Verdict verdict =
+          failed(
+              resource + " was not moved" + target + "; " + where(status, resource),
+              status,
+              resource);
       // The cause may be another resource that has to move along and failed on the target.
       List<StatusProblem> why =
           status.problems().stream()
-              .filter(p -> verdict.why().contains(p) || (p.resource().isPresent() && p.node().isPresent() && (to.isEmpty() || p.node().equals(to))))
+              .filter(p ->
+                  verdict.why().contains(p)
+                      || (p.resource().isPresent()
+                          && p.node().isPresent()
+                          && (to.isEmpty() || p.node().equals(to))))
               .toList();
-      String key = new OperatorOverride.Move(resource, Optional.empty(), to, Optional.empty()).key();
+      String key =
+          new OperatorOverride.Move(resource, Optional.empty(), to, Optional.empty()).key();
       return new Verdict(false, verdict.text(), why).pending(key, status);
     };
   }
@@ -95,7 +105,8 @@ public record Verdict(boolean ok, String text, List<StatusProblem> why) {
   }
 
   private Verdict pending(String key, ClusterStatus status) {
-    String note = "; the request is still pending (to withdraw it: " + Fix.hactl("cancel", key).text() + ")";
+    String note =
+        "; the request is still pending (to withdraw it: " + Fix.hactl("cancel", key).text() + ")";
     return isPending(key, status) ? new Verdict(ok, text + note, why) : this;
   }
 
@@ -168,9 +179,14 @@ public record Verdict(boolean ok, String text, List<StatusProblem> why) {
             .collect(Collectors.toSet());
     List<StatusProblem> why =
         status.problems().stream()
-            .filter(p -> p.resource().flatMap(id -> StatusLookup.resource(status, id)).filter(about -> parts.contains(about.id())).isPresent())
+            .filter(p ->
+                p.resource()
+                    .flatMap(id -> StatusLookup.resource(status, id))
+                    .filter(about -> parts.contains(about.id()))
+                    .isPresent())
             .toList();
-    return new Verdict(false, how + handsOff(status, resource).map(mode -> ": " + mode).orElse(""), why);
+    return new Verdict(
+        false, how + handsOff(status, resource).map(mode -> ": " + mode).orElse(""), why);
   }
 
   /** The maintenance for which nothing is done to the resource. */

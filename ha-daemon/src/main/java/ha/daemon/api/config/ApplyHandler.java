@@ -1,9 +1,4 @@
 package ha.daemon.api.config;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.daemon.api.view.PlanSummaries;
-import ha.daemon.api.replica.OutdatedReplicas;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError.Kind;
 import ha.api.ApplyAnswer;
@@ -11,20 +6,24 @@ import ha.api.ApplyRequest;
 import ha.api.NodeNeeds;
 import ha.api.PlanSummary;
 import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.daemon.api.replica.OutdatedReplicas;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.PlanSummaries;
 import ha.daemon.call.Considered;
-import ha.daemon.controller.plan.Decider;
 import ha.daemon.controller.leader.RedefinedFailures;
+import ha.daemon.controller.plan.Decider;
 import ha.membership.agreement.Build;
 import ha.model.NodeName;
-import ha.model.Shell;
 import ha.model.definition.AlertDefinition;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Removal;
 import ha.model.ledger.Revision;
-import ha.model.yaml.syntax.Finding;
+import ha.model.message.Fix;
 import ha.model.yaml.ReadResult;
+import ha.model.yaml.syntax.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,13 +52,22 @@ public final class ApplyHandler {
     this.prepare = prepare;
   }
 
-  public Considered take(ApplyRequest request, String author, ApiView s, Decider decider) throws Refusal {
+  public Considered take(ApplyRequest request, String author, ApiView s, Decider decider)
+      throws Refusal {
     if (s.leading().isEmpty()) {
       throw s.noLeader();
     }
     long base = s.revision();
     if (request.base().isPresent() && request.base().get() != base) {
-      throw new Refusal(Kind.CONFLICT, RequestError.CONFIGURATION_CONFLICT, "someone else changed the configuration: the current revision is " + base + ", but your change is based on revision " + request.base().get(), Fix.hactl("config", "diff", request.file()).after("review the other change before you apply again"));
+      throw new Refusal(
+          Kind.CONFLICT,
+          RequestError.CONFIGURATION_CONFLICT,
+          "someone else changed the configuration: the current revision is "
+              + base
+              + ", but your change is based on revision "
+              + request.base().get(),
+          Fix.hactl("config", "diff", request.file())
+              .after("review the other change before you apply again"));
     }
     ReadResult read = reader.apply(request.file(), request.yaml());
     List<Finding> findings = new ArrayList<>(read.findings());
@@ -72,7 +80,10 @@ public final class ApplyHandler {
     boolean rollback =
         revisions.stream().anyMatch(r -> Revision.label(r.number()).equals(request.file()));
     // A caller that names its base has edited the current revision, so every change is intended.
-    List<Finding> undone = rollback || request.base().isPresent() ? List.of() : RevertedRevisions.by(request.yaml(), revisions);
+    List<Finding> undone =
+        rollback || request.base().isPresent()
+            ? List.of()
+            : RevertedRevisions.by(request.yaml(), revisions);
     findings.addAll(undone);
     String before = s.record().revision().map(Revision::yaml).orElse("");
     String diff = ConfigDiff.of(before, request.yaml(), Revision.label(base), request.file());
@@ -126,7 +137,9 @@ public final class ApplyHandler {
       ApplyAnswer answer, Definitions next, ApiView s, Decider decider) {
     SortedMap<NodeName, NodeNeeds> needs = ResourcePrerequisites.of(next, s, decider);
     SortedMap<NodeName, NodeNeeds> already =
-        s.definitions().map(now -> ResourcePrerequisites.of(now, s, decider)).orElseGet(TreeMap::new);
+        s.definitions()
+            .map(now -> ResourcePrerequisites.of(now, s, decider))
+            .orElseGet(TreeMap::new);
     return Considered.Asking.of(
         needs,
         answers -> {
@@ -139,14 +152,23 @@ public final class ApplyHandler {
   private static void requireFormat(int format, boolean used, String what, ApiView s)
       throws Refusal {
     if (used && s.format() < format) {
-      throw new Refusal(Kind.REFUSED, RequestError.UPGRADE_REQUIRED, what + " is not supported until every node runs a newer version of had", Fix.hactl("status").after("upgrade the nodes with an older version, which are listed by"));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.UPGRADE_REQUIRED,
+          what + " is not supported until every node runs a newer version of had",
+          Fix.hactl("status")
+              .after("upgrade the nodes with an older version, which are listed by"));
     }
   }
 
   /** Refuses what must not come into force although nothing is wrong with it by itself. */
   private static void requireHarmless(ApiView s, Definitions next) throws Refusal {
     requireFormat(Build.ACCESS, !next.access().isEmpty(), "'access'", s);
-    requireFormat(Build.SILENCES, next.cluster().range().written(), "a minimum or maximum for 'detection'", s);
+    requireFormat(
+        Build.SILENCES,
+        next.cluster().range().written(),
+        "a minimum or maximum for 'detection'",
+        s);
     requireFormat(Build.ALERTS, !next.alerts().isEmpty(), "'alerts'", s);
     requireFormat(
         Build.WEBHOOK_FORMATS,
@@ -160,7 +182,15 @@ public final class ApplyHandler {
     Definitions now = s.definitions().get();
     String name = now.cluster().name();
     if (!next.cluster().name().equals(name)) {
-      throw new Refusal(Kind.REFUSED, RequestError.CLUSTER_NAME_CHANGED, "the cluster name cannot be changed from " + name + " to " + next.cluster().name() + ": a node that restarts could not rejoin", Fix.advice("write cluster: {name: " + name + "}"));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.CLUSTER_NAME_CHANGED,
+          "the cluster name cannot be changed from "
+              + name
+              + " to "
+              + next.cluster().name()
+              + ": a node that restarts could not rejoin",
+          Fix.advice("write cluster: {name: " + name + "}"));
     }
     new OutdatedReplicas(s, now).requireRememberedBy(next);
     NodeChanges nodes = new NodeChanges(s, now, next);

@@ -18,7 +18,8 @@ public final class LinkChanges {
    * still runs there.
    */
   public static final String RESTART =
-      "run hactl maintenance on; stop had on all nodes (with three or more nodes, stop those without resources last); start had on all nodes; run hactl maintenance off";
+      "run hactl maintenance on; stop had on all nodes (with three or more nodes, stop those"
+          + " without resources last); start had on all nodes; run hactl maintenance off";
 
   private LinkChanges() {}
 
@@ -29,7 +30,9 @@ public final class LinkChanges {
       findings.add(
           warning(
               SourcePosition.NONE,
-              "port " + next.cluster().port() + " takes effect only after all daemons are restarted"));
+              "port "
+                  + next.cluster().port()
+                  + " takes effect only after all daemons are restarted"));
     }
     next.nodes()
         .forEach((name, node) -> {
@@ -38,7 +41,9 @@ public final class LinkChanges {
             findings.add(
                 warning(
                     node.position(),
-                    "the new links of " + name + " take effect only after all daemons are restarted"));
+                    "the new links of "
+                        + name
+                        + " take effect only after all daemons are restarted"));
           }
         });
     return findings;

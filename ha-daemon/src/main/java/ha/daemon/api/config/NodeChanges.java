@@ -1,20 +1,20 @@
 package ha.daemon.api.config;
-import ha.model.Phrases;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.daemon.api.view.ApiView;
-import ha.daemon.controller.state.LeaderView;
 
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.controller.state.DaemonAbsence;
+import ha.daemon.controller.state.LeaderView;
 import ha.membership.ledger.Electorate;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
+import ha.model.message.Fix;
 import ha.model.snapshot.Standing;
 import java.util.List;
 import java.util.SortedSet;
@@ -52,7 +52,14 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
     off.removeAll(holding);
     if (!holding.isEmpty()) {
       NodeName node = holding.first();
-      throw new Refusal(Kind.REFUSED, RequestError.REMOVED_NODE_NOT_OFF, "cannot remove " + node + ": it may still run resources, and the cluster could not fence it after the removal", off.isEmpty() ? fixFor(node) : offFirst(off));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.REMOVED_NODE_NOT_OFF,
+          "cannot remove "
+              + node
+              + ": it may still run resources, and the cluster could not fence it after the"
+              + " removal",
+          off.isEmpty() ? fixFor(node) : offFirst(off));
     }
   }
 
@@ -67,12 +74,16 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
   private Fix fixFor(NodeName node) {
     return situation.reports().containsKey(node)
         ? Fix.run("systemctl", "disable", "--now", "had").after("first run on " + node)
-        : Fix.hactl("fence", "confirm", node).after("make sure that " + node + " is powered off, then run");
+        : Fix.hactl("fence", "confirm", node)
+            .after("make sure that " + node + " is powered off, then run");
   }
 
   /** If one more were stopped before, those that stay could lose their quorum. */
   private static Fix offFirst(SortedSet<NodeName> off) {
-    return Fix.advice("first remove only " + Phrases.list(off) + ", because an offline node counts toward the quorum until it is removed");
+    return Fix.advice(
+        "first remove only "
+            + Phrases.list(off)
+            + ", because an offline node counts toward the quorum until it is removed");
   }
 
   /**
@@ -99,10 +110,24 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
     missing.removeAll(here);
     SortedSet<NodeName> fresh = new TreeSet<>(missing);
     fresh.removeAll(before.voters());
-    throw new Refusal(Kind.REFUSED, RequestError.CHANGE_LOSES_QUORUM, "this change would lose quorum: " + after.votesOf(here) + " of " + after.votesOf(after.voters()) + " votes would be online; missing: " + Phrases.list(missing), fresh.stream().anyMatch(after::isWitness) ? Fix.advice("add the witness only when the other nodes are online") : withoutVotes(fresh.isEmpty() ? missing : fresh));
+    throw new Refusal(
+        Kind.REFUSED,
+        RequestError.CHANGE_LOSES_QUORUM,
+        "this change would lose quorum: "
+            + after.votesOf(here)
+            + " of "
+            + after.votesOf(after.voters())
+            + " votes would be online; missing: "
+            + Phrases.list(missing),
+        fresh.stream().anyMatch(after::isWitness)
+            ? Fix.advice("add the witness only when the other nodes are online")
+            : withoutVotes(fresh.isEmpty() ? missing : fresh));
   }
 
   private static Fix withoutVotes(SortedSet<NodeName> absent) {
-    return Fix.advice("set 'votes: 0' for " + Phrases.list(absent) + " and apply; when the node is online, remove that setting and apply again");
+    return Fix.advice(
+        "set 'votes: 0' for "
+            + Phrases.list(absent)
+            + " and apply; when the node is online, remove that setting and apply again");
   }
 }

@@ -1,10 +1,9 @@
 package ha.daemon.api.config;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.NodeReport;
@@ -17,6 +16,7 @@ import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.history.InstanceState;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.Removal;
+import ha.model.message.Fix;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -75,7 +75,18 @@ final class ResourceChanges {
       for (ResourceId kept : node.getValue().keeps()) {
         Optional<String> change = change(kept);
         if (change.isPresent()) {
-          throw new Refusal(Kind.REFUSED, RequestError.RESOURCE_CHANGE_UNSAFE, "this configuration " + change.get() + ", but " + kept + " still runs on " + node.getKey() + ", where had is stopped: a second copy could start", Fix.advice("start had on " + node.getKey() + " and apply again"), Fix.hactl("fence", "confirm", node.getKey()).after("power the node off and run"));
+          throw new Refusal(
+              Kind.REFUSED,
+              RequestError.RESOURCE_CHANGE_UNSAFE,
+              "this configuration "
+                  + change.get()
+                  + ", but "
+                  + kept
+                  + " still runs on "
+                  + node.getKey()
+                  + ", where had is stopped: a second copy could start",
+              Fix.advice("start had on " + node.getKey() + " and apply again"),
+              Fix.hactl("fence", "confirm", node.getKey()).after("power the node off and run"));
         }
       }
     }
@@ -89,7 +100,11 @@ final class ResourceChanges {
         if (operation.operation().equals("migrate_to")
             && before.containsKey(id)
             && !after.containsKey(id)) {
-          throw new Refusal(Kind.REFUSED, RequestError.RESOURCE_CHANGE_UNSAFE, "this configuration removes or renames " + id + ", which is being migrated", Fix.advice("wait until the live migration has ended, then apply again"));
+          throw new Refusal(
+              Kind.REFUSED,
+              RequestError.RESOURCE_CHANGE_UNSAFE,
+              "this configuration removes or renames " + id + ", which is being migrated",
+              Fix.advice("wait until the live migration has ended, then apply again"));
         }
       }
     }

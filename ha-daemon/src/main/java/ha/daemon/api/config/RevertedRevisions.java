@@ -66,7 +66,11 @@ final class RevertedRevisions {
     return new Finding(
         Finding.Severity.WARNING,
         SourcePosition.NONE,
-        "this file reverts revision " + revision.number() + reason + ", applied by " + revision.author()
+        "this file reverts revision "
+            + revision.number()
+            + reason
+            + ", applied by "
+            + revision.author()
             + " at "
             + MOMENT.format(revision.at().atOffset(ZoneOffset.UTC)),
         "",

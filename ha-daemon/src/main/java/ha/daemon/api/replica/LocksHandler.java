@@ -1,10 +1,10 @@
 package ha.daemon.api.replica;
-import ha.daemon.api.view.InstanceStates;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.FencePeerAnswer;
 import ha.api.FencePeerAnswer.Word;
 import ha.api.ResourceStatus.State;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.InstanceStates;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.state.InFlight;
@@ -94,7 +94,8 @@ final class LocksHandler {
       return known(Word.UNLOCKED, "no lock manager runs on " + peer);
     }
     if (situation.isHandsOff(peer, definitions)) {
-      return known(Word.WAIT, peer + " holds locks, but is in maintenance mode and will not be fenced");
+      return known(
+          Word.WAIT, peer + " holds locks, but is in maintenance mode and will not be fenced");
     }
     boolean brokenThere = there.get() == State.FAILED;
     boolean brokenHere = state(node).equals(Optional.of(State.FAILED));
@@ -103,7 +104,8 @@ final class LocksHandler {
             ? new Claims(situation, definitions).goesOn(node, peer)
             : brokenThere;
     return goesOn
-        ? fence(peer, "the lock managers on " + node + " and " + peer + " lost contact with each other")
+        ? fence(
+            peer, "the lock managers on " + node + " and " + peer + " lost contact with each other")
         : known(Word.WAIT, "both nodes hold locks, and " + peer + " has priority");
   }
 

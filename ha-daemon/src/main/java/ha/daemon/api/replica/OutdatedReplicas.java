@@ -1,11 +1,10 @@
 package ha.daemon.api.replica;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError.Kind;
 import ha.api.Order;
 import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.daemon.api.view.ApiView;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
@@ -14,6 +13,7 @@ import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.message.Fix;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -70,7 +70,15 @@ public record OutdatedReplicas(ApiView situation, Definitions definitions) {
   public void requireRememberedBy(Definitions next) throws Refusal {
     for (OverrideFact fact : situation.record().overrides()) {
       if (fact.override() instanceof ReplicaBehind behind && isRenamed(behind, next)) {
-        throw new Refusal(Kind.REFUSED, RequestError.OUTDATED_REPLICA_RENAMED, "cannot rename " + behind.resource() + ": its replica on " + behind.node() + " is outdated, and could be promoted under the new name", Fix.hactl("drbd", "status").after("wait until the replica is in sync, as shown by"));
+        throw new Refusal(
+            Kind.REFUSED,
+            RequestError.OUTDATED_REPLICA_RENAMED,
+            "cannot rename "
+                + behind.resource()
+                + ": its replica on "
+                + behind.node()
+                + " is outdated, and could be promoted under the new name",
+            Fix.hactl("drbd", "status").after("wait until the replica is in sync, as shown by"));
       }
     }
   }

@@ -1,22 +1,21 @@
 package ha.daemon.api.replica;
-import ha.model.Phrases;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.daemon.api.view.InstanceStates;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError.Kind;
 import ha.api.FencePeerAnswer;
 import ha.api.FencePeerAnswer.Word;
 import ha.api.FencePeerRequest;
 import ha.api.Refusal;
+import ha.api.RequestError;
 import ha.api.ResourceStatus;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.InstanceStates;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.NodeReport;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
@@ -25,6 +24,7 @@ import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.message.Fix;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
@@ -55,7 +55,15 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
 
   private void requireOther(NodeName peer, String namedIn) throws Refusal {
     if (!definitions.nodes().containsKey(peer) || peer.equals(call.askedAt())) {
-      throw new Refusal(Kind.NOT_FOUND, RequestError.FENCE_PEER_UNKNOWN, peer + " is not a peer of this node in the cluster", Fix.advice("use the cluster's node names in " + namedIn + ": " + Phrases.list(definitions.nodes().keySet())));
+      throw new Refusal(
+          Kind.NOT_FOUND,
+          RequestError.FENCE_PEER_UNKNOWN,
+          peer + " is not a peer of this node in the cluster",
+          Fix.advice(
+              "use the cluster's node names in "
+                  + namedIn
+                  + ": "
+                  + Phrases.list(definitions.nodes().keySet())));
     }
   }
 
@@ -65,7 +73,13 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
             .filter(p -> device(p).equals(Optional.of(device)))
             .toList();
     if (found.size() != 1) {
-      throw new Refusal(Kind.NOT_FOUND, RequestError.FENCE_PEER_UNKNOWN, "the DRBD resource '" + device + "' is used by no cluster resource, or by more than one", Fix.advice("configure exactly one resource with the agent drbd and the parameter resource: " + device));
+      throw new Refusal(
+          Kind.NOT_FOUND,
+          RequestError.FENCE_PEER_UNKNOWN,
+          "the DRBD resource '" + device + "' is used by no cluster resource, or by more than one",
+          Fix.advice(
+              "configure exactly one resource with the agent drbd and the parameter resource: "
+                  + device));
     }
     ResourceId resource = found.getFirst().id();
     if (isOutsider(resource, request.peer())) {
@@ -130,10 +144,19 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
   /** Refuses a node that must not go on without anybody. */
   private void requireFitToGoOn(ResourceId resource, NodeName node) throws Refusal {
     if (situation.record().override(ReplicaBehind.key(resource, node)).isPresent()) {
-      throw new Refusal(Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, "the replica on " + node + " is outdated, so it must not continue alone", Fix.advice("wait until it is in sync"), Fix.hactl("drbd", "resolve", resource));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.FENCE_PEER_REFUSED,
+          "the replica on " + node + " is outdated, so it must not continue alone",
+          Fix.advice("wait until it is in sync"),
+          Fix.hactl("drbd", "resolve", resource));
     }
     if (situation.isToBeFenced(node)) {
-      throw new Refusal(Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, node + " is itself about to be fenced", Fix.hactl("fence", "history"));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.FENCE_PEER_REFUSED,
+          node + " is itself about to be fenced",
+          Fix.hactl("fence", "history"));
     }
   }
 
@@ -142,7 +165,11 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     NodeName peer = request.peer();
     requireFitToGoOn(resource, node);
     if (isUnseen(resource, peer)) {
-      throw new Refusal(Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, "the cluster has not yet checked whether the replica on " + peer + " is promoted", Fix.advice("retry in a few seconds"));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.FENCE_PEER_REFUSED,
+          "the cluster has not yet checked whether the replica on " + peer + " is promoted",
+          Fix.advice("retry in a few seconds"));
     }
     ReplicaBehind behind = new ReplicaBehind(resource, peer, epoch());
     String reason = "DRBD on " + node + " lost the connection to " + peer;
@@ -152,14 +179,29 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
           wait(behind.epoch(), "the replica of " + resource + " on " + peer + " is outdated"));
     }
     if (situation.isHandsOff(peer, definitions)) {
-      throw new Refusal(Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, "both replicas are promoted, but " + peer + " is in maintenance mode and will not be fenced", Fix.advice("reconnect the replicas"), Fix.hactl("maintenance", "off"));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.FENCE_PEER_REFUSED,
+          "both replicas are promoted, but "
+              + peer
+              + " is in maintenance mode and will not be fenced",
+          Fix.advice("reconnect the replicas"),
+          Fix.hactl("maintenance", "off"));
     }
     if (!new Claims(situation, definitions).goesOn(node, peer)) {
-      throw new Refusal(Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, "both replicas are promoted, and " + peer + " has priority", Fix.hactl("status"));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.FENCE_PEER_REFUSED,
+          "both replicas are promoted, and " + peer + " has priority",
+          Fix.hactl("status"));
     }
     boolean together = situation.standing(peer) == Standing.MEMBER;
     if (together && request.asking().orElse(CONNECTION).compareTo(CONNECTION) < 0) {
-      throw new Refusal(Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, "both replicas are promoted and may still reconnect", Fix.advice("retry; if they do not reconnect, " + peer + " will be fenced"));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.FENCE_PEER_REFUSED,
+          "both replicas are promoted and may still reconnect",
+          Fix.advice("retry; if they do not reconnect, " + peer + " will be fenced"));
     }
     OperatorOverride fence = situation.fence(peer, FenceMode.REBOOT);
     return new Considered.ToRecord(

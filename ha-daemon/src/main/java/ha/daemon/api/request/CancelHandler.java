@@ -1,26 +1,26 @@
 package ha.daemon.api.request;
-import ha.model.plan.PlannedAction.FenceMode;
-import ha.daemon.call.Considered.ToRecord;
-import ha.model.ledger.StaysOff;
-import ha.model.snapshot.Standing;
-import ha.api.RequestError;
-import ha.api.Refusal;
-import ha.model.plan.PlannedAction;
-import ha.model.ledger.ClusterRecord.OverrideFact;
-import ha.api.Order;
-import ha.model.ledger.OperatorOverride;
-import ha.model.NodeName;
-import ha.model.ledger.NodeFact;
-import java.util.List;
-import ha.model.ledger.LedgerEntry;
-import ha.api.ApiError.Kind;
-import ha.model.message.Fix;
-import ha.model.definition.Definitions;
-import java.util.ArrayList;
-import ha.daemon.api.view.ApiView;
 
 import static ha.daemon.api.request.OperatorRequestHandler.accepted;
 
+import ha.api.ApiError.Kind;
+import ha.api.Order;
+import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.call.Considered.ToRecord;
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.NodeFact;
+import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.StaysOff;
+import ha.model.message.Fix;
+import ha.model.plan.PlannedAction;
+import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.snapshot.Standing;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Withdraws a pending restart, move or fence request. */
 record CancelHandler(ApiView situation, Definitions definitions, String author) {
@@ -32,7 +32,12 @@ record CancelHandler(ApiView situation, Definitions definitions, String author) 
             .override(key)
             .map(OverrideFact::override)
             .filter(Order.CancelOrder::appliesTo)
-            .orElseThrow(() -> new Refusal(Kind.NOT_FOUND, RequestError.NO_SUCH_REQUEST, "there is no pending request '" + key + "'", Fix.hactl("cancel").after("list the pending requests")));
+            .orElseThrow(() ->
+                new Refusal(
+                    Kind.NOT_FOUND,
+                    RequestError.NO_SUCH_REQUEST,
+                    "there is no pending request '" + key + "'",
+                    Fix.hactl("cancel").after("list the pending requests")));
     List<LedgerEntry> entries = new ArrayList<>();
     entries.add(new LedgerEntry.OverrideLifted(situation.at(), key, author, order.reason()));
     if (request instanceof OperatorOverride.FenceWanted fence) {
@@ -66,6 +71,10 @@ record CancelHandler(ApiView situation, Definitions definitions, String author) 
   }
 
   private static Refusal notCancelable(NodeName node, String why) {
-    return new Refusal(Kind.REFUSED, RequestError.FENCE_NOT_CANCELABLE, "cannot cancel the request to fence " + node + ": " + why, Fix.hactl("fence", "history"));
+    return new Refusal(
+        Kind.REFUSED,
+        RequestError.FENCE_NOT_CANCELABLE,
+        "cannot cancel the request to fence " + node + ": " + why,
+        Fix.hactl("fence", "history"));
   }
 }

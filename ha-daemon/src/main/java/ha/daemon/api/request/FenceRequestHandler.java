@@ -2,60 +2,49 @@ package ha.daemon.api.request;
 
 import static ha.daemon.api.request.OperatorRequestHandler.accepted;
 
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.daemon.api.replica.OutdatedReplicas;
-import ha.daemon.api.view.InstanceStates;
-import ha.daemon.api.status.IdentityView;
-import ha.daemon.api.view.ApiView;
 import ha.api.ApiError.Kind;
 import ha.api.Order;
-import ha.api.OrderAccepted;
 import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.call.Considered.ToRecord;
-import ha.daemon.controller.state.DaemonAbsence;
-import ha.daemon.controller.state.NodeReport;
 import ha.membership.ledger.Electorate;
-import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.NodeName;
-import ha.model.Phrases;
-import ha.model.ResourceId;
-import ha.model.Role;
-import ha.model.definition.Constraint;
 import ha.model.definition.Definitions;
-import ha.model.definition.OptionNames;
-import ha.model.definition.ResourceDefinition;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.StaysOff;
+import ha.model.message.Fix;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.Standing;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Handles {@code hactl fence now} and {@code hactl fence confirm} on the leader. */
 record FenceRequestHandler(ApiView situation, Definitions definitions, String author) {
   ToRecord fence(NodeName node, Order.FenceOrder o) throws Refusal {
     if (definitions.witnesses().contains(node)) {
-      throw new Refusal(Kind.REFUSED, RequestError.FENCE_REQUEST_REFUSED, node + " is a witness: it runs no resources and is never fenced", Fix.run("systemctl", "stop", "had").after("to stop the witness, run on " + node));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.FENCE_REQUEST_REFUSED,
+          node + " is a witness: it runs no resources and is never fenced",
+          Fix.run("systemctl", "stop", "had").after("to stop the witness, run on " + node));
     }
     Set<NodeName> others = new TreeSet<>(situation.reports().keySet());
     others.remove(node);
     if (node.equals(situation.self()) && !Electorate.of(definitions).hasQuorum(others, _ -> true)) {
-      throw new Refusal(Kind.REFUSED, RequestError.FENCE_REQUEST_REFUSED, "no other node can fence " + node + ": it is the leader, and the other online nodes have no quorum without it", Fix.advice("bring more nodes online"), Fix.advice("reboot or power off " + node + " yourself"));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.FENCE_REQUEST_REFUSED,
+          "no other node can fence "
+              + node
+              + ": it is the leader, and the other online nodes have no quorum without it",
+          Fix.advice("bring more nodes online"),
+          Fix.advice("reboot or power off " + node + " yourself"));
     }
     List<LedgerEntry> entries = new ArrayList<>();
     NodeFact fact = situation.record().node(node);
@@ -92,7 +81,12 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
   ToRecord confirm(NodeName node, String reason) throws Refusal {
     NodeFact fact = situation.record().node(node);
     if (situation.reports().containsKey(node) && situation.leading().isPresent()) {
-      throw new Refusal(Kind.REFUSED, RequestError.NODE_NOT_OFF, node + " is not off: it is online and responds", Fix.hactl("standby", node), Fix.hactl("fence", "now", node));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.NODE_NOT_OFF,
+          node + " is not off: it is online and responds",
+          Fix.hactl("standby", node),
+          Fix.hactl("fence", "now", node));
     }
     LeaderlessRequests.requireSilent(node, situation);
     boolean left = fact.standing() == Standing.LEFT && fact.keeps().isEmpty();

@@ -1,23 +1,25 @@
 package ha.daemon.api.request;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus.Waiting;
 import ha.api.Order;
 import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.Considered;
 import ha.membership.ledger.Electorate;
 import ha.model.NodeName;
 import ha.model.Phrases;
+import ha.model.message.Fix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** The two requests that work without a leader: confirming that a node is off, and forcing quorum. */
+/**
+ * The two requests that work without a leader: confirming that a node is off, and forcing quorum.
+ */
 public record LeaderlessRequests(ApiView situation, String author) {
 
   public Considered take(Order order) throws Refusal {
@@ -35,7 +37,14 @@ public record LeaderlessRequests(ApiView situation, String author) {
     Optional<NodeName> peer =
         situation.definitions().flatMap(d -> Electorate.of(d).otherOfTwo(situation.self()));
     if (situation.definitions().isPresent() && !peer.equals(Optional.of(node))) {
-      throw new Refusal(Kind.NO_QUORUM, RequestError.NO_LEADER, "the cluster has no quorum, so it cannot record that %s is off, and may power it on later".formatted(node), Fix.advice("restore the quorum and repeat the command; disconnect the power of %s to keep it off until then".formatted(node)));
+      throw new Refusal(
+          Kind.NO_QUORUM,
+          RequestError.NO_LEADER,
+          "the cluster has no quorum, so it cannot record that %s is off, and may power it on later"
+              .formatted(node),
+          Fix.advice(
+              "restore the quorum and repeat the command; disconnect the power of %s to keep it off until then"
+                  .formatted(node)));
     }
     return new Considered.Leaderless(
         List.of(confirmation), author + " confirmed that " + node + " is off");
@@ -45,7 +54,15 @@ public record LeaderlessRequests(ApiView situation, String author) {
     // Only of two that vote can one go on alone.
     Optional<Electorate> electorate = situation.definitions().map(Electorate::of);
     if (electorate.isPresent() && electorate.get().otherOfTwo(situation.self()).isEmpty()) {
-      throw new Refusal(Kind.REFUSED, RequestError.CANNOT_FORCE_QUORUM, "quorum can be forced only with two voting nodes, but the voters are " + Phrases.list(electorate.get().voters()), Fix.advice("bring another node online"), Fix.advice("reinstall a permanently lost node under the same name, with an empty state directory"));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.CANNOT_FORCE_QUORUM,
+          "quorum can be forced only with two voting nodes, but the voters are "
+              + Phrases.list(electorate.get().voters()),
+          Fix.advice("bring another node online"),
+          Fix.advice(
+              "reinstall a permanently lost node under the same name, with an empty state"
+                  + " directory"));
     }
     List<ApiEffect> effects = new ArrayList<>();
     for (NodeName node : order.off()) {
@@ -55,11 +72,18 @@ public record LeaderlessRequests(ApiView situation, String author) {
     List<NodeName> left = new ArrayList<>(waitedFor().orElse(List.of()));
     left.removeAll(order.off());
     if (!left.isEmpty()) {
-      throw new Refusal(Kind.REFUSED, RequestError.OFF_NODES_REQUIRED, Phrases.list(left) + " may still be running: --off must name every missing node", Fix.advice("make sure that " + left.getFirst() + " is powered off, then add --off " + left.getFirst()));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.OFF_NODES_REQUIRED,
+          Phrases.list(left) + " may still be running: --off must name every missing node",
+          Fix.advice(
+              "make sure that "
+                  + left.getFirst()
+                  + " is powered off, then add --off "
+                  + left.getFirst()));
     }
     effects.add(new ApiEffect.LeadAlone(author, order.reason()));
-    return new Considered.Leaderless(
-        effects, author + " forced quorum on " + situation.self());
+    return new Considered.Leaderless(effects, author + " forced quorum on " + situation.self());
   }
 
   /** A person's word that a node is off, unless it cannot be right. */
@@ -68,14 +92,22 @@ public record LeaderlessRequests(ApiView situation, String author) {
     situation.definitions().ifPresent(d -> known.addAll(d.nodes().keySet()));
     waitedFor().ifPresent(known::addAll);
     if (node.equals(situation.self())) {
-      throw new Refusal(Kind.REFUSED, RequestError.NODE_NOT_OFF, node + " is the node that you are connected to, so it is not off", Fix.advice("name the other node"));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.NODE_NOT_OFF,
+          node + " is the node that you are connected to, so it is not off",
+          Fix.advice("name the other node"));
     }
     if (!known.contains(node)) {
       throw OperatorRequestHandler.noSuchNode(node, known);
     }
     requireSilent(node, situation);
     if (waitedFor().filter(missing -> !missing.contains(node)).isPresent()) {
-      throw new Refusal(Kind.REFUSED, RequestError.NODE_NOT_OFF, node + " is not off: it still responds", Fix.hactl("status").after("check the logs of both nodes, and run"));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.NODE_NOT_OFF,
+          node + " is not off: it still responds",
+          Fix.hactl("status").after("check the logs of both nodes, and run"));
     }
     return new ApiEffect.VouchOff(node, author, reason);
   }
@@ -84,7 +116,12 @@ public record LeaderlessRequests(ApiView situation, String author) {
   static void requireSilent(NodeName node, ApiView s) throws Refusal {
     Optional<String> why = s.diagnosis().oneWay(node);
     if (why.isPresent()) {
-      throw new Refusal(Kind.REFUSED, RequestError.NODE_NOT_OFF, node + " is not off: " + why.get(), Fix.advice(s.diagnosis().wayOut(node)), Fix.advice("power off " + node + " and repeat the command"));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.NODE_NOT_OFF,
+          node + " is not off: " + why.get(),
+          Fix.advice(s.diagnosis().wayOut(node)),
+          Fix.advice("power off " + node + " and repeat the command"));
     }
   }
 

@@ -1,21 +1,18 @@
 package ha.daemon.api.request;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.daemon.api.replica.OutdatedReplicas;
-import ha.daemon.api.view.InstanceStates;
-import ha.daemon.api.status.IdentityView;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError.Kind;
 import ha.api.Order;
 import ha.api.OrderAccepted;
 import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.daemon.api.replica.OutdatedReplicas;
+import ha.daemon.api.status.IdentityView;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.InstanceStates;
 import ha.daemon.call.Considered.ToRecord;
 import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.NodeReport;
-import ha.membership.ledger.Electorate;
 import ha.model.Durations;
-import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
@@ -25,11 +22,8 @@ import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
 import ha.model.ledger.LedgerEntry;
-import ha.model.ledger.NodeFact;
 import ha.model.ledger.OperatorOverride;
-import ha.model.ledger.StaysOff;
-import ha.model.plan.PlannedAction.FenceMode;
-import ha.model.snapshot.Standing;
+import ha.model.message.Fix;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,7 +32,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -72,14 +65,27 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
 
   private void requireNotExpired(OperatorOverride override) throws Refusal {
     if (override.expires().filter(situation.at()::isAfter).isPresent()) {
-      throw new Refusal(Kind.USAGE, RequestError.INVALID_TIME, "the end time " + override.expires().get() + " is in the past; the current time is " + situation.at(), Fix.advice("give a later time"), Fix.advice("check the clock of " + situation.self()));
+      throw new Refusal(
+          Kind.USAGE,
+          RequestError.INVALID_TIME,
+          "the end time "
+              + override.expires().get()
+              + " is in the past; the current time is "
+              + situation.at(),
+          Fix.advice("give a later time"),
+          Fix.advice("check the clock of " + situation.self()));
     }
   }
 
   private void requireRoomFor(String reason) throws Refusal {
     long used = situation.record().overrides().stream().mapToLong(o -> o.reason().length()).sum();
     if (reason.length() > SHORT_REASON && used + reason.length() > MAX_ALL_REASONS) {
-      throw new Refusal(Kind.USAGE, RequestError.REQUEST_TOO_LARGE, "the reasons of all active overrides would exceed " + MAX_ALL_REASONS + " characters", Fix.advice("give a reason of at most " + SHORT_REASON + " characters"), Fix.advice("remove other overrides"));
+      throw new Refusal(
+          Kind.USAGE,
+          RequestError.REQUEST_TOO_LARGE,
+          "the reasons of all active overrides would exceed " + MAX_ALL_REASONS + " characters",
+          Fix.advice("give a reason of at most " + SHORT_REASON + " characters"),
+          Fix.advice("remove other overrides"));
     }
   }
 
@@ -113,7 +119,11 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
       case Order.FenceConfirmOrder o -> fencing().confirm(node(o.node()), o.reason());
       case Order.CancelOrder o -> new CancelHandler(situation, definitions, author).cancel(o);
       case Order.LeadAloneOrder ignored ->
-          throw new Refusal(Kind.REFUSED, RequestError.QUORUM_ALREADY_HELD, "the cluster already has quorum and a leader", Fix.hactl("status"));
+          throw new Refusal(
+              Kind.REFUSED,
+              RequestError.QUORUM_ALREADY_HELD,
+              "the cluster already has quorum and a leader",
+              Fix.hactl("status"));
     };
   }
 
@@ -136,17 +146,33 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
       return accepted(List.of(), o.resource() + " is already on " + from.get());
     }
     if (from.isEmpty()) {
-      throw new Refusal(Kind.REFUSED, RequestError.NOTHING_TO_MOVE, o.resource() + " is not running, so it cannot be moved", Fix.hactl("explain", o.resource()));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.NOTHING_TO_MOVE,
+          o.resource() + " is not running, so it cannot be moved",
+          Fix.hactl("explain", o.resource()));
     }
     Optional<NodeName> unfit = o.to().filter(to -> !canHost(to));
     if (unfit.isPresent()) {
-      throw new Refusal(Kind.REFUSED, RequestError.MOVE_TARGET_UNAVAILABLE, "cannot move " + o.resource() + " to " + unfit.get() + ": the node is offline, in standby or shutting down", Fix.hactl("status", "--node", unfit.get()));
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.MOVE_TARGET_UNAVAILABLE,
+          "cannot move "
+              + o.resource()
+              + " to "
+              + unfit.get()
+              + ": the node is offline, in standby or shutting down",
+          Fix.hactl("status", "--node", unfit.get()));
     }
     return set(
         new OperatorOverride.Move(
             o.resource(), from, o.to(), expiry(o.within().orElse(MOVE_DEADLINE))),
         o.reason(),
-        "moving " + o.resource() + " from " + from.get() + o.to().map(to -> " to " + to).orElse(""));
+        "moving "
+            + o.resource()
+            + " from "
+            + from.get()
+            + o.to().map(to -> " to " + to).orElse(""));
   }
 
   private boolean canHost(NodeName node) {
@@ -203,7 +229,11 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   /** The end of the maintenance would also have been that of the absence; now there is none. */
   private String stillAway(NodeName node) {
     return DaemonAbsence.is(situation.record().node(node))
-        ? "; its daemon is still stopped, and the cluster waits indefinitely for its resources. Start had on " + node + ", or run: hactl fence now " + node
+        ? "; its daemon is still stopped, and the cluster waits indefinitely for its resources."
+              + " Start had on "
+            + node
+            + ", or run: hactl fence now "
+            + node
         : "";
   }
 
@@ -253,7 +283,10 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
               situation.at(), new ResourceId(id), o.node(), author, o.reason()));
     }
     return accepted(
-        entries, entries.isEmpty() ? "no failures to clear" : "cleared the failures of " + Phrases.list(ids));
+        entries,
+        entries.isEmpty()
+            ? "no failures to clear"
+            : "cleared the failures of " + Phrases.list(ids));
   }
 
   /** Whether the resource is no longer configured, and may still have to be stopped. */
@@ -272,7 +305,13 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
       }
     }
     if (!known.contains(o.ticket())) {
-      throw new Refusal(Kind.NOT_FOUND, RequestError.NO_SUCH_TICKET, "no constraint uses the ticket '" + o.ticket() + "'", known.isEmpty() ? Fix.hactl("config", "edit").after("add a ticket constraint") : Fix.advice("use one of: " + Phrases.list(known)));
+      throw new Refusal(
+          Kind.NOT_FOUND,
+          RequestError.NO_SUCH_TICKET,
+          "no constraint uses the ticket '" + o.ticket() + "'",
+          known.isEmpty()
+              ? Fix.hactl("config", "edit").after("add a ticket constraint")
+              : Fix.advice("use one of: " + Phrases.list(known)));
     }
     return switch (o.state()) {
       case GRANTED -> grant(o, false, "granted the ticket " + o.ticket() + " to this site");
@@ -280,9 +319,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
       case REVOKED -> {
         String key = OperatorOverride.Ticket.key(o.ticket());
         yield situation.record().override(key).isPresent()
-            ? accepted(
-                List.of(lifted(key, o.reason())),
-                "revoked the ticket " + o.ticket())
+            ? accepted(List.of(lifted(key, o.reason())), "revoked the ticket " + o.ticket())
             : accepted(List.of(), "this site does not have the ticket; nothing to do");
       }
     };
@@ -318,7 +355,11 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   private ToRecord lift(OperatorOverride override, String reason, String text, String otherwise)
       throws Refusal {
     if (override.expires().isPresent()) {
-      throw new Refusal(Kind.USAGE, RequestError.INVALID_ARGUMENT, "--until sets the end time of an override, but this command does not create one", Fix.advice("omit --until"));
+      throw new Refusal(
+          Kind.USAGE,
+          RequestError.INVALID_ARGUMENT,
+          "--until sets the end time of an override, but this command does not create one",
+          Fix.advice("omit --until"));
     }
     String key = override.key();
     if (situation.record().override(key).isEmpty() && ofCopied(key).findAny().isEmpty()) {
@@ -353,7 +394,9 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
         .flatMap(top -> top.withParts().stream())
         .filter(resource -> resource.id().equals(id))
         .findFirst()
-        .orElseThrow(() -> undefined(RequestError.NO_SUCH_RESOURCE, "resource", id, definitions.resources().keySet()));
+        .orElseThrow(() ->
+            undefined(
+                RequestError.NO_SUCH_RESOURCE, "resource", id, definitions.resources().keySet()));
   }
 
   /** The same name, if there is such a node. */
@@ -374,8 +417,13 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
     return undefined(RequestError.NO_SUCH_NODE, "node", name, known);
   }
 
-  private static Refusal undefined(RequestError code, String kind, Object name, Collection<?> known) {
-    return new Refusal(Kind.NOT_FOUND, code, "there is no " + kind + " '" + name + "'", Fix.advice("use one of: " + Phrases.list(known)));
+  private static Refusal undefined(
+      RequestError code, String kind, Object name, Collection<?> known) {
+    return new Refusal(
+        Kind.NOT_FOUND,
+        code,
+        "there is no " + kind + " '" + name + "'",
+        Fix.advice("use one of: " + Phrases.list(known)));
   }
 
   /** A clone and what it copies are one to people, so orders about them have one name. */

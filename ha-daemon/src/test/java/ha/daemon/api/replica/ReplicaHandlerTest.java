@@ -1,5 +1,4 @@
 package ha.daemon.api.replica;
-import ha.daemon.api.FencePeerScene;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import ha.api.FencePeerAnswer.Word;
 import ha.api.FencePeerRequest;
 import ha.api.Order;
 import ha.api.Refusal;
+import ha.daemon.api.FencePeerScene;
 import ha.daemon.call.Considered;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -327,7 +327,8 @@ final class ReplicaHandlerTest extends FencePeerScene {
     connectedTo("second");
     assertThat(refusal(ask(ALICE, new NodeName("second")))).contains("is not a peer of this node");
     connectedTo("bob", "Bob.example");
-    assertThat(refusal(ask(ALICE, new NodeName("Bob.example")))).contains("is not a peer of this node");
+    assertThat(refusal(ask(ALICE, new NodeName("Bob.example"))))
+        .contains("is not a peer of this node");
   }
 
   /** After a split brain: what was given up must not come back while the link is still cut. */

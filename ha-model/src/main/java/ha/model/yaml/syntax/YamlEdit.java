@@ -1,11 +1,12 @@
 package ha.model.yaml.syntax;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import java.util.stream.Collectors;
+
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Edits a YAML text and preserves its comments and layout. {@link #put} and {@link #remove} parse
@@ -60,14 +61,17 @@ public record YamlEdit(String text, Yaml root) {
   private static Object data(Yaml value) {
     return switch (value) {
       case Yaml.Scalar scalar -> scalar.isNull() ? Map.of() : scalar.text();
-      case Yaml.Sequence list -> list.items().isEmpty() ? Map.of() : list.items().stream().map(YamlEdit::data).toList();
+      case Yaml.Sequence list ->
+          list.items().isEmpty() ? Map.of() : list.items().stream().map(YamlEdit::data).toList();
       case Yaml.Mapping mapping ->
-          mapping.entries().stream().collect(Collectors.toMap(Yaml.Entry::key, entry -> data(entry.value())));
+          mapping.entries().stream()
+              .collect(Collectors.toMap(Yaml.Entry::key, entry -> data(entry.value())));
     };
   }
 
   /** A copy of {@code data} with another value at the path; an absent value removes it. */
-  private static Object changed(Object data, List<?> path, Optional<Object> value) throws UnsafeEdit {
+  private static Object changed(Object data, List<?> path, Optional<Object> value)
+      throws UnsafeEdit {
     if (path.isEmpty()) {
       return value.orElseThrow();
     }

@@ -1,11 +1,11 @@
 package ha.model.yaml.syntax;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.stream.IntStream;
-import java.util.HashMap;
-import java.util.ArrayList;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
@@ -25,7 +25,8 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
  * @param items the entries of a mapping, or the elements of a list
  * @param target the value that an alias refers to
  */
-record YamlSpan(Type type, int start, int end, boolean flow, List<Item> items, Optional<YamlSpan> target) {
+record YamlSpan(
+    Type type, int start, int end, boolean flow, List<Item> items, Optional<YamlSpan> target) {
   enum Type {
     SCALAR,
     ALIAS,
@@ -113,7 +114,8 @@ record YamlSpan(Type type, int start, int end, boolean flow, List<Item> items, O
       }
       // For the parser, a block lasts until the next one starts.
       int end = first.isFlow() ? index(event.getEndMark()) : items.getLast().end();
-      return new YamlSpan(mapping ? Type.MAPPING : Type.LIST, start, end, first.isFlow(), items, Optional.empty());
+      return new YamlSpan(
+          mapping ? Type.MAPPING : Type.LIST, start, end, first.isFlow(), items, Optional.empty());
     }
 
     private int index(Optional<Mark> mark) {

@@ -1,9 +1,8 @@
 package ha.model.yaml.syntax;
-import java.util.Optional;
-import java.util.List;
 
 import ha.model.yaml.syntax.YamlSpan.Item;
-import ha.model.yaml.syntax.YamlSpan.Type;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Makes one change to a YAML text in the style of the surrounding lines. It does not check the
@@ -17,7 +16,8 @@ final class YamlSplicer {
   YamlSplicer(String text) {
     this.text = text;
     this.root = YamlSpan.of(text);
-    this.newline = text.contains("\r\n") ? "\r\n" : text.contains("\r") && !text.contains("\n") ? "\r" : "\n";
+    this.newline =
+        text.contains("\r\n") ? "\r\n" : text.contains("\r") && !text.contains("\n") ? "\r" : "\n";
   }
 
   /** Sets the value at a path of keys, and creates the mappings that are missing. */
@@ -32,11 +32,11 @@ final class YamlSplicer {
       List<String> rest = path.subList(i + 1, path.size());
       if (rest.isEmpty()) {
         return replace(child, value);
-      } else if (child.type() == Type.ALIAS) {
+      } else if (child.type() == YamlSpan.Type.ALIAS) {
         String alias = text.substring(child.start(), child.end());
         return replace(child, "{<<: " + alias + ", " + inline(rest, value) + "}");
       } else if (child.items().isEmpty()) {
-        return parent.flow() || child.flow() && i > 0
+        return parent.flow() || (child.flow() && i > 0)
             ? replace(child, "{" + inline(rest, value) + "}")
             : fill(found.get(), rest, value);
       }
@@ -48,7 +48,9 @@ final class YamlSplicer {
   String replace(List<String> path, String value) {
     Optional<YamlSpan> at = Optional.of(root);
     for (String key : path) {
-      at = at.flatMap(span -> span.item(key)).map(item -> item.value().target().orElse(item.value()));
+      at =
+          at.flatMap(span -> span.item(key))
+              .map(item -> item.value().target().orElse(item.value()));
     }
     return at.map(span -> replace(span, value)).orElse(text);
   }
@@ -85,12 +87,17 @@ final class YamlSplicer {
       from--;
     }
     int at = endOfNestedComments(lineEnd(empty.end()), item.column());
-    return spliced(from, at, text.substring(empty.end(), at) + lines(item.column() + indentation(), path, value));
+    return spliced(
+        from,
+        at,
+        text.substring(empty.end(), at) + lines(item.column() + indentation(), path, value));
   }
 
   private static String inline(List<String> path, String value) {
     String key = Emitter.scalar(path.getFirst()) + ": ";
-    return path.size() == 1 ? key + value : key + "{" + inline(path.subList(1, path.size()), value) + "}";
+    return path.size() == 1
+        ? key + value
+        : key + "{" + inline(path.subList(1, path.size()), value) + "}";
   }
 
   private String lines(int column, List<String> path, String value) {
@@ -105,7 +112,7 @@ final class YamlSplicer {
   /** The number of spaces per level that the file uses. */
   private int indentation() {
     return root.items().stream()
-        .filter(section -> section.value().type() == Type.MAPPING && !section.value().flow())
+        .filter(section -> section.value().type() == YamlSpan.Type.MAPPING && !section.value().flow())
         .map(section -> section.value().items().getFirst().column() - section.column())
         .findFirst()
         .orElse(2);
@@ -117,7 +124,9 @@ final class YamlSplicer {
     for (Object name : path.subList(0, path.size() - 1)) {
       parent = parent.flatMap(span -> span.item(name)).map(Item::value);
     }
-    return parent.flatMap(span -> span.item(path.getLast()).map(item -> remove(span, item))).orElse(text);
+    return parent
+        .flatMap(span -> span.item(path.getLast()).map(item -> remove(span, item)))
+        .orElse(text);
   }
 
   private String remove(YamlSpan parent, Item item) {
@@ -140,7 +149,9 @@ final class YamlSplicer {
   }
 
   private int start(YamlSpan parent, Item item) {
-    return parent.type() == Type.LIST && !parent.flow() ? text.lastIndexOf('-', item.start() - 1) : item.start();
+    return parent.type() == YamlSpan.Type.LIST && !parent.flow()
+        ? text.lastIndexOf('-', item.start() - 1)
+        : item.start();
   }
 
   /** Comments that are indented deeper than an entry belong to it. */

@@ -1,14 +1,14 @@
 package ha.model.yaml.syntax;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class YamlEditTest {
   private static final String WRITTEN =
@@ -105,7 +105,8 @@ class YamlEditTest {
           .isThrownBy(() -> shared.put(List.of(key, "with", "y"), "2"));
     }
     assertThatExceptionOfType(UnsafeEdit.class).isThrownBy(() -> shared.remove(List.of("a")));
-    assertThatExceptionOfType(UnsafeEdit.class).isThrownBy(() -> shared.remove(List.of("b", "with")));
+    assertThatExceptionOfType(UnsafeEdit.class)
+        .isThrownBy(() -> shared.remove(List.of("b", "with")));
   }
 
   @ParameterizedTest
