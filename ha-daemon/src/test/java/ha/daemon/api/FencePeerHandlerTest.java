@@ -406,7 +406,7 @@ final class FencePeerHandlerTest {
     try (ApiServer server = ApiServer.start(socket(), "alice", this::answer)) {
       assertThat(server).isNotNull();
       assertThat(end(beginForLocks("node=2\n"))).isEqualTo(KEEP_WAITING);
-      assertThat(text()).contains("gives node 2 no name");
+      assertThat(text()).contains("has no name for node 2");
       assertThat(end(beginForLocks("fail_time=1\n"))).isEqualTo(KEEP_WAITING);
     }
     assertThat(text()).contains("expected a line node=NUMBER");
