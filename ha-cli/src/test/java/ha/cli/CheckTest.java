@@ -126,7 +126,7 @@ class CheckTest {
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
     assertThat(run.out())
         .contains(file + ":2:1: error: ", "write key-file")
-        .contains(file + ":3:1: error: ", "key 'node' is there twice, first on line 1");
+        .contains(file + ":3:1: error: ", "duplicate key 'node', first used on line 1");
   }
 
   @Test
@@ -165,7 +165,7 @@ class CheckTest {
 
     assertThat(run.code()).isEqualTo(ExitCode.USAGE);
     assertThat(run.err())
-        .contains("byte 0xFC is not UTF-8", file + ":2:10", "save the file as UTF-8");
+        .contains("byte 0xFC is not valid UTF-8", file + ":2:10", "save the file as UTF-8");
   }
 
   private Path broken() throws IOException {

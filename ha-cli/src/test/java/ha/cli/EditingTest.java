@@ -129,6 +129,14 @@ class EditingTest extends CommandTest {
   }
 
   @Test
+  void setKeepsTheSpellingThatTheFileUses() {
+    String yaml = HEAD + "resources: {fs: {agent: filesystem, with: {device: /dev/a, directory: /a, type: ext4, end-users: true}}}";
+    configurationIs(yaml);
+
+    assertThat(applied("set fs kill-processes=false")).isEqualTo(yaml.replace("true", "false"));
+  }
+
+  @Test
   void removeCleansUpConstraintsAndTags() {
     assertThat(resource("remove fs").code()).isEqualTo(ExitCode.REFUSED);
     assertThat(commits()).isEmpty();

@@ -1,4 +1,6 @@
 package ha.cli.command.config;
+import ha.model.definition.ParameterKeys;
+import ha.model.definition.AgentRef;
 
 import ha.api.ApiError.Kind;
 import ha.api.RequestError;
@@ -73,7 +75,8 @@ final class ResourceEdits {
   }
 
   void setParameter(String name, String key, String value) throws UnsafeEdit {
-    edit = edit.put(require(name).at(WITH, key), value);
+    Located resource = require(name);
+    edit = edit.put(resource.at(WITH, spelling(resource, key)), value);
   }
 
   void setOption(String name, String key, String value) throws UnsafeEdit {
@@ -84,7 +87,8 @@ final class ResourceEdits {
   /** Removes a parameter or an option. */
   void unset(String name, String key) throws UnsafeEdit {
     Located resource = require(name);
-    Optional<Yaml> with = resource.value().get(WITH).filter(parameters -> parameters.has(key));
+    String parameter = spelling(resource, key);
+    Optional<Yaml> with = resource.value().get(WITH).filter(parameters -> parameters.has(parameter));
     Optional<List<String>> option = optionPath(resource, key);
     if (with.isPresent() == option.isPresent()) {
       String problem =
@@ -98,7 +102,16 @@ final class ResourceEdits {
           Fix.hactl("config", "edit"));
     }
     boolean lastParameter = with.filter(parameters -> parameters.entries().size() == 1).isPresent();
-    edit = edit.remove(option.orElse(lastParameter ? resource.at(WITH) : resource.at(WITH, key)));
+    edit = edit.remove(option.orElse(lastParameter ? resource.at(WITH) : resource.at(WITH, parameter)));
+  }
+
+  /** A parameter may have two spellings, but the file may contain only one of them. */
+  private static String spelling(Located resource, String parameter) {
+    return resource.value().text("agent").flatMap(agent -> ParameterKeys.ofAgent(AgentRef.parse(agent)).find(parameter)).stream()
+        .flatMap(key -> Stream.of(key.name(), key.releasedName()))
+        .filter(name -> resource.value().get(WITH).filter(with -> with.has(name)).isPresent())
+        .findFirst()
+        .orElse(parameter);
   }
 
   /** The place of an option that is set. The options of a clone may be nested under its key. */

@@ -65,7 +65,7 @@ public final class MissingPrerequisites {
             .collect(Collectors.toMap(Primitive::id, Primitive::position, (a, b) -> a));
     return found.entrySet().stream()
         .map(e ->
-            new Finding(
+            new Finding(ApplyWarning.PREREQUISITE_MISSING,
                 Finding.Severity.WARNING,
                 positions.getOrDefault(e.getKey().resource(), SourcePosition.NONE),
                 sentence(e.getKey(), e.getValue()),

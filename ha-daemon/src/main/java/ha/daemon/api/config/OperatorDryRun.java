@@ -63,7 +63,7 @@ public final class OperatorDryRun {
   }
 
   private static Finding warning(Set<ResourceId> skipped) {
-    return new Finding(
+    return new Finding(ApplyWarning.VALIDATION_SKIPPED,
         Finding.Severity.WARNING,
         SourcePosition.NONE,
         "new or changed resources were not validated on the nodes, because that requires the admin"

@@ -1,0 +1,10 @@
+package ha.daemon.api.config;
+import ha.model.message.Coded;
+
+/** The codes of the warnings that only a running cluster can give about a new configuration. */
+public enum ApplyWarning implements Coded {
+  RESTART_REQUIRED,
+  PREREQUISITE_MISSING,
+  VALIDATION_SKIPPED,
+  REVISION_REVERTED
+}
