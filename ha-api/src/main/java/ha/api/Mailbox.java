@@ -16,13 +16,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What one recipient is still to be told, and what it was. Every node has a copy; copies are merged
- * in any order and as often as one likes, so whoever sends next goes on where the last one stopped.
+ * The pending and delivered alerts of one recipient. Every node has a copy. Copies can be merged
+ * repeatedly and in any order, so a new sender continues where the previous one stopped.
  *
- * @param pending oldest first
- * @param done of each source the newest alert that is delivered or given up; all before it are, too
- * @param told the last word about each problem
- * @param dropped how many were given up
+ * @param pending the undelivered alerts, oldest first
+ * @param done for each source, the latest alert that was delivered or dropped; all earlier ones are
+ *     finished too
+ * @param told the last state that was reported for each problem
+ * @param dropped the number of alerts whose delivery was abandoned
  */
 public record Mailbox(
     List<Alert> pending, SortedMap<String, Mark> done, SortedMap<String, Said> told, long dropped) {

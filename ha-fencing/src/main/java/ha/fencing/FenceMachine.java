@@ -13,13 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All fences of all nodes: what is to be asked of which device, and when. Deterministic; knows no
- * clock, thread or device but from its events, and whoever drives it does what its effects say, in
- * their order. Not thread-safe.
+ * The deterministic state machine for all fencing. It decides which command goes to which device,
+ * and when. It uses no clock, thread or device: the caller passes events and executes the returned
+ * effects in order. Not thread-safe.
  *
- * <p>Of one node one request is executed at a time. A request for the incarnation that is being
- * fenced already is merged with it; one for a later incarnation takes over. One for an earlier
- * incarnation is refused while a later one is being fenced, or once that was confirmed off.
+ * <p>Only one request per node is executed at a time. A request for the incarnation that is already
+ * being fenced is merged with the running one, and a request for a later incarnation replaces it. A
+ * request for an earlier incarnation is refused while a later one is being fenced, and after a
+ * later one was confirmed off.
  */
 public final class FenceMachine {
   private final FencerSettings settings;

@@ -22,9 +22,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Starts programs by posix_spawn(3). Java has two ways of its own, and neither suits a daemon: its
- * helper {@code jspawnhelper} refuses once an update has put another Java there, and fork(2) takes
- * the longer the more memory the process has.
+ * Starts programs with posix_spawn(3). Neither of the JDK's mechanisms suits a daemon. Its {@code
+ * jspawnhelper} fails after an update has replaced the Java runtime, and fork(2) gets slower as the
+ * process uses more memory.
  */
 public final class Spawn {
   private static final String ACTIONS = "posix_spawn_file_actions_";

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the operations that are requested on this node, in the order that an {@link ExecutorMachine}
- * says. Thread-safe.
+ * determines. Thread-safe.
  */
 public final class Executor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Executor.class);
@@ -370,7 +370,9 @@ public final class Executor implements AutoCloseable {
       released = true;
       tell(step(new ExecutorEvent.Released(job, hanging.map(_ -> action.operation())), this::next));
       hanging.ifPresent(agent -> {
-        LOG.error("The agent is hanging in {}; other operations on this resource must wait", job.request());
+        LOG.error(
+            "The agent is hanging in {}; other operations on this resource must wait",
+            job.request());
         var _ = agent.thenRun(() -> take(new ExecutorEvent.HangingEnded(action.resource())));
       });
     }

@@ -24,12 +24,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Which operation runs on this node, and when. Deterministic; knows no clock, thread or agent but
- * from its events, and whoever drives it does what its effects say. Not thread-safe.
+ * The deterministic state machine that decides which operation runs on this node, and when. It uses
+ * no clock, thread or agent: the caller passes events and executes the returned effects. Not
+ * thread-safe.
  *
- * <p>One resource's operations run one after the other, as they were requested; different
- * resources' run at once, up to a limit, and changes go before looks. A recurring operation repeats
- * by itself and yields to every request. The way of one job:
+ * <p>Operations of one resource run in the order in which they were requested. Different resources
+ * run in parallel up to a limit, and operations that change a resource take priority over monitors.
+ * A recurring operation repeats automatically and yields to every request. A job has these states:
  *
  * <pre>
  * state     until                              then
@@ -251,7 +252,8 @@ public final class ExecutorMachine {
     }
     return permitted
         ? Optional.empty()
-        : Optional.of(new Refused(request, "this node currently has no lease, so it cannot run operations"));
+        : Optional.of(
+            new Refused(request, "this node currently has no lease, so it cannot run operations"));
   }
 
   /** Those that have not run yet were requested for the time after the operation. */

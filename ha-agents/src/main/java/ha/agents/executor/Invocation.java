@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One call of an agent, which ends in time whatever the agent does. No second thread waits for it
- * meanwhile: waking one costs more than a built-in monitor.
+ * One call of an agent, which ends by its timeout even if the agent hangs. No second thread waits
+ * for the call, because waking one costs more than a built-in monitor.
  */
 final class Invocation {
   private static final Logger LOG = LoggerFactory.getLogger(Invocation.class);

@@ -14,7 +14,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What became of a request, or of a resource by itself; each says what history keeps of it. */
+/**
+ * The outcome of a requested operation, or a spontaneous change of a resource's state. Each kind
+ * defines its entry in the operation history.
+ */
 public sealed interface OperationResult {
   /**
    * The agent was called, or its time was over before that.

@@ -28,7 +28,7 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates a domain, watches it, shuts it down, and moves it. */
+/** Creates, monitors, shuts down and live-migrates a Xen domain. */
 public final class XenAgent implements ResourceAgent {
   private static final Logger LOG = LoggerFactory.getLogger(XenAgent.class);
   private static final Duration POLL = Duration.ofMillis(500);
@@ -237,7 +237,8 @@ public final class XenAgent implements ResourceAgent {
     if (domain.filter(d -> d.state() == State.PAUSED).isPresent()) {
       return AgentResult.failed(
           domain.get().sentence()
-              + ": the reason is unknown, so the cluster does not unpause it; run xl unpause or xl destroy");
+              + ": the reason is unknown, so the cluster does not unpause it; run xl unpause or xl"
+              + " destroy");
     }
     return AgentResult.inOrder(
         () -> clear(call, xen, meet(call, identity, domains)),

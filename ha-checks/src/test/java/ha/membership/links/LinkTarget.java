@@ -85,8 +85,8 @@ public final class LinkTarget implements FuzzTarget, WireEvents {
   @Override
   public List<byte[]> seeds() {
     Hello hello = hello(Salt.NONE, Salt.NONE);
-    byte[] piece = new byte[Pieces.HEADER + 5];
-    Pieces.cut(0, Datagram.BEAT, ByteBuffer.allocate(4), 0, piece.length, piece);
+    byte[] piece = new byte[PacketFragments.HEADER + 5];
+    PacketFragments.cut(0, Datagram.BEAT, ByteBuffer.allocate(4), 0, piece.length, piece);
     byte[] raw = new byte[Datagram.SHORTEST + 8];
     int keyId = BigEndian.intAt(sealed, Datagram.KEY_ID);
     Datagram.putHeader(
@@ -95,12 +95,15 @@ public final class LinkTarget implements FuzzTarget, WireEvents {
         Tagged.of(0, raw),
         seed(1, Datagram.BEAT, new byte[4]),
         seed(1, Datagram.PING, new byte[Long.BYTES]),
-        seed(1, Datagram.RECEIPT, new Receipt(List.of(new Receipt.Entry(5, 1400))).encode(0)),
+        seed(1, Datagram.RECEIPT, new LinkReport(List.of(new LinkReport.Entry(5, 1400))).encode(0)),
         seed(1, Datagram.STACK, StreamFrame.part(1, 0, 4, new byte[4], 0, 4)),
         seed(1, Datagram.PIECE, piece),
         seed(1, Datagram.DUPLICATE, hello.encode()),
         seed(2, Datagram.HELLO, hello.encode()),
-        seed(3, Datagram.CARD, new Card(peerKey.shown(), Optional.empty(), hello).encode()));
+        seed(
+            3,
+            Datagram.CARD,
+            new KeyAnnouncement(peerKey.shown(), Optional.empty(), hello).encode()));
   }
 
   @Override
@@ -112,21 +115,24 @@ public final class LinkTarget implements FuzzTarget, WireEvents {
       return take(body, body.length);
     }
     OutgoingSession session = tag == 1 ? proven : unproven;
-    long unknown = wire.reception().count(Reception.Verdict.UNPROVEN);
+    long unknown = wire.reception().count(PacketReceiver.Verdict.UNPROVEN);
     int length = session.seal(tag == 3 ? null : pair, body[0], body, 1, body.length - 1, sealed);
     return take(sealed, length)
-        && (tag != 1 || wire.reception().count(Reception.Verdict.UNPROVEN) == unknown);
+        && (tag != 1 || wire.reception().count(PacketReceiver.Verdict.UNPROVEN) == unknown);
   }
 
   /** Delivers a packet, and returns whether it was well-formed. */
   private boolean take(byte[] packet, int length) {
     // Slow enough that the rate limit for new sessions drops nothing.
     nowNanos += 20_000_000;
-    Reception reception = wire.reception();
-    long malformed = reception.count(Reception.Verdict.MALFORMED);
+    PacketReceiver reception = wire.reception();
+    long malformed = reception.count(PacketReceiver.Verdict.MALFORMED);
     reception.take(
-        new Reception.Origin(new OwnLink(0, source), source, false), packet, length, nowNanos);
-    return reception.count(Reception.Verdict.MALFORMED) == malformed;
+        new PacketReceiver.Origin(new LocalLink(0, source), source, false),
+        packet,
+        length,
+        nowNanos);
+    return reception.count(PacketReceiver.Verdict.MALFORMED) == malformed;
   }
 
   /** JGroups removes its headers in between; the frame inside is the part that we parse. */

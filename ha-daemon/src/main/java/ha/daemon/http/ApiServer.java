@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the API. No thread waits, neither for a client nor for an answer: however many ask for
- * news, whoever comes next is heard at once.
+ * Serves the API over HTTP. No thread blocks on a client or a pending response, so clients that
+ * wait for events never delay a new request.
  */
 public final class ApiServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
@@ -59,7 +59,9 @@ public final class ApiServer implements AutoCloseable {
       Path socket, String node, Function<ApiCall, CompletableFuture<ApiReply>> loop)
       throws IOException {
     return start(
-        socket, new SocketUsers(node), threads -> new ApiHttpHandler(loop, ApiHttpHandler.PATIENCE, threads));
+        socket,
+        new SocketUsers(node),
+        threads -> new ApiHttpHandler(loop, ApiHttpHandler.PATIENCE, threads));
   }
 
   /**
@@ -142,7 +144,8 @@ public final class ApiServer implements AutoCloseable {
           "there is no directory for the API socket " + socket + "; create it, or change 'socket'");
     }
     if (Files.getPosixFilePermissions(directory).contains(PosixFilePermission.OTHERS_WRITE)) {
-      LOG.warn("the directory of the API socket, {}, is world-writable; run chmod o-w on it", directory);
+      LOG.warn(
+          "the directory of the API socket, {}, is world-writable; run chmod o-w on it", directory);
     }
   }
 

@@ -1,19 +1,4 @@
 package ha.daemon.runtime;
-import ha.daemon.runtime.host.StateDiskCheck;
-import ha.daemon.runtime.host.ServiceNotifier;
-import ha.daemon.runtime.host.DaemonJars;
-import ha.daemon.runtime.metrics.MetricServer;
-import ha.daemon.runtime.messaging.MessageAdapter;
-import ha.daemon.runtime.loop.Loop;
-import ha.daemon.runtime.config.LinkOverrides;
-import ha.daemon.runtime.config.LinkCorrection;
-import ha.daemon.runtime.loop.WorkerThreads;
-import ha.daemon.runtime.messaging.KeysAdapter;
-import ha.daemon.runtime.host.HostMonitor;
-import ha.daemon.runtime.fence.FenceAdapter;
-import ha.daemon.runtime.config.ConfigLoader;
-import ha.daemon.runtime.agent.AgentAdapter;
-import ha.daemon.runtime.config.Addresses;
 
 import ha.api.ExitReasonFile;
 import ha.daemon.api.ApiHandler;
@@ -26,7 +11,22 @@ import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.state.WatchdogReport;
 import ha.daemon.core.NodeCore;
 import ha.daemon.http.Listeners;
-import ha.daemon.secret.OwnKeys;
+import ha.daemon.runtime.agent.AgentAdapter;
+import ha.daemon.runtime.config.Addresses;
+import ha.daemon.runtime.config.ConfigLoader;
+import ha.daemon.runtime.config.LinkCorrection;
+import ha.daemon.runtime.config.LinkOverrides;
+import ha.daemon.runtime.fence.FenceAdapter;
+import ha.daemon.runtime.host.DaemonJars;
+import ha.daemon.runtime.host.HostMonitor;
+import ha.daemon.runtime.host.ServiceNotifier;
+import ha.daemon.runtime.host.StateDiskCheck;
+import ha.daemon.runtime.loop.Loop;
+import ha.daemon.runtime.loop.WorkerThreads;
+import ha.daemon.runtime.messaging.KeysAdapter;
+import ha.daemon.runtime.messaging.MessageAdapter;
+import ha.daemon.runtime.metrics.MetricServer;
+import ha.daemon.secret.LocalClusterKeys;
 import ha.daemon.secret.SecretCalls;
 import ha.daemon.selffence.FenceDisks;
 import ha.daemon.selffence.NodeWatchdog;
@@ -144,7 +144,7 @@ public final class Daemon implements AutoCloseable {
     agents = new AgentAdapter(config, loop, this::failed);
     agents.use(definitions);
     fences = new FenceAdapter(config.directory(), config.node(), store.incarnation(), loop::post);
-    OwnKeys keys = OwnKeys.read(config, this::rekey);
+    LocalClusterKeys keys = LocalClusterKeys.read(config, this::rekey);
     nodeKeys = new KeysAdapter(config.node(), config.stateDirectory());
     nodeKeys.keys().witnesses(definitions.witnesses());
     LinksConfig links = linksConfig(definitions, keys.ring());
@@ -185,14 +185,17 @@ public final class Daemon implements AutoCloseable {
     });
     if (watchdog.isEmpty() && promise != WatchdogPromise.NOTHING) {
       LOG.warn(
-          "the cluster uses watchdog fencing for this node, but no watchdog is configured: set 'watchdog' in had.yaml");
+          "the cluster uses watchdog fencing for this node, but no watchdog is configured: set"
+              + " 'watchdog' in had.yaml");
     }
   }
 
   /** The others are told, for they know what was done to this node. */
   private void tellFormerEnd(FormerEnd end) {
     if (!end.sameBoot()) {
-      LOG.info("this server has rebooted since {}; for the cause, run: hactl why-rebooted", end.lastSign());
+      LOG.info(
+          "this server has rebooted since {}; for the cause, run: hactl why-rebooted",
+          end.lastSign());
     }
     loop.post(new CoreEvent.AttributeSet(FormerEnd.ATTRIBUTE, Optional.of(end.write())));
   }
@@ -235,7 +238,8 @@ public final class Daemon implements AutoCloseable {
   private NodeCore core() {
     ApplyHandler apply =
         new ApplyHandler(
-            (label, yaml) -> ConfigLoader.read(label, yaml, agents.catalog()), ConfigLoader::prepare);
+            (label, yaml) -> ConfigLoader.read(label, yaml, agents.catalog()),
+            ConfigLoader::prepare);
     ApiHandler api = new ApiHandler(agents::lookAhead, apply);
     return bootstrap.core(
         config.node(), store, api, new MonoTime(System.nanoTime()), Instant.now());
@@ -316,7 +320,8 @@ public final class Daemon implements AutoCloseable {
    */
   private void failed(Throwable cause) {
     LOG.error(
-        "Bug: this daemon must exit. Its resources keep running, and the other nodes will fence this node before they take them over",
+        "Bug: this daemon must exit. Its resources keep running, and the other nodes will fence"
+            + " this node before they take them over",
         cause);
     blackBox.note(Note.Kind.BROKE, cause.toString());
     exitCode = FAILED;
@@ -418,7 +423,8 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.Exit e -> leave(e.recorded(), e.detail());
       case CoreEffect.NodeOff e -> agents.tell(executor -> executor.nodeIsOff(e.node()));
       case CoreEffect.StopsFailed e -> stopsFailed(e);
-      case CoreEffect.GiveUp ignored -> leave(false, "waiting to be fenced: some resources could not be stopped");
+      case CoreEffect.GiveUp ignored ->
+          leave(false, "waiting to be fenced: some resources could not be stopped");
       case CoreEffect.Noted e -> blackBox.note(e.kind(), e.text());
       case CoreEffect.OfAgreement(AgreementEffect.Say e) -> LOG.info(e.sentence());
       case CoreEffect.Say e -> LOG.info(e.sentence());
@@ -464,7 +470,8 @@ public final class Daemon implements AutoCloseable {
 
   private void stopsFailed(CoreEffect.StopsFailed effect) {
     LOG.error(
-        "these resources could not be stopped and may keep running without a daemon: {}; stop them manually, or power off this server",
+        "these resources could not be stopped and may keep running without a daemon: {}; stop them"
+            + " manually, or power off this server",
         effect.resources());
     exitCode = FAILED;
   }

@@ -1,11 +1,10 @@
 package ha.daemon.secret;
-import ha.model.message.Fix;
-import ha.daemon.call.DaemonError;
 
 import ha.api.ApiError.Kind;
 import ha.api.KeyAcceptance;
 import ha.api.NodeKeyList;
 import ha.api.Refusal;
+import ha.daemon.call.DaemonError;
 import ha.membership.agreement.Build;
 import ha.membership.agreement.PeerMessage;
 import ha.membership.links.KnownKeys;
@@ -13,6 +12,7 @@ import ha.membership.links.LinksException;
 import ha.membership.links.NodeKey;
 import ha.membership.links.PrivateNodeKey;
 import ha.model.NodeName;
+import ha.model.message.Fix;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -49,7 +49,7 @@ public final class NodeKeys {
   private final PrivateNodeKey own;
   private final Path file;
   private final Heard links;
-  private final Vouchers vouchers;
+  private final WitnessLogAuthenticator vouchers;
   private final Map<NodeName, KnownKeys> told = new ConcurrentHashMap<>();
   private volatile KnownKeys known;
   private volatile Set<NodeName> witnesses = Set.of();
@@ -62,7 +62,7 @@ public final class NodeKeys {
     this.own = PrivateNodeKey.readOrMake(stateDirectory.resolve(PrivateNodeKey.FILE));
     this.file = stateDirectory.resolve(KnownKeys.FILE);
     this.links = links;
-    this.vouchers = new Vouchers(self, own);
+    this.vouchers = new WitnessLogAuthenticator(self, own);
     this.known = KnownKeys.read(file);
     this.written = known;
   }
@@ -149,19 +149,35 @@ public final class NodeKeys {
     NodeName node = wanted.node();
     NodeKey key = new NodeKey(wanted.key());
     if (node.equals(self)) {
-      throw new Refusal(Kind.REFUSED, DaemonError.NODE_KEY_NOT_ACCEPTED, "this is " + node + " itself", Fix.advice("run the command on another node"));
+      throw new Refusal(
+          Kind.REFUSED,
+          DaemonError.NODE_KEY_NOT_ACCEPTED,
+          "this is " + node + " itself",
+          Fix.advice("run the command on another node"));
     }
     if (known.nodes().isEmpty() && format < Build.NODE_KEYS) {
-      throw new Refusal(Kind.REFUSED, DaemonError.NODE_KEY_NOT_ACCEPTED, self + " has not recorded any node keys yet, so there is no key to replace", Fix.hactl("status"));
+      throw new Refusal(
+          Kind.REFUSED,
+          DaemonError.NODE_KEY_NOT_ACCEPTED,
+          self + " has not recorded any node keys yet, so there is no key to replace",
+          Fix.hactl("status"));
     }
     if (links.isThere(node) && !key.equals(links.proven().get(node))) {
-      throw new Refusal(Kind.CONFLICT, DaemonError.NODE_KEY_NOT_ACCEPTED, node + " is online with a different key", Fix.hactl("key", "show").after("compare the key with the output of this command on " + node));
+      throw new Refusal(
+          Kind.CONFLICT,
+          DaemonError.NODE_KEY_NOT_ACCEPTED,
+          node + " is online with a different key",
+          Fix.hactl("key", "show")
+              .after("compare the key with the output of this command on " + node));
     }
     KnownKeys next = known.with(node, key);
     try {
       write(next);
     } catch (IOException e) {
-      throw new Refusal(Kind.INTERNAL, DaemonError.NODE_FILE_ERROR, "cannot write " + file + ": " + e.getMessage());
+      throw new Refusal(
+          Kind.INTERNAL,
+          DaemonError.NODE_FILE_ERROR,
+          "cannot write " + file + ": " + e.getMessage());
     }
     LOG.info("{} accepts the key {} of {}", author, key, node);
     use(next);

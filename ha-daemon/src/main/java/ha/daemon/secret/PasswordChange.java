@@ -1,7 +1,4 @@
 package ha.daemon.secret;
-import ha.model.message.Fix;
-import ha.daemon.call.DaemonError;
-import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -12,9 +9,12 @@ import ha.api.FencePasswordChanged.OnNode;
 import ha.api.NodeSecrets.Trial;
 import ha.api.NodeStatus;
 import ha.api.Refusal;
+import ha.api.RequestError;
 import ha.api.SecretStep;
+import ha.daemon.call.DaemonError;
 import ha.model.DeviceId;
 import ha.model.NodeName;
+import ha.model.message.Fix;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * broken off, each node has the password that the device takes, and finds out which it is. Without
  * quorum, only this node gets the password.
  */
-record PasswordChange(NodeName self, Nodes nodes) {
+record PasswordChange(NodeName self, NodeRequests nodes) {
 
   FencePasswordChanged run(FencePasswordChange wanted) throws Refusal {
     DeviceId device = wanted.device();
@@ -42,7 +42,7 @@ record PasswordChange(NodeName self, Nodes nodes) {
         Stream.concat(wanted.without().stream(), status.witnesses().stream()).distinct().toList();
     boolean quorum = status.quorum().held();
     List<NodeName> present =
-        quorum ? Nodes.takingPart(status, without, "password") : onlyThisNode(wanted);
+        quorum ? NodeRequests.takingPart(status, without, "password") : onlyThisNode(wanted);
     propose(wanted, present);
     if (wanted.atDevice()) {
       changeAtDevice(device, present);
@@ -71,7 +71,12 @@ record PasswordChange(NodeName self, Nodes nodes) {
   /** Quorum may depend on a fence that needs this password. */
   private List<NodeName> onlyThisNode(FencePasswordChange wanted) throws Refusal {
     if (wanted.atDevice()) {
-      throw new Refusal(Kind.NO_QUORUM, RequestError.NO_LEADER, "the cluster has no quorum, so --at-device would lock the other nodes out", Fix.hactl("fence", "password", wanted.device()).after("set the password on the device yourself, then run"));
+      throw new Refusal(
+          Kind.NO_QUORUM,
+          RequestError.NO_LEADER,
+          "the cluster has no quorum, so --at-device would lock the other nodes out",
+          Fix.hactl("fence", "password", wanted.device())
+              .after("set the password on the device yourself, then run"));
     }
     return List.of(self);
   }
@@ -81,7 +86,7 @@ record PasswordChange(NodeName self, Nodes nodes) {
     Map<NodeName, String> letterboxes = nodes.letterboxes(present, new SecretStep.Look());
     try {
       for (NodeName node : present) {
-        String letter = Letterbox.seal(letterboxes.getOrDefault(node, ""), password);
+        String letter = SecretEncryption.seal(letterboxes.getOrDefault(node, ""), password);
         nodes.ask(node, new SecretStep.ProposePassword(wanted.device(), letter, wanted.atDevice()));
       }
     } catch (Refusal e) {
@@ -101,7 +106,11 @@ record PasswordChange(NodeName self, Nodes nodes) {
       why.append(why.isEmpty() ? "" : "; ").append(node).append(": ").append(trial.detail());
     }
     drop(device, present);
-    throw new Refusal(Kind.REFUSED, DaemonError.PASSWORD_NOT_VERIFIED, device + " did not accept the new password: " + why, Fix.hactl("fence", "test", "NODE"));
+    throw new Refusal(
+        Kind.REFUSED,
+        DaemonError.PASSWORD_NOT_VERIFIED,
+        device + " did not accept the new password: " + why,
+        Fix.hactl("fence", "test", "NODE"));
   }
 
   private Refusal nobodyGetsIn(
@@ -111,10 +120,20 @@ record PasswordChange(NodeName self, Nodes nodes) {
         why.append(why.isEmpty() ? "" : "; ").append(node).append(": ").append(trial.detail()));
     if (wanted.atDevice()) {
       // Nothing is forgotten: a device may take its time.
-      return new Refusal(Kind.TIMED_OUT, DaemonError.PASSWORD_NOT_VERIFIED, "no node can log in to " + wanted.device() + " with the new password yet: " + why, Fix.advice("all nodes keep both passwords and use the one that works; repeat the command"));
+      return new Refusal(
+          Kind.TIMED_OUT,
+          DaemonError.PASSWORD_NOT_VERIFIED,
+          "no node can log in to " + wanted.device() + " with the new password yet: " + why,
+          Fix.advice(
+              "all nodes keep both passwords and use the one that works; repeat the command"));
     }
     drop(wanted.device(), present);
-    return new Refusal(Kind.REFUSED, DaemonError.PASSWORD_NOT_VERIFIED, "no node can log in to " + wanted.device() + " with this password: " + why, Fix.advice("nothing was changed; set the password on the device first, or add --at-device"));
+    return new Refusal(
+        Kind.REFUSED,
+        DaemonError.PASSWORD_NOT_VERIFIED,
+        "no node can log in to " + wanted.device() + " with this password: " + why,
+        Fix.advice(
+            "nothing was changed; set the password on the device first, or add --at-device"));
   }
 
   private void drop(DeviceId device, List<NodeName> present) {

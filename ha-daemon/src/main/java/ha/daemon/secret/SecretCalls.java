@@ -29,25 +29,25 @@ public final class SecretCalls {
           Endpoints.FENCE_PASSWORD.path());
 
   private final NodeName self;
-  private final OwnKeys keys;
+  private final LocalClusterKeys keys;
   private final NodeKeys nodeKeys;
   private final Function<ApiCall, CompletableFuture<ApiReply>> api;
-  private final OwnPasswords passwords;
-  private final Letterbox letterbox = new Letterbox();
+  private final LocalPasswords passwords;
+  private final SecretEncryption letterbox = new SecretEncryption();
 
   /**
    * @param api answers calls, passing them on to the nodes that they are for
    */
   public SecretCalls(
       NodeName self,
-      OwnKeys keys,
+      LocalClusterKeys keys,
       NodeKeys nodeKeys,
       FenceDevices devices,
       Function<ApiCall, CompletableFuture<ApiReply>> api) {
     this.self = self;
     this.keys = keys;
     this.nodeKeys = nodeKeys;
-    this.passwords = new OwnPasswords(devices);
+    this.passwords = new LocalPasswords(devices);
     this.api = api;
   }
 
@@ -68,11 +68,13 @@ public final class SecretCalls {
       }
       if (call.isTo(Endpoints.RENEW_KEY)) {
         KeyRenewal wanted = call.read(KeyRenewal.class);
-        return ApiReply.ok(new KeyChange(new Nodes(api, call.author())).run(wanted, keys.fresh()));
+        return ApiReply.ok(
+            new KeyChange(new NodeRequests(api, call.author())).run(wanted, keys.fresh()));
       }
       if (call.isTo(Endpoints.FENCE_PASSWORD)) {
         FencePasswordChange wanted = call.read(FencePasswordChange.class);
-        return ApiReply.ok(new PasswordChange(self, new Nodes(api, call.author())).run(wanted));
+        return ApiReply.ok(
+            new PasswordChange(self, new NodeRequests(api, call.author())).run(wanted));
       }
       return ApiReply.ok(take(call.read(SecretRequest.class).step()));
     } catch (Refusal e) {

@@ -75,7 +75,7 @@ class KeyChangeTest {
     Node(NodeName name) throws LinksException {
       store = new KeyStore(key(name), Optional.empty());
       ring = store.read();
-      OwnKeys keys = new OwnKeys(store, ring, r -> ring = r);
+      LocalClusterKeys keys = new LocalClusterKeys(store, ring, r -> ring = r);
       wires.calls.put(
           name,
           new SecretCalls(name, keys, new HeardNodes().of(name, root), NO_DEVICES, wires::carry));
@@ -140,7 +140,7 @@ class KeyChangeTest {
 
   /** Alice, who reaches the others in another way. */
   private SecretCalls alice(Function<ApiCall, CompletableFuture<ApiReply>> others) {
-    OwnKeys keys = new OwnKeys(node(ALICE).store, node(ALICE).ring, ring -> {});
+    LocalClusterKeys keys = new LocalClusterKeys(node(ALICE).store, node(ALICE).ring, ring -> {});
     return new SecretCalls(ALICE, keys, new HeardNodes().of(ALICE, root), NO_DEVICES, others);
   }
 

@@ -108,7 +108,7 @@ class PasswordChangeTest {
           Optional.ofNullable(definitions.fenceDevices().get(DEVICE)).orElseThrow();
       DeviceBuild.Built built = (DeviceBuild.Built) build(definition);
       FenceDevice device =
-          ChangingPassword.around(built.device(), definition, directory(), this::build);
+          PasswordFallbackDevice.around(built.device(), definition, directory(), this::build);
       return device.monitor(
           new Target(BOB, Incarnation.UNKNOWN), Deadline.after(Duration.ofSeconds(20)));
     }
@@ -127,7 +127,7 @@ class PasswordChangeTest {
       Files.deleteIfExists(key);
       KeyFile.create(key);
       KeyStore store = new KeyStore(key, Optional.empty());
-      OwnKeys keys = new OwnKeys(store, store.read(), ring -> {});
+      LocalClusterKeys keys = new LocalClusterKeys(store, store.read(), ring -> {});
       wires.calls.put(
           name,
           new SecretCalls(

@@ -16,9 +16,10 @@ import org.jgroups.util.Table;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JGroups' reliable unicast, which repeats all that is not acknowledged ten times a second, for
- * ever. This one does so less and less often while nothing gets through, and only a little of it;
- * and while nothing is on its way, its timer wakes nobody.
+ * JGroups' reliable unicast protocol with exponential backoff. The original retransmits all
+ * unacknowledged messages ten times per second, indefinitely. This subclass retransmits fewer
+ * messages, and less often, while there is no progress. Its timer does not run while the
+ * connections are idle.
  */
 final class BackoffUnicast extends UNICAST3 {
   private static final Duration LONGEST_SENDING = Duration.ofSeconds(10);

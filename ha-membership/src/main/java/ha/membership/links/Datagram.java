@@ -44,18 +44,18 @@ final class Datagram {
   static final byte PING = 4;
   static final byte PONG = 5;
 
-  /** See {@link Receipt}; older daemons overlook it, and so send none. */
+  /** See {@link LinkReport}; older daemons overlook it, and so send none. */
   static final byte RECEIPT = 6;
 
-  /** See {@link Pieces}; only for peers that send receipts. */
+  /** See {@link PacketFragments}; only for peers that send receipts. */
   static final byte PIECE = 7;
 
-  /** See {@link Card}; older daemons overlook it. */
+  /** See {@link KeyAnnouncement}; older daemons overlook it. */
   static final byte CARD = 8;
 
   /**
-   * A {@link Hello} whose {@code echoOf} names the session of a duplicate; see {@link Duplicates}.
-   * Older daemons ignore it.
+   * A {@link Hello} whose {@code echoOf} names the session of a duplicate; see {@link
+   * DuplicateDetector}. Older daemons ignore it.
    */
   static final byte DUPLICATE = 9;
 

@@ -38,7 +38,7 @@ final class IncomingSession {
 
   final Id id;
   final Salt salt;
-  final Pieces pieces = new Pieces();
+  final PacketFragments pieces = new PacketFragments();
   private final SecretKey key;
   private Cipher cipher;
   private final byte[] nonce = new byte[12];

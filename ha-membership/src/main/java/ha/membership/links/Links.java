@@ -168,7 +168,7 @@ public final class Links implements AutoCloseable {
   }
 
   /** Where a node's own key stands in the way at present, by peer. */
-  public SortedMap<NodeName, KeyTrouble> keyTroubles() {
+  public SortedMap<NodeName, KeyMismatch> keyTroubles() {
     return wire.reception().peerKeys.troubles(System.nanoTime());
   }
 
@@ -208,7 +208,7 @@ public final class Links implements AutoCloseable {
   }
 
   /** How many of the datagrams that came in since the start were judged so. */
-  long count(Reception.Verdict verdict) {
+  long count(PacketReceiver.Verdict verdict) {
     return wire.reception().count(verdict);
   }
 

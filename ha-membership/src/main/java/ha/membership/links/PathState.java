@@ -96,7 +96,7 @@ final class PathState {
    *
    * @param sent how many went over this link so far
    */
-  synchronized void told(Receipt.Entry entry, long sent, long nowNanos) {
+  synchronized void told(LinkReport.Entry entry, long sent, long nowNanos) {
     if (received < 0 || entry.received() < received) {
       measureFrom(entry.received(), sent, nowNanos);
     }

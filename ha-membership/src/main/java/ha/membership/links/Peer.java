@@ -17,7 +17,7 @@ final class Peer {
   final int tag;
   final List<InetSocketAddress> links;
   final List<PeerLink> paths;
-  final GoneDetector gone = new GoneDetector();
+  final ClosedPortDetector gone = new ClosedPortDetector();
   private volatile @Nullable PeerIdentity identity;
   private volatile @Nullable PairSecret pair;
   private volatile long heardNanos = System.nanoTime();
@@ -147,12 +147,12 @@ final class Peer {
   }
 
   /** What came of the peer over each link. */
-  Receipt receipt() {
-    return new Receipt(paths.stream().map(PeerLink::receipt).toList());
+  LinkReport receipt() {
+    return new LinkReport(paths.stream().map(PeerLink::receipt).toList());
   }
 
   /** The peer says what came of ours. */
-  void told(Receipt receipt, long nowNanos) {
+  void told(LinkReport receipt, long nowNanos) {
     for (int i = 0; i < Math.min(paths.size(), receipt.links().size()); i++) {
       paths.get(i).told(receipt.links().get(i), nowNanos);
     }

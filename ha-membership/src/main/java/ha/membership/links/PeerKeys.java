@@ -1,6 +1,6 @@
 package ha.membership.links;
 
-import ha.membership.links.Complaints.Cause;
+import ha.membership.links.PacketErrorLog.Cause;
 import ha.model.NodeName;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -24,11 +24,11 @@ final class PeerKeys {
   private final NodeName self;
   private final PrivateNodeKey own;
   private final long silenceNanos;
-  private final Complaints complaints = new Complaints();
+  private final PacketErrorLog complaints = new PacketErrorLog();
   private final Map<NodeName, Seen> troubles = new ConcurrentHashMap<>();
   private Map<NodeName, NodeKey> known;
 
-  private record Seen(KeyTrouble trouble, long nanos) {}
+  private record Seen(KeyMismatch trouble, long nanos) {}
 
   PeerKeys(Wire wire, LinksConfig config) {
     this.wire = wire;
@@ -69,9 +69,9 @@ final class PeerKeys {
   }
 
   /** What goes before a hello to the peer. */
-  Card cardFor(Peer peer, String cluster, PeerIdentity process) {
+  KeyAnnouncement cardFor(Peer peer, String cluster, PeerIdentity process) {
     Salt none = Salt.NONE;
-    return new Card(
+    return new KeyAnnouncement(
         own.shown(), peer.key(), new Hello(cluster, process, true, none, none, none, none));
   }
 
@@ -91,7 +91,7 @@ final class PeerKeys {
       return shown.equals(peer.key());
     }
     if (isKnown) {
-      troubles.put(peer.name, new Seen(new KeyTrouble.Refused(from, shown, heard), now));
+      troubles.put(peer.name, new Seen(new KeyMismatch.Refused(from, shown, heard), now));
       String but =
           shown
               .map(key -> "its own key " + key + " is not the key of that node")
@@ -103,10 +103,10 @@ final class PeerKeys {
   }
 
   /** Whether the card's sender seals for this node's key. */
-  boolean isWelcome(Peer peer, Card card, long now) {
+  boolean isWelcome(Peer peer, KeyAnnouncement card, long now) {
     boolean welcome = card.expected().equals(Optional.of(own.shown()));
     if (!welcome && card.expected().isPresent() && !isHeard(peer, now)) {
-      troubles.put(peer.name, new Seen(new KeyTrouble.Unwelcome(self, own.shown()), now));
+      troubles.put(peer.name, new Seen(new KeyMismatch.Unwelcome(self, own.shown()), now));
     }
     return welcome;
   }
@@ -121,8 +121,8 @@ final class PeerKeys {
   }
 
   /** What is wrong at present, by peer. Any thread may ask. */
-  SortedMap<NodeName, KeyTrouble> troubles(long now) {
-    SortedMap<NodeName, KeyTrouble> present = new TreeMap<>();
+  SortedMap<NodeName, KeyMismatch> troubles(long now) {
+    SortedMap<NodeName, KeyMismatch> present = new TreeMap<>();
     troubles.forEach((name, seen) -> {
       if (now - seen.nanos < LASTS_NANOS) {
         present.put(name, seen.trouble);

@@ -158,8 +158,8 @@ final class PeerLink {
   }
 
   /** What came of the peer over this link. */
-  Receipt.Entry receipt() {
-    return new Receipt.Entry(received.sum(), state.longest());
+  LinkReport.Entry receipt() {
+    return new LinkReport.Entry(received.sum(), state.longest());
   }
 
   /** Whether anything went over it since it was last looked after. */
@@ -172,7 +172,7 @@ final class PeerLink {
   }
 
   /** The peer says what came of ours. */
-  void told(Receipt.Entry entry, long nowNanos) {
+  void told(LinkReport.Entry entry, long nowNanos) {
     state.told(entry, sent.sum(), nowNanos);
   }
 

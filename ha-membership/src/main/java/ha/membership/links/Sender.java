@@ -87,8 +87,8 @@ final class Sender {
   private void sendPieces(
       @Nullable PairSecret pair, long counter, byte type, ByteBuffer body, PeerLink path) {
     int room = path.state.carries() - Datagram.SHORTEST;
-    for (int begin = 0; begin <= body.remaining(); begin += room - Pieces.HEADER) {
-      int length = Pieces.cut(counter, type, body, begin, room, piece);
+    for (int begin = 0; begin <= body.remaining(); begin += room - PacketFragments.HEADER) {
+      int length = PacketFragments.cut(counter, type, body, begin, room, piece);
       seal(pair, Datagram.PIECE, piece, 0, length);
       path.send(packet);
     }

@@ -18,9 +18,10 @@ import org.jgroups.stack.Protocol;
 import org.jgroups.util.NameCache;
 
 /**
- * The JGroups channel on top of the wire: reliable, ordered unicasts to every process that proved
- * itself. It has no group, for who takes part is the agreement's to say. Connections never expire
- * by themselves; {@link Outbox} bounds what is on its way.
+ * The JGroups channel on top of {@link Wire}. It delivers unicast messages reliably and in order to
+ * every authenticated process. It has no views, because the membership protocol determines the
+ * members (ADR 4). Connections never expire automatically, and {@link Outbox} limits the data in
+ * transit.
  */
 final class Stack implements AutoCloseable {
   /** Clusters are told apart by the wire; a short name here saves bytes in every message. */

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Single datagrams between nodes over every link. One thread reads all sockets, judges what comes,
- * keeps the sessions, measures the links; it alone changes peers and sessions. Any thread may send.
+ * Sends and receives single packets over all links. One thread reads all sockets, validates the
+ * packets, maintains the peers and sessions, and monitors the links. Any thread may send.
  */
 final class Wire implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Wire.class);
@@ -44,8 +44,8 @@ final class Wire implements AutoCloseable {
   private final WireEvents events;
   private final Selector selector;
   private final Sender sender;
-  private final Reception reception;
-  private final List<OwnLink> ownLinks = new ArrayList<>();
+  private final PacketReceiver reception;
+  private final List<LocalLink> ownLinks = new ArrayList<>();
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final SecureRandom random = new SecureRandom();
   private final ByteBuffer incoming = ByteBuffer.allocateDirect(Datagram.LONGEST + 1);
@@ -67,7 +67,7 @@ final class Wire implements AutoCloseable {
       throw new LinksException("cannot open a selector: " + e.getMessage(), e);
     }
     sender = new Sender(config, selector::wakeup);
-    reception = new Reception(this, events, config, self);
+    reception = new PacketReceiver(this, events, config, self);
     thread = threads.newThread(this::run);
   }
 
@@ -88,7 +88,7 @@ final class Wire implements AutoCloseable {
   private void bind() throws LinksException {
     List<String> missing = new ArrayList<>();
     for (InetSocketAddress address : config.ownLinks()) {
-      OwnLink link = new OwnLink(ownLinks.size(), address);
+      LocalLink link = new LocalLink(ownLinks.size(), address);
       ownLinks.add(link);
       if (!link.ensureOpen(selector, reader(link))) {
         missing.add(LinksConfig.text(address));
@@ -109,14 +109,16 @@ final class Wire implements AutoCloseable {
                           + " had --set-links NODE=ADDRESS[,ADDRESS...] ..."));
     }
     for (String address : missing) {
-      LOG.warn("this server currently does not have the address {}; continuing without that link", address);
+      LOG.warn(
+          "this server currently does not have the address {}; continuing without that link",
+          address);
     }
   }
 
   /** The node whose addresses this machine has. */
   private Optional<NodeName> whose() {
     return config.peers().entrySet().stream()
-        .filter(peer -> peer.getValue().stream().anyMatch(OwnLink::isOfThisMachine))
+        .filter(peer -> peer.getValue().stream().anyMatch(LocalLink::isOfThisMachine))
         .map(Map.Entry::getKey)
         .findFirst();
   }
@@ -129,7 +131,7 @@ final class Wire implements AutoCloseable {
     return sender;
   }
 
-  Reception reception() {
+  PacketReceiver reception() {
     return reception;
   }
 
@@ -246,7 +248,7 @@ final class Wire implements AutoCloseable {
     }
   }
 
-  private Runnable reader(OwnLink link) {
+  private Runnable reader(LocalLink link) {
     return () -> {
       try {
         for (int i = 0; i < DATAGRAMS_PER_TURN; i++) {
@@ -262,11 +264,11 @@ final class Wire implements AutoCloseable {
   }
 
   /** {@code answer}: it came to the socket that we send from, not to the one that is known. */
-  private void judge(OwnLink link, InetSocketAddress source, boolean answer) {
+  private void judge(LocalLink link, InetSocketAddress source, boolean answer) {
     int length = incoming.flip().remaining();
     incoming.get(datagram, 0, length);
     try {
-      Reception.Origin origin = new Reception.Origin(link, source, answer);
+      PacketReceiver.Origin origin = new PacketReceiver.Origin(link, source, answer);
       reception.take(origin, datagram, length, System.nanoTime());
     } catch (RuntimeException e) {
       LOG.error("dropped a packet that caused an error", e);
@@ -370,7 +372,7 @@ final class Wire implements AutoCloseable {
     if (!doubt && !measure) {
       return;
     }
-    Receipt receipt = peer.receipt();
+    LinkReport receipt = peer.receipt();
     if (doubt) {
       sender.send(Datagram.RECEIPT, receipt.encode(0), peer, path);
     }
@@ -395,7 +397,7 @@ final class Wire implements AutoCloseable {
   }
 
   private void reopen() {
-    for (OwnLink link : ownLinks) {
+    for (LocalLink link : ownLinks) {
       try {
         link.ensureOpen(selector, reader(link));
       } catch (LinksException e) {
@@ -437,7 +439,7 @@ final class Wire implements AutoCloseable {
   }
 
   private void release() {
-    ownLinks.forEach(OwnLink::close);
+    ownLinks.forEach(LocalLink::close);
     peers.values().forEach(Peer::close);
     try {
       selector.close();

@@ -19,14 +19,15 @@
  * <p>The handshake takes three hello packets: A's challenge, B's response with its own challenge,
  * and A's response. Hellos are sent five times per second until the handshake completes. They are
  * also sent after a restart, a key change or a pause, and to unreachable peers. A peer's new
- * process is accepted only when its previous process has stopped sending ({@code Duplicates}).
+ * process is accepted only when its previous process has stopped sending ({@code
+ * DuplicateDetector}).
  *
- * <p>Each daemon reports to its peers what it received on each link ({@code Receipt}). It does so
- * once per second, five times per second if a link seems faulty, and less often in large clusters.
- * The reports reveal one-way links ({@code PathState}), packet loss, and the largest packet that
- * arrives ({@code PathSize}). Larger packets are split ({@code Pieces}), so delivery depends
- * neither on IP fragmentation nor on ICMP messages. Packets to an older daemon that sends no
- * reports are not split.
+ * <p>Each daemon reports to its peers what it received on each link ({@code LinkReport}). It does
+ * so once per second, five times per second if a link seems faulty, and less often in large
+ * clusters. The reports reveal one-way links ({@code PathState}), packet loss, and the largest
+ * packet that arrives ({@code PathSize}). Larger packets are split ({@code PacketFragments}), so
+ * delivery depends neither on IP fragmentation nor on ICMP messages. Packets to an older daemon
+ * that sends no reports are not split.
  */
 @NullMarked
 package ha.membership.links;

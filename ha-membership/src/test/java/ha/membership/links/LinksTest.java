@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import ha.membership.links.Reception.Verdict;
+import ha.membership.links.PacketReceiver.Verdict;
 import ha.model.NodeName;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

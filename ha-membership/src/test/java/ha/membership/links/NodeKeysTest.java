@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import ha.membership.links.Reception.Verdict;
+import ha.membership.links.PacketReceiver.Verdict;
 import ha.model.NodeName;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -49,10 +49,10 @@ class NodeKeysTest {
       await().atMost(SOON).until(() -> other.links.keyTroubles().containsKey(A));
       await().atMost(SOON).until(() -> a.links.count(Verdict.FORGED) > 5);
       assertThat(other.links.keyTroubles().get(A))
-          .isEqualTo(new KeyTrouble.Unwelcome(B, key("other")));
+          .isEqualTo(new KeyMismatch.Unwelcome(B, key("other")));
       assertThat(a.links.keyTroubles().get(B))
           .isInstanceOfSatisfying(
-              KeyTrouble.Refused.class,
+              KeyMismatch.Refused.class,
               refused -> assertThat(refused.shown()).contains(key("other")));
       assertThat(a.beats).isEmpty();
       assertThat(a.links.provenKeys()).isEmpty();

@@ -13,11 +13,11 @@ final class PathStateTest {
   @Test
   void probesThatWentToADeadPeerSayNothingOfSizes() {
     PathState state = new PathState(WHOLE, 0);
-    state.told(new Receipt.Entry(10, WHOLE), 10, 0);
+    state.told(new LinkReport.Entry(10, WHOLE), 10, 0);
     for (int second = 1; second <= 30; second++) {
       state.probe(second * SECOND);
     }
-    state.told(new Receipt.Entry(11, 200), 50, 31 * SECOND);
+    state.told(new LinkReport.Entry(11, 200), 50, 31 * SECOND);
 
     assertThat(state.carries()).isEqualTo(WHOLE);
   }

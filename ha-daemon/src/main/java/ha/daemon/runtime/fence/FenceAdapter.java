@@ -11,8 +11,8 @@ import ha.daemon.controller.event.FenceOutcomes;
 import ha.daemon.controller.leader.Unfenced;
 import ha.daemon.core.NodeCore;
 import ha.daemon.identity.PowerLevel;
-import ha.daemon.secret.ChangingPassword;
 import ha.daemon.secret.FenceDevices;
+import ha.daemon.secret.PasswordFallbackDevice;
 import ha.fencing.FenceHandle;
 import ha.fencing.FenceOutcome;
 import ha.fencing.FenceProgress;
@@ -289,7 +289,8 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
                 bmcs.put(id, bmc);
               }
               built.put(
-                  id, ChangingPassword.around(b.device(), definition, directory, this::build));
+                  id,
+                  PasswordFallbackDevice.around(b.device(), definition, directory, this::build));
             }
             case DeviceBuild.Rejected r -> {
               r.problems().forEach(LOG::error);
@@ -323,7 +324,9 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
           order.request(),
           order.mode() == FenceMode.ON
               ? new OnEnded(false, why)
-              : new Failed("", why + "; if " + order.node() + " is definitely powered off, run: " + confirm));
+              : new Failed(
+                  "",
+                  why + "; if " + order.node() + " is definitely powered off, run: " + confirm));
       return;
     }
     FenceRequest request =

@@ -1,8 +1,7 @@
 package ha.daemon.runtime.loop;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
 import ha.api.ApiError;
+import ha.api.RequestError;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEffect;
@@ -11,6 +10,7 @@ import ha.daemon.core.NodeCore;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.MonoTime;
 import ha.model.Term;
+import ha.model.message.Fix;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
@@ -31,11 +31,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one thread that owns the core: takes an event, steps, hands the effects to the edges. Ticks
- * twice a heartbeat, however much else there is to do.
+ * The main loop, which is the only thread that accesses the core. It takes an event, runs one step,
+ * and passes the effects to the I/O adapters. It generates two timer ticks per heartbeat interval,
+ * regardless of the load.
  *
- * <p>Being woken costs more than a step. So while nothing but beats come and the agreement is calm,
- * it sleeps until its own beat is due, and takes the others' then, each at the moment it came.
+ * <p>Waking the thread costs more than a step. While the cluster is stable and only heartbeats
+ * arrive, the loop therefore sleeps until its own heartbeat is due. It then processes the received
+ * heartbeats with their arrival times.
  */
 public final class Loop {
   private static final Logger LOG = LoggerFactory.getLogger("had");
@@ -169,7 +171,11 @@ public final class Loop {
     } finally {
       // Nobody will answer them any more, and the API waits for them before it closes.
       ApiReply ended =
-          ApiReply.failed(ApiError.Kind.NO_QUORUM, RequestError.DAEMON_NOT_RUNNING, "this daemon has exited", Fix.hactl("status"));
+          ApiReply.failed(
+              ApiError.Kind.NO_QUORUM,
+              RequestError.DAEMON_NOT_RUNNING,
+              "this daemon has exited",
+              Fix.hactl("status"));
       calls.values().forEach(waiting -> waiting.complete(ended));
     }
   }

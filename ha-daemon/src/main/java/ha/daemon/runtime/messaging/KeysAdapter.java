@@ -3,7 +3,7 @@ package ha.daemon.runtime.messaging;
 import ha.api.NodeStatus.KeyOwner;
 import ha.api.NodeStatus.OtherKey;
 import ha.daemon.secret.NodeKeys;
-import ha.membership.links.KeyTrouble;
+import ha.membership.links.KeyMismatch;
 import ha.membership.links.KnownKeys;
 import ha.membership.links.LinkStatus;
 import ha.membership.links.Links;
@@ -97,14 +97,14 @@ public final class KeysAdapter implements NodeKeys.Heard {
     return some;
   }
 
-  static OtherKey inWordsOfApi(KeyTrouble trouble) {
+  static OtherKey inWordsOfApi(KeyMismatch trouble) {
     return switch (trouble) {
-      case KeyTrouble.Refused r ->
+      case KeyMismatch.Refused r ->
           new OtherKey(
               r.peerIsHeard() ? KeyOwner.IMPOSTOR : KeyOwner.THAT_NODE,
               r.shown().map(NodeKey::text),
               r.from().getAddress().getHostAddress());
-      case KeyTrouble.Unwelcome u ->
+      case KeyMismatch.Unwelcome u ->
           new OtherKey(KeyOwner.THIS_NODE, Optional.of(u.own().text()), u.self().value());
     };
   }

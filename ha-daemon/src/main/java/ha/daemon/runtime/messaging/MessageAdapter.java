@@ -1,6 +1,4 @@
 package ha.daemon.runtime.messaging;
-import ha.daemon.runtime.loop.WorkThread;
-import ha.daemon.runtime.config.ReadAhead;
 
 import ha.api.NodeStatus;
 import ha.api.NodeStatus.LinkState;
@@ -10,12 +8,14 @@ import ha.daemon.api.view.LinkDiagnosis;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.runtime.config.ReadAhead;
+import ha.daemon.runtime.loop.WorkThread;
 import ha.fencing.watchdog.RealTimePriority;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.Build;
 import ha.membership.agreement.PeerMessage;
-import ha.membership.links.KeyTrouble;
+import ha.membership.links.KeyMismatch;
 import ha.membership.links.KnownKeys;
 import ha.membership.links.LinkStatus;
 import ha.membership.links.Links;
@@ -73,7 +73,9 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
   /** Nodes that read packed answers, by the newest call of each. */
   private final Set<NodeName> unpacking = ConcurrentHashMap.newKeySet();
 
-  /** Nodes that read a {@link CompactHeartbeat}, and whatever is packed, by the newest beat of each. */
+  /**
+   * Nodes that read a {@link CompactHeartbeat}, and whatever is packed, by the newest beat of each.
+   */
   private final Set<NodeName> readingCompact = ConcurrentHashMap.newKeySet();
 
   /** The newest promise that was sent, and when; of the sender's thread. */
@@ -203,7 +205,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
       return;
     }
     TreeMap<NodeName, List<NodeStatus.LinkStatus>> seen = new TreeMap<>();
-    SortedMap<NodeName, KeyTrouble> ofKeys = links.keyTroubles();
+    SortedMap<NodeName, KeyMismatch> ofKeys = links.keyTroubles();
     SortedMap<NodeName, NodeName> duplicates = links.duplicates();
     for (LinkStatus link : links.status()) {
       Optional<OtherKey> key =
@@ -302,7 +304,9 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
 
   /** In whichever form it has travelled. */
   public static DaemonMessage read(byte[] payload) {
-    return CompactHeartbeat.is(payload) ? CompactHeartbeat.read(payload) : MessageCodec.decode(payload);
+    return CompactHeartbeat.is(payload)
+        ? CompactHeartbeat.read(payload)
+        : MessageCodec.decode(payload);
   }
 
   /** What the core hears when another node has sent this. */

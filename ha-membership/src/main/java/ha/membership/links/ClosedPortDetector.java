@@ -3,11 +3,11 @@ package ha.membership.links;
 import java.time.Duration;
 
 /**
- * Collects the answers "port unreachable" of a peer's host. Two over 100 ms, or three and then 150
- * ms of silence (a host limits how many it sends), and nothing heard meanwhile, make a dead
- * process.
+ * Detects a closed port from a peer's "port unreachable" replies. It requires two replies over 100
+ * ms, or three replies and then 150 ms without any, because a host limits their rate. No packet
+ * from the peer may arrive in the meantime.
  */
-final class GoneDetector {
+final class ClosedPortDetector {
   /** When to ask again after the first answer, so that a second one may come. */
   private static final long[] PROBES = {
     Duration.ofMillis(55).toNanos(),

@@ -14,11 +14,11 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * Takes secrets in that were sealed for this process. The links encrypt what nodes say to each
- * other with the cluster's key; but whoever has that key, and has listened, must not learn the next
- * one: that is what a key is changed for. X25519 (RFC 9180, DHKEM) and AES-GCM.
+ * Encrypts a secret for one daemon process, using X25519 (RFC 9180, DHKEM) and AES-GCM. Link
+ * encryption is not enough for a key rotation, because someone who has the old cluster key and
+ * records the traffic must not learn the new key.
  */
-final class Letterbox {
+final class SecretEncryption {
   private static final String CURVE = "X25519";
 
   /** Each letter has a key of its own, so its nonce may always be the same. */
@@ -26,7 +26,7 @@ final class Letterbox {
 
   private final KeyPair pair;
 
-  Letterbox() {
+  SecretEncryption() {
     try {
       pair = KeyPairGenerator.getInstance(CURVE).generateKeyPair();
     } catch (GeneralSecurityException e) {

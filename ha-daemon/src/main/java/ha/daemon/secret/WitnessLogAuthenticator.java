@@ -28,10 +28,11 @@ import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 
 /**
- * Lets a witness keep the ledger without being believed: who leads vouches for all that it gives
- * the witness, and who fetches it from there looks at that. Thread-safe.
+ * Authenticates the log entries and snapshots that are stored on the untrusted witness. The leader
+ * adds HMACs to everything that it sends there, and a node that fetches the data verifies them.
+ * Thread-safe.
  */
-final class Vouchers {
+final class WitnessLogAuthenticator {
   private static final int TAG_BYTES = 18;
 
   private final NodeName self;
@@ -41,7 +42,7 @@ final class Vouchers {
   /** An entry stands for all before it, so it is vouched for together with what it follows. */
   private record Placed(Position after, LogEntry entry) {}
 
-  Vouchers(NodeName self, PrivateNodeKey own) {
+  WitnessLogAuthenticator(NodeName self, PrivateNodeKey own) {
     this.self = self;
     this.own = own;
   }

@@ -1,6 +1,6 @@
 package ha.membership.links;
 
-import ha.membership.links.Complaints.Cause;
+import ha.membership.links.PacketErrorLog.Cause;
 import ha.model.NodeName;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
@@ -14,10 +14,11 @@ import javax.crypto.Cipher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges every datagram that comes in. The order is: size and magic, key, cluster, tag, session
- * proven, first copy; only then is a payload looked at. Owned by the wire's thread.
+ * Validates each incoming packet before its payload is read. The checks are, in order: size and
+ * magic number, key, cluster, authentication tag, authenticated session, and duplicates. Owned by
+ * the wire's thread.
  */
-final class Reception {
+final class PacketReceiver {
   /** What becomes of a datagram. */
   enum Verdict {
     /** Authentic, of a proven session, first copy. */
@@ -41,14 +42,14 @@ final class Reception {
   private static final int MOST_UNPROVEN = 64;
 
   final PeerKeys peerKeys;
-  final Duplicates duplicates;
+  final DuplicateDetector duplicates;
 
   private final Wire wire;
   private final WireEvents events;
   private final String cluster;
   private final PeerIdentity self;
   private final int clusterTag;
-  private final Complaints complaints = new Complaints();
+  private final PacketErrorLog complaints = new PacketErrorLog();
   private final Cipher cipher = Sender.newCipher();
   private final byte[] plain = new byte[Datagram.LONGEST];
 
@@ -74,7 +75,7 @@ final class Reception {
 
   private final Map<Verdict, LongAdder> counts = new ConcurrentHashMap<>();
 
-  Reception(Wire wire, WireEvents events, LinksConfig config, PeerIdentity self) {
+  PacketReceiver(Wire wire, WireEvents events, LinksConfig config, PeerIdentity self) {
     this.wire = wire;
     this.events = events;
     this.cluster = config.cluster();
@@ -82,7 +83,7 @@ final class Reception {
     this.keys = config.keys();
     this.self = self;
     this.peerKeys = new PeerKeys(wire, config);
-    this.duplicates = new Duplicates(wire, events, cluster, self);
+    this.duplicates = new DuplicateDetector(wire, events, cluster, self);
   }
 
   void keys(KeyRing ring) {
@@ -108,7 +109,7 @@ final class Reception {
    * @param answer whether to the socket that we send from. A firewall lets answers through where it
    *     stops all else, so they say nothing of the link
    */
-  record Origin(OwnLink link, InetSocketAddress source, boolean answer) {}
+  record Origin(LocalLink link, InetSocketAddress source, boolean answer) {}
 
   void take(Origin origin, byte[] data, int length, long now) {
     InetSocketAddress source = origin.source;
@@ -182,7 +183,7 @@ final class Reception {
   /** An authentic datagram; type and body, {@code length} bytes, are in {@code plain}. */
   private record Opened(
       Origin origin, int sealed, IncomingSession session, long counter, int length, long now) {
-    OwnLink link() {
+    LocalLink link() {
       return origin.link;
     }
 
@@ -207,7 +208,7 @@ final class Reception {
         Hello.decode(plain, 1, datagram.length - 1)
             .ifPresentOrElse(hello -> stranger(datagram, hello), () -> judged(Verdict.MALFORMED));
       } else if (type == Datagram.CARD) {
-        Card.decode(plain, 1, datagram.length - 1)
+        KeyAnnouncement.decode(plain, 1, datagram.length - 1)
             .ifPresentOrElse(card -> introduced(datagram, card), () -> judged(Verdict.MALFORMED));
       } else {
         judged(ownCluster ? Verdict.UNPROVEN : Verdict.FOREIGN);
@@ -235,7 +236,7 @@ final class Reception {
     deliver(peer, datagram);
   }
 
-  private void piecesMade(Peer peer, Opened last, Pieces.Whole whole) {
+  private void piecesMade(Peer peer, Opened last, PacketFragments.Whole whole) {
     if (!last.session.first(whole.counter)) {
       judged(Verdict.COPY);
       return;
@@ -257,7 +258,7 @@ final class Reception {
       }
       case Datagram.PING, Datagram.PONG -> pingOrPong(peer, datagram);
       case Datagram.RECEIPT ->
-          Receipt.decode(plain, 1, datagram.length - 1)
+          LinkReport.decode(plain, 1, datagram.length - 1)
               .ifPresent(receipt -> peer.told(receipt, datagram.now));
       case Datagram.HELLO ->
           Hello.decode(plain, 1, datagram.length - 1)
@@ -307,7 +308,7 @@ final class Reception {
     return peer;
   }
 
-  private void introduced(Opened datagram, Card card) {
+  private void introduced(Opened datagram, KeyAnnouncement card) {
     Peer peer = named(datagram, card.hello());
     if (peer == null) {
       return;

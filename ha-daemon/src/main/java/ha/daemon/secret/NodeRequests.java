@@ -1,7 +1,4 @@
 package ha.daemon.secret;
-import ha.model.message.Fix;
-import ha.daemon.call.DaemonError;
-import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -10,11 +7,14 @@ import ha.api.Endpoints;
 import ha.api.NodeSecrets;
 import ha.api.NodeStatus;
 import ha.api.Refusal;
+import ha.api.RequestError;
 import ha.api.SecretRequest;
 import ha.api.SecretStep;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.daemon.call.DaemonError;
 import ha.model.NodeName;
+import ha.model.message.Fix;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,11 +26,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * How a change of a secret reaches all nodes, this one too. Waits for their answers.
+ * Sends one step of a key or password change to all nodes, including this one, and waits for their
+ * responses.
  *
- * @param api answers calls, passing them on to the nodes that they are for
+ * @param api handles a request, and forwards it if it is for another node
  */
-record Nodes(Function<ApiCall, CompletableFuture<ApiReply>> api, String author) {
+record NodeRequests(Function<ApiCall, CompletableFuture<ApiReply>> api, String author) {
 
   /** Longer than a fence device may take to answer. */
   private static final Duration PATIENCE = Duration.ofSeconds(16);
@@ -57,7 +58,9 @@ record Nodes(Function<ApiCall, CompletableFuture<ApiReply>> api, String author) 
   }
 
   private ApiReply ask(ApiCall call, String who) throws Refusal {
-    ApiReply silent = ApiReply.failed(Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "no answer", Fix.hactl("status"));
+    ApiReply silent =
+        ApiReply.failed(
+            Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "no answer", Fix.hactl("status"));
     ApiReply reply =
         api.apply(call)
             .completeOnTimeout(silent, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
@@ -67,7 +70,11 @@ record Nodes(Function<ApiCall, CompletableFuture<ApiReply>> api, String author) 
     }
     ApiError error = reply.read(ApiError.class);
     throw LegacyErrors.isUnknownEndpoint(error)
-        ? new Refusal(Kind.REFUSED, RequestError.UPGRADE_REQUIRED, who + " runs an older version, which cannot do this", Fix.advice("install the same version on all nodes, and restart had there"))
+        ? new Refusal(
+            Kind.REFUSED,
+            RequestError.UPGRADE_REQUIRED,
+            who + " runs an older version, which cannot do this",
+            Fix.advice("install the same version on all nodes, and restart had there"))
         : new Refusal(error.withMessage(who + ": " + error.message()));
   }
 
@@ -80,7 +87,8 @@ record Nodes(Function<ApiCall, CompletableFuture<ApiReply>> api, String author) 
   static List<NodeName> takingPart(ClusterStatus status, List<NodeName> without, String secret)
       throws Refusal {
     if (!status.quorum().held()) {
-      throw new Refusal(Kind.NO_QUORUM, RequestError.NO_LEADER, "the cluster has no quorum", Fix.hactl("status"));
+      throw new Refusal(
+          Kind.NO_QUORUM, RequestError.NO_LEADER, "the cluster has no quorum", Fix.hactl("status"));
     }
     List<NodeName> unknown = new ArrayList<>(without);
     List<NodeName> present = new ArrayList<>();
@@ -88,15 +96,28 @@ record Nodes(Function<ApiCall, CompletableFuture<ApiReply>> api, String author) 
       boolean leftOut = unknown.remove(node.name());
       boolean away = node.standing() != Standing.MEMBER;
       if (leftOut && !away && !status.witnesses().contains(node.name())) {
-        throw new Refusal(Kind.REFUSED, RequestError.INVALID_ARGUMENT, node.name() + " is online and needs the " + secret, Fix.advice("remove --without " + node.name()));
+        throw new Refusal(
+            Kind.REFUSED,
+            RequestError.INVALID_ARGUMENT,
+            node.name() + " is online and needs the " + secret,
+            Fix.advice("remove --without " + node.name()));
       } else if (!leftOut && away) {
-        throw new Refusal(Kind.REFUSED, DaemonError.ALL_NODES_REQUIRED, node.name() + " is offline and would keep the old " + secret, Fix.advice("wait until hactl status shows it as a member, or add --without " + node.name()));
+        throw new Refusal(
+            Kind.REFUSED,
+            DaemonError.ALL_NODES_REQUIRED,
+            node.name() + " is offline and would keep the old " + secret,
+            Fix.advice(
+                "wait until hactl status shows it as a member, or add --without " + node.name()));
       } else if (!leftOut) {
         present.add(node.name());
       }
     }
     if (!unknown.isEmpty()) {
-      throw new Refusal(Kind.NOT_FOUND, RequestError.NO_SUCH_NODE, "no node '" + unknown.getFirst() + "'", Fix.hactl("status"));
+      throw new Refusal(
+          Kind.NOT_FOUND,
+          RequestError.NO_SUCH_NODE,
+          "no node '" + unknown.getFirst() + "'",
+          Fix.hactl("status"));
     }
     return present;
   }

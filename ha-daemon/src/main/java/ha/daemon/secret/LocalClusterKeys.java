@@ -1,33 +1,34 @@
 package ha.daemon.secret;
-import ha.model.message.Fix;
-import ha.daemon.call.DaemonError;
 
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
+import ha.daemon.call.DaemonError;
 import ha.membership.links.KeyRing;
 import ha.membership.links.KeyStore;
 import ha.membership.links.LinksException;
+import ha.model.message.Fix;
 import ha.model.yaml.NodeConfig;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The cluster's keys on this node: first on its disk, then in use. */
-public final class OwnKeys {
-  private static final Logger LOG = LoggerFactory.getLogger(OwnKeys.class);
+/** The cluster keys on this node. A change is written to disk before it takes effect. */
+public final class LocalClusterKeys {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalClusterKeys.class);
 
   private final KeyStore store;
   private final Consumer<KeyRing> links;
   private KeyRing used;
 
   /** Those that a daemon begins with; {@code links} use another ring as soon as there is one. */
-  public static OwnKeys read(NodeConfig config, Consumer<KeyRing> links) throws LinksException {
+  public static LocalClusterKeys read(NodeConfig config, Consumer<KeyRing> links)
+      throws LinksException {
     KeyStore store = new KeyStore(config.keyFile(), config.previousKeyFile());
-    return new OwnKeys(store, store.read(), links);
+    return new LocalClusterKeys(store, store.read(), links);
   }
 
-  OwnKeys(KeyStore store, KeyRing used, Consumer<KeyRing> links) {
+  LocalClusterKeys(KeyStore store, KeyRing used, Consumer<KeyRing> links) {
     this.store = store;
     this.used = used;
     this.links = links;
@@ -47,11 +48,19 @@ public final class OwnKeys {
   /** The names of the keys that are accepted, the one that seals first. */
   synchronized List<String> names() throws Refusal {
     if (store.previous().isPresent()) {
-      throw new Refusal(Kind.REFUSED, DaemonError.KEY_FILE_CONFLICT, "had.yaml keeps " + store.previous().get() + " accepted", Fix.advice("remove previous-key-file from had.yaml on that node, and restart had"));
+      throw new Refusal(
+          Kind.REFUSED,
+          DaemonError.KEY_FILE_CONFLICT,
+          "had.yaml keeps " + store.previous().get() + " accepted",
+          Fix.advice("remove previous-key-file from had.yaml on that node, and restart had"));
     }
     try {
       if (!used.names().contains(store.read().names().getFirst())) {
-        throw new Refusal(Kind.REFUSED, DaemonError.KEY_FILE_CONFLICT, "the key file was changed after had started on that node", Fix.advice("restore the cluster key, or restart had on that node"));
+        throw new Refusal(
+            Kind.REFUSED,
+            DaemonError.KEY_FILE_CONFLICT,
+            "the key file was changed after had started on that node",
+            Fix.advice("restore the cluster key, or restart had on that node"));
       }
     } catch (LinksException e) {
       throw failed(e);

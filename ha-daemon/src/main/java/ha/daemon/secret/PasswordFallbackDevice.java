@@ -18,19 +18,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A device whose password may be changed at any moment, here or there. Where it does not let us in,
- * and there is a next password, that is tried, and kept if it works: so a change that was broken
- * off leaves no node without a password.
+ * A fence device that tolerates a password change in progress. If the login fails and a pending
+ * password exists, it tries that password and keeps it if it works. An interrupted change therefore
+ * never locks a node out.
  */
-public final class ChangingPassword implements FenceDevice {
-  private static final Logger LOG = LoggerFactory.getLogger(ChangingPassword.class);
+public final class PasswordFallbackDevice implements FenceDevice {
+  private static final Logger LOG = LoggerFactory.getLogger(PasswordFallbackDevice.class);
 
   private final FenceDeviceDefinition definition;
   private final FenceDevice device;
   private final PasswordFiles files;
   private final Function<FenceDeviceDefinition, DeviceBuild> build;
 
-  private ChangingPassword(
+  private PasswordFallbackDevice(
       FenceDeviceDefinition definition,
       FenceDevice device,
       PasswordFiles files,
@@ -48,7 +48,7 @@ public final class ChangingPassword implements FenceDevice {
       Path directory,
       Function<FenceDeviceDefinition, DeviceBuild> build) {
     return PasswordFiles.of(definition, directory)
-        .<FenceDevice>map(files -> new ChangingPassword(definition, device, files, build))
+        .<FenceDevice>map(files -> new PasswordFallbackDevice(definition, device, files, build))
         .orElse(device);
   }
 
@@ -68,9 +68,11 @@ public final class ChangingPassword implements FenceDevice {
     }
     try {
       files.take();
-      LOG.info("{} accepts the new password, which is now stored in {}", definition.id(), files.file());
+      LOG.info(
+          "{} accepts the new password, which is now stored in {}", definition.id(), files.file());
     } catch (IOException e) {
-      LOG.warn("{} accepts only the password in {}: {}", definition.id(), files.next(), e.getMessage());
+      LOG.warn(
+          "{} accepts only the password in {}: {}", definition.id(), files.next(), e.getMessage());
     }
     return second;
   }

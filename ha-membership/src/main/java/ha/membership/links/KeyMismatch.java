@@ -4,8 +4,8 @@ import ha.model.NodeName;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 
-/** Why one who has the cluster's key, and gives a peer's name, and this node do not talk. */
-public sealed interface KeyTrouble {
+/** The reason why a process that has the cluster key and uses a peer's name cannot connect. */
+public sealed interface KeyMismatch {
   /**
    * It is not heard, for the peer is known by another key.
    *
@@ -13,8 +13,8 @@ public sealed interface KeyTrouble {
    * @param peerIsHeard whether the peer itself is there, with its key
    */
   record Refused(InetSocketAddress from, Optional<NodeKey> shown, boolean peerIsHeard)
-      implements KeyTrouble {}
+      implements KeyMismatch {}
 
   /** The peer knows this node by another key than {@code own}. */
-  record Unwelcome(NodeName self, NodeKey own) implements KeyTrouble {}
+  record Unwelcome(NodeName self, NodeKey own) implements KeyMismatch {}
 }

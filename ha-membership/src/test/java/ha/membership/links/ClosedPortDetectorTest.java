@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class GoneDetectorTest {
+class ClosedPortDetectorTest {
   private static final long MS = 1_000_000;
-  private final GoneDetector detector = new GoneDetector();
+  private final ClosedPortDetector detector = new ClosedPortDetector();
 
   @Test
   void twoAnswersOver100MillisecondsMakeADeadProcess() {

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one node says of another's datagrams: how many came over each link since it began to listen,
- * and how long the longest was of late. Filled up to some length it is a probe as well.
+ * A node's report on the packets that it received from a peer: the total count on each link, and
+ * the largest recent size. A report that is padded to a given length also probes the path's MTU.
  */
-record Receipt(List<Entry> links) {
+record LinkReport(List<Entry> links) {
   private static final int ENTRY = Long.BYTES + Integer.BYTES;
 
   /** Of one link. */
@@ -24,7 +24,7 @@ record Receipt(List<Entry> links) {
   }
 
   /** Reads an authentic body; empty if it is none. */
-  static Optional<Receipt> decode(byte[] bytes, int offset, int length) {
+  static Optional<LinkReport> decode(byte[] bytes, int offset, int length) {
     ByteBuffer in = ByteBuffer.wrap(bytes, offset, length);
     int count = in.hasRemaining() ? in.get() : -1;
     if (count < 0 || count > LinksConfig.MOST_LINKS || in.remaining() < count * ENTRY) {
@@ -34,6 +34,6 @@ record Receipt(List<Entry> links) {
     for (int i = 0; i < count; i++) {
       links.add(new Entry(in.getLong(), in.getInt()));
     }
-    return Optional.of(new Receipt(links));
+    return Optional.of(new LinkReport(links));
   }
 }

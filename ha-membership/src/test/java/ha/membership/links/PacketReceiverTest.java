@@ -2,7 +2,7 @@ package ha.membership.links;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.membership.links.Reception.Verdict;
+import ha.membership.links.PacketReceiver.Verdict;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import java.net.InetSocketAddress;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Datagrams of every kind, handed to a wire that does not read its sockets itself. */
-class ReceptionTest implements WireEvents {
+class PacketReceiverTest implements WireEvents {
   private static final int ROUNDS = 100_000;
 
   private final AtomicInteger delivered = new AtomicInteger();
@@ -40,7 +40,7 @@ class ReceptionTest implements WireEvents {
   private final OutgoingSession session = sessionOf("b");
   private final byte[] sealed = new byte[Datagram.LONGEST];
   private final InetSocketAddress source = new InetSocketAddress("127.0.0.9", 9);
-  private final OwnLink link = new OwnLink(0, source);
+  private final LocalLink link = new LocalLink(0, source);
   private @Nullable Wire opened;
   private final Map<String, PairSecret> pairs = new TreeMap<>();
   private long now = System.nanoTime();
@@ -92,7 +92,7 @@ class ReceptionTest implements WireEvents {
   }
 
   private void take(byte[] datagram, int length) {
-    wire().reception().take(new Reception.Origin(link, source, false), datagram, length, now);
+    wire().reception().take(new PacketReceiver.Origin(link, source, false), datagram, length, now);
   }
 
   private int seal(byte type, byte[] body) {
@@ -284,7 +284,7 @@ class ReceptionTest implements WireEvents {
     keylessHello();
     assertThat(peerB().identity()).isNull();
     assertThat(wire().reception().peerKeys.troubles(now))
-        .containsEntry(peer.name(), new KeyTrouble.Refused(source, Optional.empty(), false));
+        .containsEntry(peer.name(), new KeyMismatch.Refused(source, Optional.empty(), false));
     wire().reception().peerKeys.know(Map.of());
     keylessHello();
     assertThat(peerB().identity()).isEqualTo(peer);

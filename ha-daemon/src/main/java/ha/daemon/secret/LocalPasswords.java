@@ -1,11 +1,10 @@
 package ha.daemon.secret;
-import ha.model.message.Fix;
-import ha.daemon.call.DaemonError;
-import ha.api.RequestError;
 
 import ha.api.ApiError.Kind;
 import ha.api.NodeSecrets.Trial;
 import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.daemon.call.DaemonError;
 import ha.fencing.FenceTopology;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
@@ -18,6 +17,7 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
+import ha.model.message.Fix;
 import ha.model.system.SecretFile;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** The passwords of fence devices on this node. */
-record OwnPasswords(FenceDevices devices) {
+/** The passwords of the fence devices, as stored on this node. */
+record LocalPasswords(FenceDevices devices) {
   /** For one device to answer. */
   private static final Duration PATIENCE = Duration.ofSeconds(12);
 
@@ -43,7 +43,13 @@ record OwnPasswords(FenceDevices devices) {
     Known device = device(id);
     List<DeviceId> sharing = sharing(device).stream().map(d -> d.definition().id()).toList();
     if (alone && sharing.size() > 1) {
-      throw new Refusal(Kind.REFUSED, DaemonError.PASSWORD_CHANGE_UNSUPPORTED, "the devices " + sharing + " share one password file, " + device.files().file(), Fix.advice("change the password on all these devices yourself, then run this command without --at-device"));
+      throw new Refusal(
+          Kind.REFUSED,
+          DaemonError.PASSWORD_CHANGE_UNSUPPORTED,
+          "the devices " + sharing + " share one password file, " + device.files().file(),
+          Fix.advice(
+              "change the password on all these devices yourself, then run this command without"
+                  + " --at-device"));
     }
     settle(device);
     change(() -> device.files().propose(password));
@@ -97,12 +103,17 @@ record OwnPasswords(FenceDevices devices) {
         asked(
             definition,
             (d, target) ->
-                ChangingPassword.around(d, definition, devices.directory(), devices::build)
+                PasswordFallbackDevice.around(d, definition, devices.directory(), devices::build)
                     .monitor(target, Deadline.after(PATIENCE)));
     boolean neither = result.cause().lasting() || result.cause() == Cause.FAILED;
     if (!result.success() && !neither) {
-      throw new Refusal(Kind.CONFLICT, DaemonError.PASSWORD_NOT_VERIFIED, "an earlier change of this password is unfinished, and the device is not responding: "
-              + result.detail(), Fix.hactl("fence", "test", "NODE").after("retry when the device responds; to check it, run"));
+      throw new Refusal(
+          Kind.CONFLICT,
+          DaemonError.PASSWORD_NOT_VERIFIED,
+          "an earlier change of this password is unfinished, and the device is not responding: "
+              + result.detail(),
+          Fix.hactl("fence", "test", "NODE")
+              .after("retry when the device responds; to check it, run"));
     }
     change(device.files()::drop);
   }
@@ -129,24 +140,36 @@ record OwnPasswords(FenceDevices devices) {
     } catch (SecretFile.Unusable e) {
       throw new Refusal(Kind.USAGE, RequestError.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
     } catch (IOException e) {
-      throw new Refusal(Kind.INTERNAL, DaemonError.NODE_FILE_ERROR, "the password cannot be written: " + e.getMessage());
+      throw new Refusal(
+          Kind.INTERNAL,
+          DaemonError.NODE_FILE_ERROR,
+          "the password cannot be written: " + e.getMessage());
     }
   }
 
   private Definitions definitions() throws Refusal {
     return devices
         .definitions()
-        .orElseThrow(() -> new Refusal(Kind.NOT_FOUND, RequestError.NO_CONFIGURATION, "the cluster has no configuration"));
+        .orElseThrow(() ->
+            new Refusal(
+                Kind.NOT_FOUND, RequestError.NO_CONFIGURATION, "the cluster has no configuration"));
   }
 
   private Known device(DeviceId id) throws Refusal {
     FenceDeviceDefinition definition = definitions().fenceDevices().get(id);
     if (definition == null) {
-      throw new Refusal(Kind.NOT_FOUND, RequestError.NO_SUCH_DEVICE, "no fence device '" + id + "'", Fix.hactl("config", "show"));
+      throw new Refusal(
+          Kind.NOT_FOUND,
+          RequestError.NO_SUCH_DEVICE,
+          "no fence device '" + id + "'",
+          Fix.hactl("config", "show"));
     }
     return known(definition)
         .orElseThrow(() ->
-            new Refusal(Kind.REFUSED, DaemonError.PASSWORD_CHANGE_UNSUPPORTED, "the definition of " + id + " has no password-file"));
+            new Refusal(
+                Kind.REFUSED,
+                DaemonError.PASSWORD_CHANGE_UNSUPPORTED,
+                "the definition of " + id + " has no password-file"));
   }
 
   private Optional<Known> known(FenceDeviceDefinition definition) {
@@ -169,6 +192,11 @@ record OwnPasswords(FenceDevices devices) {
             FenceTopology.levels(definitions, node).stream().anyMatch(level -> level.contains(id)))
         .findFirst()
         .orElseThrow(() ->
-            new Refusal(Kind.REFUSED, DaemonError.PASSWORD_CHANGE_UNSUPPORTED, "no node is fenced with " + id, Fix.advice("add the device to a node's fence list, or remove it from the configuration")));
+            new Refusal(
+                Kind.REFUSED,
+                DaemonError.PASSWORD_CHANGE_UNSUPPORTED,
+                "no node is fenced with " + id,
+                Fix.advice(
+                    "add the device to a node's fence list, or remove it from the configuration")));
   }
 }

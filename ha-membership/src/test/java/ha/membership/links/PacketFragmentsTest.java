@@ -11,15 +11,16 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class PiecesTest {
+class PacketFragmentsTest {
   private final Random random = new Random(5);
-  private final Pieces pieces = new Pieces();
+  private final PacketFragments pieces = new PacketFragments();
 
   private static List<byte[]> cut(long counter, byte[] body, int room) {
     List<byte[]> cut = new ArrayList<>();
     byte[] out = new byte[room];
-    for (int begin = 0; begin <= body.length; begin += room - Pieces.HEADER) {
-      int length = Pieces.cut(counter, Datagram.BEAT, ByteBuffer.wrap(body), begin, room, out);
+    for (int begin = 0; begin <= body.length; begin += room - PacketFragments.HEADER) {
+      int length =
+          PacketFragments.cut(counter, Datagram.BEAT, ByteBuffer.wrap(body), begin, room, out);
       cut.add(Arrays.copyOf(out, length));
     }
     return cut;
@@ -36,7 +37,7 @@ class PiecesTest {
       for (byte[] piece : shuffled) {
         assertThat(pieces.add(0, 100_000, piece, 0, piece.length)).isEmpty();
       }
-      Pieces.Whole whole = pieces.add(0, 100_000, last, 0, last.length).orElseThrow();
+      PacketFragments.Whole whole = pieces.add(0, 100_000, last, 0, last.length).orElseThrow();
       assertThat(whole.counter).isEqualTo(length);
       assertThat(whole.content[0]).isEqualTo(Datagram.BEAT);
       assertThat(Arrays.copyOfRange(whole.content, 1, whole.content.length)).isEqualTo(body);
@@ -61,9 +62,10 @@ class PiecesTest {
     for (int i = 0; i < 100_000; i++) {
       byte[] bad = Arrays.copyOf(good, random.nextInt(good.length + 1));
       if (bad.length > 0) {
-        bad[random.nextInt(Math.min(bad.length, Pieces.HEADER))] = (byte) random.nextInt();
+        bad[random.nextInt(Math.min(bad.length, PacketFragments.HEADER))] = (byte) random.nextInt();
       }
-      Optional<Pieces.Whole> whole = pieces.add(0, 1 + random.nextInt(20), bad, 0, bad.length);
+      Optional<PacketFragments.Whole> whole =
+          pieces.add(0, 1 + random.nextInt(20), bad, 0, bad.length);
       assertThat(whole.map(w -> w.content.length).orElse(1)).isPositive();
     }
   }

@@ -5,15 +5,15 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Goes before every hello, sealed with the cluster's key alone, and proves nothing: it tells one
- * who does not know the sender's key which it is, and lets both say why they do not hear each
- * other.
+ * Announces the sender's public key before each hello. It is encrypted with the cluster key only
+ * and does not authenticate the sender. It lets the receiver learn an unknown key, and lets both
+ * sides report a key mismatch.
  *
- * @param key the sender's
- * @param expected the key that the sender seals for, if it has one for us
- * @param hello who sends; it holds no challenge
+ * @param key the sender's public key
+ * @param expected the key that the sender expects the receiver to have, if it knows one
+ * @param hello the sender's identity, without a challenge
  */
-record Card(NodeKey key, Optional<NodeKey> expected, Hello hello) {
+record KeyAnnouncement(NodeKey key, Optional<NodeKey> expected, Hello hello) {
   private static final int KEYS = 2 * NodeKey.BYTES;
   private static final NodeKey NONE = NodeKey.of(new byte[NodeKey.BYTES]);
 
@@ -24,12 +24,12 @@ record Card(NodeKey key, Optional<NodeKey> expected, Hello hello) {
   }
 
   /** Reads an authentic body; empty if it is none. */
-  static Optional<Card> decode(byte[] bytes, int offset, int length) {
+  static Optional<KeyAnnouncement> decode(byte[] bytes, int offset, int length) {
     return length < KEYS
         ? Optional.empty()
         : Hello.decode(bytes, offset + KEYS, length - KEYS)
             .map(hello ->
-                new Card(
+                new KeyAnnouncement(
                     keyAt(bytes, offset),
                     Optional.of(keyAt(bytes, offset + NodeKey.BYTES)).filter(k -> !k.equals(NONE)),
                     hello));

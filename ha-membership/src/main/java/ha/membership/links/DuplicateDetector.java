@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Owned by the wire's thread.
  */
-final class Duplicates {
-  private static final Logger LOG = LoggerFactory.getLogger(Duplicates.class);
+final class DuplicateDetector {
+  private static final Logger LOG = LoggerFactory.getLogger(DuplicateDetector.class);
   private static final int MAX_CLAIMANTS = 16;
 
   /** Silence required before a process is admitted whose incarnation is not newer. */
@@ -76,7 +76,7 @@ final class Duplicates {
         }
       };
 
-  Duplicates(Wire wire, WireEvents events, String cluster, PeerIdentity self) {
+  DuplicateDetector(Wire wire, WireEvents events, String cluster, PeerIdentity self) {
     this.wire = wire;
     this.events = events;
     this.cluster = cluster;
@@ -166,7 +166,8 @@ final class Duplicates {
     }
     if (before == null || now - before.nanos > REPORT_NANOS) {
       LOG.error(
-          "node {} receives packets from two daemons named {} and refuses {}; a clone of a node must not run on the cluster's networks",
+          "node {} receives packets from two daemons named {} and refuses {}; a clone of a node"
+              + " must not run on the cluster's networks",
           peer.name,
           self.name(),
           refused ? "this one" : "the other one");

@@ -12,27 +12,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says what is wrong with datagrams of others: a sentence for each cause, and while it lasts again
- * with their number, further and further apart, however many come and from however many addresses.
+ * Logs invalid incoming packets, with one message per cause regardless of the number of packets and
+ * senders. While the cause persists, the message is repeated with a count at growing intervals.
  * Owned by the wire's thread.
  */
-final class Complaints {
+final class PacketErrorLog {
   /** Causes, each counted for itself, and what is said of them. */
   enum Cause {
     WRONG_KEY(
-        "packets from %s are encrypted with a key that this node does not have; copy the key file from a working node to the affected one"),
+        "packets from %s are encrypted with a key that this node does not have; copy the key file"
+            + " from a working node to the affected one"),
     FORGED(
-        "a packet from %s failed authentication although its key is known; it was damaged or forged"),
+        "a packet from %s failed authentication although its key is known; it was damaged or"
+            + " forged"),
     VERSION(
-        "a packet from %s uses link protocol version %s, but this node uses version %s; run the same release on both"),
+        "a packet from %s uses link protocol version %s, but this node uses version %s; run the"
+            + " same release on both"),
     WRONG_CLUSTER(
-        "node %2$s at %1$s belongs to cluster '%3$s', but this node belongs to '%4$s'; correct the cluster name or the addresses of one of them"),
+        "node %2$s at %1$s belongs to cluster '%3$s', but this node belongs to '%4$s'; correct the"
+            + " cluster name or the addresses of one of them"),
     UNKNOWN_NODE(
-        "node %2$s at %1$s is not in this node's configuration; add it under nodes, or stop its daemon"),
+        "node %2$s at %1$s is not in this node's configuration; add it under nodes, or stop its"
+            + " daemon"),
     DUPLICATE_NAME(
-        "two running daemons use the name %2$s: incarnation %3$s sends from %1$s; give every node a unique name, and stop one of the two"),
+        "two running daemons use the name %2$s: incarnation %3$s sends from %1$s; give every node a"
+            + " unique name, and stop one of the two"),
     NODE_KEY(
-        "%s has the cluster key and claims to be %s, but %s; its packets are ignored. See hactl status");
+        "%s has the cluster key and claims to be %s, but %s; its packets are ignored. See hactl"
+            + " status");
 
     private final String sentence;
 
@@ -63,7 +70,7 @@ final class Complaints {
     }
   }
 
-  private static final Logger LOG = LoggerFactory.getLogger(Complaints.class);
+  private static final Logger LOG = LoggerFactory.getLogger(PacketErrorLog.class);
   private static final long SHORTEST_PAUSE = Duration.ofSeconds(10).toNanos();
   private static final long LONGEST_PAUSE = Duration.ofHours(1).toNanos();
 
@@ -85,7 +92,8 @@ final class Complaints {
       said.unsaid++;
       return false;
     }
-    String more = said.unsaid == 0 ? "" : " (and " + said.unsaid + " more times since the last message)";
+    String more =
+        said.unsaid == 0 ? "" : " (and " + said.unsaid + " more times since the last message)";
     LOG.warn("{}{}", sentence.get(), more);
     said.pauseNanos = Math.min(2 * said.pauseNanos, LONGEST_PAUSE);
     said.saidNanos = nowNanos;

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Datagrams that are too long for a link travel over it in pieces, each sealed for itself; here
- * they are put together again. A piece names the counter of the whole, so that the copies of other
- * links are known as such.
+ * Fragments of packets that are too large for a link, and their reassembly. Each fragment is
+ * encrypted separately. It carries the sequence number of the whole packet, so that copies from
+ * other links are recognized as duplicates.
  */
-final class Pieces {
+final class PacketFragments {
   /** Before the part itself: counter and length of the whole, and where in it the part begins. */
   static final int HEADER = Long.BYTES + 2 * Integer.BYTES;
 

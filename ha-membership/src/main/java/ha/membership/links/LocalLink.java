@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The socket on which we are reached over one link. */
-final class OwnLink {
-  private static final Logger LOG = LoggerFactory.getLogger(OwnLink.class);
+/** The socket on which this node receives the packets of one link. */
+final class LocalLink {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalLink.class);
   private static final int RECEIVE_BUFFER = 2 << 20;
 
   final int index;
   final InetSocketAddress address;
   private @Nullable DatagramChannel channel;
 
-  OwnLink(int index, InetSocketAddress address) {
+  LocalLink(int index, InetSocketAddress address) {
     this.index = index;
     this.address = address;
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import ha.membership.links.Complaints.Cause;
+import ha.membership.links.PacketErrorLog.Cause;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -16,12 +16,12 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 @Isolated("others write to the logger that it reads")
-class ComplaintsTest {
+class PacketErrorLogTest {
   private static final long MILLISECOND = 1_000_000;
 
-  private final Logger log = (Logger) LoggerFactory.getLogger(Complaints.class);
+  private final Logger log = (Logger) LoggerFactory.getLogger(PacketErrorLog.class);
   private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-  private final Complaints complaints = new Complaints();
+  private final PacketErrorLog complaints = new PacketErrorLog();
 
   @BeforeEach
   void listen() {
@@ -45,7 +45,8 @@ class ComplaintsTest {
       complaints.say(Cause.WRONG_KEY, null, i * 4 * MILLISECOND, () -> sentence);
     }
     assertThat(said())
-        .containsExactly("wrong key at 0", "wrong key at 100 (and 2499 more times since the last message)");
+        .containsExactly(
+            "wrong key at 0", "wrong key at 100 (and 2499 more times since the last message)");
   }
 
   @Test
