@@ -208,7 +208,7 @@ class KeyChangeTest {
 
   @Test
   void whoTakesPartIsNotLeftOut() {
-    assertThat(renew(ALICE, CAROL).body()).contains("carol takes part");
+    assertThat(renew(ALICE, CAROL).body()).contains("carol is online and needs the key");
     assertThat(renew(ALICE, new NodeName("dave")).body()).contains("no node 'dave'");
     allHaveOnly(old);
   }

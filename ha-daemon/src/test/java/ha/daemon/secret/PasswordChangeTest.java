@@ -205,7 +205,7 @@ class PasswordChangeTest {
   void whatTheDeviceDoesNotTakeIsForgotten() throws IOException {
     ApiReply refused = change(NEXT, false);
     assertThat(refused.body())
-        .contains("no node can log in to bob-bmc", "another password")
+        .contains("no node can log in to bob-bmc", "wrong password for this BMC user")
         .doesNotContain(NEXT);
     allHaveOnly(FORMER);
   }
@@ -219,7 +219,7 @@ class PasswordChangeTest {
   @Test
   void aPasswordThatNoFileCanHoldIsRefused() throws IOException {
     assertThat(change("ends with a space ", true).body()).contains("trailing white space");
-    assertThat(change("two\nlines", true).body()).contains("one line");
+    assertThat(change("two\nlines", true).body()).contains("a single line");
     allHaveOnly(FORMER);
     assertThat(change("longer than twenty bytes", true).body()).contains("at most 20 bytes");
     allHaveOnly(FORMER);
