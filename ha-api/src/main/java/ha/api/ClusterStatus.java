@@ -1,4 +1,6 @@
 package ha.api;
+import ha.model.message.Fix;
+import ha.model.ResourceId;
 
 import ha.model.NodeName;
 import ha.model.Term;
@@ -26,6 +28,7 @@ import java.util.Optional;
  *     says until when
  * @param problems most serious first
  * @param detection absent without definitions, and from older daemons
+ * @param down the services that should run and do not; empty from older daemons
  */
 public record ClusterStatus(
     Instant at,
@@ -43,13 +46,36 @@ public record ClusterStatus(
     List<ResourceStatus> resources,
     List<OverrideFact> overrides,
     List<StatusProblem> problems,
-    Optional<DetectionStatus> detection) {
+    Optional<DetectionStatus> detection,
+    List<DownService> down) {
   public ClusterStatus {
     nodes = List.copyOf(nodes);
     witnesses = List.copyOf(witnesses);
     resources = List.copyOf(resources);
     overrides = List.copyOf(overrides);
     problems = List.copyOf(problems);
+    down = List.copyOf(down);
+  }
+
+  /** As an older daemon reports it. */
+  public ClusterStatus(
+      Instant at,
+      String cluster,
+      NodeName answeredBy,
+      Optional<NodeName> leader,
+      Term term,
+      QuorumStatus quorum,
+      long revision,
+      Optional<LastChange> lastChange,
+      boolean maintenance,
+      boolean settled,
+      List<NodeStatus> nodes,
+      List<NodeName> witnesses,
+      List<ResourceStatus> resources,
+      List<OverrideFact> overrides,
+      List<StatusProblem> problems,
+      Optional<DetectionStatus> detection) {
+    this(at, cluster, answeredBy, leader, term, quorum, revision, lastChange, maintenance, settled, nodes, witnesses, resources, overrides, problems, detection, List.of());
   }
 
   /** Every resource of the tree, parents before children. */
@@ -85,11 +111,44 @@ public record ClusterStatus(
    * @param nodes that are waited for
    * @param since when the wait began (UTC)
    * @param text what is waited for, one sentence
-   * @param wayOut command that ends the wait if the nodes do not come
+   * @param wayOut how to end the wait if the nodes do not appear
+   * @param problem the same with its code and typed fixes; absent from older daemons
    */
-  public record Waiting(List<NodeName> nodes, Instant since, String text, String wayOut) {
+  public record Waiting(
+      List<NodeName> nodes,
+      Instant since,
+      String text,
+      String wayOut,
+      Optional<StatusProblem> problem) {
     public Waiting {
       nodes = List.copyOf(nodes);
+    }
+
+    /** As an older daemon reports it. */
+    public Waiting(List<NodeName> nodes, Instant since, String text, String wayOut) {
+      this(nodes, since, text, wayOut, Optional.empty());
+    }
+
+    /** How to end the wait: alternatives, the best one first. */
+    public List<Fix> fixes() {
+      return problem
+          .map(StatusProblem::fixes)
+          .orElse(wayOut.isEmpty() ? List.of() : List.of(Fix.advice(wayOut)));
+    }
+  }
+
+  /**
+   * A service that should run and does not, as far as the answering node knows.
+   *
+   * @param service a primitive resource
+   * @param since when it went down (UTC)
+   * @param node where it last ran
+   * @param needsAction whether it is expected to stay down until an administrator acts
+   */
+  public record DownService(
+      ResourceId service, Optional<Instant> since, Optional<NodeName> node, boolean needsAction) {
+    public String text() {
+      return service + " is down" + node.map(last -> " (last ran on " + last + ")").orElse("");
     }
   }
 

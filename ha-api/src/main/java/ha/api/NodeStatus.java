@@ -1,4 +1,7 @@
 package ha.api;
+import java.util.TreeMap;
+import java.util.SortedMap;
+import ha.model.FixedMap;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.DeviceId;
@@ -22,6 +25,9 @@ import java.util.Optional;
  * @param keeps what goes on running there although its daemon has left
  * @param version of its daemon; empty while that is not heard
  * @param installed version that is installed there, if it is another one than runs
+ * @param attributes set by the configuration and by agents; empty from older daemons
+ * @param booting true if the node was powered on after a fence and has not rejoined yet; absent
+ *     from older daemons
  */
 public record NodeStatus(
     NodeName name,
@@ -36,11 +42,32 @@ public record NodeStatus(
     Optional<Pending> pending,
     List<ResourceId> keeps,
     Optional<String> version,
-    Optional<String> installed) {
+    Optional<String> installed,
+    SortedMap<String, String> attributes,
+    Optional<Boolean> booting) {
   public NodeStatus {
     links = List.copyOf(links);
     keeps = List.copyOf(keeps);
     fenceDevices = List.copyOf(fenceDevices);
+    attributes = FixedMap.copyOf(attributes);
+  }
+
+  /** As an older daemon reports it. */
+  public NodeStatus(
+      NodeName name,
+      Standing standing,
+      Optional<Instant> since,
+      Incarnation incarnation,
+      String detail,
+      boolean standby,
+      boolean maintenance,
+      List<LinkStatus> links,
+      List<FenceDeviceStatus> fenceDevices,
+      Optional<Pending> pending,
+      List<ResourceId> keeps,
+      Optional<String> version,
+      Optional<String> installed) {
+    this(name, standing, since, incarnation, detail, standby, maintenance, links, fenceDevices, pending, keeps, version, installed, new TreeMap<>(), Optional.empty());
   }
 
   /**

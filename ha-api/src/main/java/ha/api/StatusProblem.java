@@ -1,4 +1,5 @@
 package ha.api;
+import ha.model.message.Coded;
 
 import ha.model.FixedMap;
 import ha.model.NodeName;
@@ -84,6 +85,21 @@ public record StatusProblem(
   /** A problem of the whole cluster. */
   public static StatusProblem of(Problem.Severity severity, ProblemKind kind) {
     return of(severity, Optional.empty(), Optional.empty(), kind);
+  }
+
+  /** Whether this problem is of that kind. */
+  public boolean is(Class<? extends ProblemKind> kind) {
+    return code.equals(Optional.of(Coded.of(kind)));
+  }
+
+  /** Whether an administrator must act. Older daemons show that by naming no next step. */
+  public boolean requiresAction() {
+    return needsAction.orElse(next.isEmpty());
+  }
+
+  /** The same problem when another one keeps the cluster from taking its next step. */
+  public StatusProblem stalled() {
+    return new StatusProblem(severity, resource, node, text, since, "", Optional.empty(), remedy, code, fields, fixes, subject, Optional.of(true));
   }
 
   public StatusProblem withTimes(Optional<Instant> start, Optional<Instant> nextAction) {

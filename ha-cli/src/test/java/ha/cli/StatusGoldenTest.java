@@ -100,6 +100,11 @@ class StatusGoldenTest {
   }
 
   @Test
+  void servicesThatAreDownComeFirst() throws IOException {
+    golden("services-down", SampleOutage.status(), ExitCode.OK, how -> how.width(140), "-o", "wide");
+  }
+
+  @Test
   void noQuorum() throws IOException {
     golden("no-quorum", Samples.noQuorum(), ExitCode.NO_QUORUM, how -> how);
   }

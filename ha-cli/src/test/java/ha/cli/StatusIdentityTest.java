@@ -22,19 +22,19 @@ class StatusIdentityTest extends CommandTest {
     assertThat(run.out().lines().findFirst().orElseThrow()).contains("✔ healthy");
     assertThat(run.out())
         .doesNotContain("✔ fencing")
-        .contains("identity unknown, never proved by a real test: hactl fence test alice --really");
+        .contains("not verified to control the right server; to verify, run: hactl fence test alice --power-cycle");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
   }
 
   @Test
   void aNarrowTerminalKeepsTheHint() {
     assertThat(status("UNPROVEN", 50).out().replaceAll("\\s+", " "))
-        .contains("never proved by a real test");
+        .contains("not verified to control the right server");
   }
 
   @Test
   void aMatchingGuidIsProofButNoRealTest() {
     assertThat(status("GUID", 160).out())
-        .contains("✔ fencing checked", "system GUID matches, never proved by a real test");
+        .contains("✔ fencing checked", "system GUID matches, but never tested with a power cycle");
   }
 }

@@ -11,11 +11,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the header of the status says of the detection. */
+/** The lines about the failure detection timeout in the header of the status. */
 final class DetectionLines {
   private DetectionLines() {}
 
-  /** Of one that the definitions fix nothing, unless another is proposed or all is asked for. */
+  /** A fixed timeout is shown only in the wide view, or if a longer one is suggested. */
   static List<Line> of(DetectionStatus detection, Instant now, boolean wide) {
     List<Line> lines = new ArrayList<>();
     boolean chosen = !detection.least().equals(detection.most());
@@ -25,7 +25,7 @@ final class DetectionLines {
               .formatted(Durations.text(detection.least()), Durations.text(detection.most()));
       String why = detection.cause().map(cause -> told(cause, now)).orElse(detection.reason());
       String time = Durations.text(detection.inForce());
-      lines.add(Line.of(Tone.FAINT, "detection " + time + (chosen ? bounds : "") + ": " + why));
+      lines.add(Line.of(Tone.FAINT, "failure detection timeout " + time + (chosen ? bounds : "") + ": " + why));
     }
     detection.proposal().ifPresent(proposal -> lines.add(proposed(proposal, now)));
     return lines;
@@ -35,10 +35,11 @@ final class DetectionLines {
     return Line.of(
         Tone.WARNING,
         told(proposal.because(), now)
-            + "; so that this costs no node (a takeover may then wait "
+            + "; to tolerate this, set '"
+            + proposal.line()
+            + "' in the cluster section (a failover may then start only after "
             + Durations.text(proposal.detection())
-            + "), write under cluster: "
-            + proposal.line());
+            + ")");
   }
 
   private static String told(Silence silence, Instant now) {

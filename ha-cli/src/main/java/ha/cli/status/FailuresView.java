@@ -53,22 +53,13 @@ record FailuresView(ClusterStatus status, Supplier<ZoneId> zone) {
     }
   }
 
-  /** Not what stands among the problems already. */
-  private Line reason(Failure failure) {
-    if (!failure.reason().isEmpty()
-        && status.problems().stream().anyMatch(p -> p.text().contains(failure.reason()))) {
-      return Line.EMPTY;
-    }
-    String code = "exit code " + failure.exitCode();
-    Line reason = Line.of(failure.reason());
-    return failure.reason().contains(code)
-        ? reason
-        : reason.plus(Tone.FAINT, " (exit " + failure.exitCode() + ")");
+  private static Line reason(Failure failure) {
+    return Line.of(failure.reason()).plus(Tone.FAINT, " (OCF code " + failure.exitCode() + ")");
   }
 
   private Line count(Failure failure) {
     if (failure.count().isInfinite()) {
-      return Line.of(Tone.BAD, retryAt(failure).isPresent() ? "barred" : "fatal");
+      return Line.of(Tone.BAD, retryAt(failure).isPresent() ? "banned" : "fatal");
     }
     if (failure.limit().isInfinite()) {
       return Line.of(failure.count() + "x");
@@ -90,11 +81,11 @@ record FailuresView(ClusterStatus status, Supplier<ZoneId> zone) {
   private String next(Failure failure) {
     Optional<Instant> retryAt = retryAt(failure);
     if (retryAt.isPresent()) {
-      return "tried again " + Times.ahead(retryAt.get(), status.at(), zone.get());
+      return "retry " + Times.ahead(retryAt.get(), status.at(), zone.get());
     }
     return failure
         .expires()
-        .map(e -> "forgotten " + Times.ahead(e, status.at(), zone.get()))
+        .map(e -> "expires " + Times.ahead(e, status.at(), zone.get()))
         .orElse("until cleanup");
   }
 }

@@ -22,7 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** One line a node. */
+/** The table of nodes. */
 record NodesView(ClusterStatus status, boolean wide) {
   void onto(Page page) {
     if (status.nodes().isEmpty()) {
@@ -37,18 +37,39 @@ record NodesView(ClusterStatus status, boolean wide) {
           since(node),
           links(node),
           fencing(node),
-          wide ? Line.of(Tone.FAINT, "life " + node.incarnation()) : Line.EMPTY,
+          wide ? Line.of(Tone.FAINT, "incarnation " + node.incarnation()) : Line.EMPTY,
           doing(node));
     }
     table.onto(page, 2);
     untested(
         page,
         Proof.UNPROVEN,
-        "fence devices of %s: identity unknown, never proved by a real test: ");
+        "fence devices of %s: not verified to control the right server; to verify, run: ");
     untested(
         page,
         Proof.GUID,
-        "fence devices of %s: system GUID matches, never proved by a real test: ");
+        "fence devices of %s: system GUID matches, but never tested with a power cycle: ");
+    if (wide) {
+      attributes(page);
+    }
+  }
+
+  private void attributes(Page page) {
+    if (status.nodes().stream().allMatch(node -> node.attributes().isEmpty())) {
+      return;
+    }
+    page.heading("Node attributes");
+    Table table = new Table(Table.KEEP, Table.KEEP, Table.KEEP);
+    for (NodeStatus node : status.nodes()) {
+      node.attributes()
+          .forEach((name, value) ->
+              table.row(Line.of(node.name().value()), Line.of(name), Line.of(value)));
+    }
+    table.onto(page, 2);
+  }
+
+  private static boolean isBooting(NodeStatus node) {
+    return node.booting().orElse(false);
   }
 
   private static Line mark(NodeStatus node) {
@@ -59,7 +80,7 @@ record NodesView(ClusterStatus status, boolean wide) {
               : Line.of(Tone.GOOD, "●");
       case JOINING, LEAVING -> Line.of(Tone.WARNING, "◐");
       case LEFT, FENCED, UNSEEN ->
-          node.keeps().isEmpty() ? Line.of(Tone.FAINT, "○") : Line.of(Tone.WARNING, "◐");
+          node.keeps().isEmpty() && !isBooting(node) ? Line.of(Tone.FAINT, "○") : Line.of(Tone.WARNING, "◐");
       case LOST -> Line.of(Tone.BAD, "✖");
     };
   }
@@ -74,9 +95,12 @@ record NodesView(ClusterStatus status, boolean wide) {
           case LEFT ->
               Line.of(
                   Tone.FAINT,
-                  node.incarnation().equals(Incarnation.UNKNOWN) ? "not there yet" : "left");
+                  node.incarnation().equals(Incarnation.UNKNOWN) ? "never joined" : "left");
           case LOST -> Line.of(Tone.BAD, "lost");
-          case FENCED -> Line.of(Tone.FAINT, "off (fenced)");
+          case FENCED ->
+              isBooting(node)
+                  ? Line.of(Tone.WARNING, "booting (fenced)")
+                  : Line.of(Tone.FAINT, "off (fenced)");
           case UNSEEN -> Line.of(Tone.FAINT, "never seen");
         });
     if (status.leader().equals(Optional.of(node.name()))) {
@@ -110,7 +134,7 @@ record NodesView(ClusterStatus status, boolean wide) {
     if (down.isEmpty()) {
       return Line.of(Tone.FAINT, count);
     }
-    String names = wide ? " (not " + addresses(down) + ")" : "";
+    String names = wide ? " (down: " + addresses(down) + ")" : "";
     return Line.of(down.size() == known.size() ? Tone.BAD : Tone.WARNING, count + names);
   }
 
@@ -160,7 +184,7 @@ record NodesView(ClusterStatus status, boolean wide) {
             .map(NodeStatus::name)
             .toList();
     if (!nodes.isEmpty()) {
-      String command = "hactl fence test " + nodes.getFirst() + " --really";
+      String command = "hactl fence test " + nodes.getFirst() + " --power-cycle";
       Line indent = Line.of("  ");
       page.add(
           indent,
@@ -176,7 +200,7 @@ record NodesView(ClusterStatus status, boolean wide) {
             .orElse(Line.EMPTY);
     String kept = Phrases.list(node.keeps());
     Line goesOn =
-        kept.isEmpty() ? Line.EMPTY : Line.of(Tone.WARNING, kept + " running without had");
+        kept.isEmpty() ? Line.EMPTY : Line.of(Tone.WARNING, kept + " running while had is stopped");
     return Line.join(
         " · ", List.of(pending, goesOn, version(node), Line.of(Tone.FAINT, node.detail())));
   }
@@ -193,7 +217,7 @@ record NodesView(ClusterStatus status, boolean wide) {
     return versions < 2
         ? Line.EMPTY
         : node.version()
-            .map(v -> Line.of(Tone.WARNING, v.isEmpty() ? "an older had" : "had " + v))
+            .map(v -> Line.of(Tone.WARNING, v.isEmpty() ? "older version of had" : "had " + v))
             .orElse(Line.EMPTY);
   }
 }

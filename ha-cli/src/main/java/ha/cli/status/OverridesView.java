@@ -13,21 +13,21 @@ import java.time.ZoneId;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/** Operators' orders in force: what, by whom, why, until when. */
+/** The active overrides, each with its author, reason and expiry. */
 record OverridesView(ClusterStatus status, Supplier<ZoneId> zone) {
   void onto(Page page) {
     if (status.overrides().isEmpty()) {
       return;
     }
-    page.heading("Orders in force");
+    page.heading("Active overrides");
     Table table = new Table(Table.KEEP, 1, Table.KEEP, Table.KEEP);
     for (OverrideFact active : status.overrides()) {
       String until =
           active
               .override()
               .expires()
-              .map(e -> "ends " + Times.ahead(e, status.at(), zone.get()))
-              .orElse("until lifted");
+              .map(e -> "expires " + Times.ahead(e, status.at(), zone.get()))
+              .orElse("no expiry");
       table.row(
           Line.of(what(active.override())),
           Line.of(Tone.FAINT, Times.ago(active.since(), status.at()) + " by " + active.author()),
@@ -43,15 +43,15 @@ record OverridesView(ClusterStatus status, Supplier<ZoneId> zone) {
       case OperatorOverride.NodeMaintenance o -> "maintenance of " + o.node();
       case OperatorOverride.ClusterMaintenance o -> "maintenance of the cluster";
       case OperatorOverride.TargetRole o ->
-          o.resource() + " to be " + o.role().name().toLowerCase(Locale.ROOT);
-      case OperatorOverride.Unmanaged o -> "hands off " + o.resource();
+          o.resource() + " set to " + o.role().name().toLowerCase(Locale.ROOT);
+      case OperatorOverride.Unmanaged o -> o.resource() + " unmanaged";
       case OperatorOverride.Move o -> "move " + o.resource() + target(o);
       case OperatorOverride.Restart o -> "restart " + o.resource();
       case OperatorOverride.Ticket o ->
-          "ticket " + o.ticket() + (o.standby() ? " held, on standby" : " held by this site");
+          "ticket " + o.ticket() + (o.standby() ? " granted, on standby" : " granted to this site");
       case OperatorOverride.FenceWanted o -> "fence " + o.node();
       case OperatorOverride.ReplicaBehind o ->
-          o.resource() + " not to be promoted on " + o.node() + ", whose replica is behind";
+          o.resource() + " must not be promoted on " + o.node() + ": its replica is outdated";
     };
   }
 
@@ -59,6 +59,6 @@ record OverridesView(ClusterStatus status, Supplier<ZoneId> zone) {
     return move.to()
         .map(NodeName::value)
         .map(node -> " to " + node)
-        .orElse(move.from().map(node -> " off " + node).orElse(""));
+        .orElse(move.from().map(node -> " away from " + node).orElse(""));
   }
 }

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.function.Supplier;
 
-/** What is wrong: each with what happens next by itself, when, and what helps. */
+/** The problems, each with its code, what the cluster does next and what the user can do. */
 public record ProblemsView(ClusterStatus status, Supplier<ZoneId> zone) {
   /** Puts them on {@code page}; nothing if there are none. */
   public void onto(Page page) {
@@ -23,11 +23,13 @@ public record ProblemsView(ClusterStatus status, Supplier<ZoneId> zone) {
       return;
     }
     page.heading("Problems");
-    if (!quorum.held()) {
+    // Newer daemons list the missing quorum among the problems, with a code.
+    boolean listed = quorum.held() || quorum.waiting().flatMap(Waiting::problem).isPresent();
+    if (!listed) {
       noQuorum(page, quorum);
     }
     status.problems().stream()
-        .filter(problem -> quorum.held() || !problem.text().equals(quorum.reason()))
+        .filter(problem -> listed || !problem.text().equals(quorum.reason()))
         .forEach(problem -> show(page, problem));
   }
 
@@ -40,7 +42,7 @@ public record ProblemsView(ClusterStatus status, Supplier<ZoneId> zone) {
   public void waiting(Page page, Waiting waiting) {
     String names = Phrases.list(waiting.nodes());
     String age = Times.rough(Duration.between(waiting.since(), status.at()));
-    detail(page, "waits", Line.of((names.isEmpty() ? "" : "for " + names + ", ") + "since " + age));
+    detail(page, "waited", Line.of(age + (names.isEmpty() ? "" : " for " + names)));
     if (!waiting.text().equals(status.quorum().reason())) {
       detail(page, "", Line.of(waiting.text()));
     }
@@ -53,6 +55,9 @@ public record ProblemsView(ClusterStatus status, Supplier<ZoneId> zone) {
     if (problem.since().isPresent()) {
       String age = Times.ago(problem.since().orElseThrow(), status.at());
       text = text.plus(Tone.FAINT, " (" + age + ")");
+    }
+    if (problem.code().isPresent()) {
+      text = text.plus(Tone.FAINT, " [" + problem.code().orElseThrow() + "]");
     }
     title(page, problem.severity(), text);
     wayOut(page, problem);
@@ -68,7 +73,7 @@ public record ProblemsView(ClusterStatus status, Supplier<ZoneId> zone) {
       }
       detail(page, "next", next);
     } else if (problem.severity() == Severity.ERROR) {
-      detail(page, "next", Line.of("nothing by itself; it waits for you"));
+      detail(page, "next", Line.of("nothing happens automatically; an administrator must act"));
     }
     detail(page, "do", Line.of(Tone.COMMAND, problem.remedy()));
   }

@@ -1,4 +1,5 @@
 package ha.cli.status;
+import ha.api.ResourceStatus.Failure;
 
 import ha.api.ClusterStatus;
 import ha.api.ResourceStatus;
@@ -52,7 +53,7 @@ final class ResourcesView {
       return "none";
     }
     return status.leader().isPresent()
-        ? "none defined; begin with: hactl apply FILE"
+        ? "none configured; to add some, run: hactl apply FILE"
         : "shown when the cluster has formed and has loaded its configuration";
   }
 
@@ -166,27 +167,33 @@ final class ResourcesView {
   private Line notes(ResourceStatus resource) {
     List<Line> notes = new ArrayList<>();
     if (!resource.blocked().isEmpty()) {
-      boolean told = status.problems().stream().anyMatch(p -> p.text().equals(resource.blocked()));
-      notes.add(Line.of(Tone.BAD, told ? "blocked, see above" : "blocked: " + resource.blocked()));
+      notes.add(Line.of(Tone.BAD, hasError(resource) ? "blocked, see above" : "blocked: " + resource.blocked()));
     }
     if (!resource.managed()) {
-      notes.add(Line.of(Tone.WARNING, "hands off"));
+      notes.add(Line.of(Tone.WARNING, "unmanaged"));
     }
     if (resource.targetRole() == Role.STOPPED) {
       boolean stopped = StatusLookup.activeOn(resource).isEmpty();
-      notes.add(Line.of(Tone.FAINT, stopped ? "stopped on purpose" : "is to be stopped"));
+      notes.add(Line.of(Tone.FAINT, stopped ? "stopped on purpose" : "stop requested"));
     }
     if (!resource.failures().isEmpty() && resource.blocked().isEmpty()) {
-      notes.add(Line.of(Tone.WARNING, "has failed, see below"));
+      List<NodeName> nodes = resource.failures().stream().map(Failure::node).distinct().toList();
+      notes.add(Line.of(Tone.WARNING, "failed on " + Phrases.list(nodes) + ", see below"));
     }
     for (TimeoutFact timeouts : resource.timeouts()) {
       String times = Phrases.times(timeouts.count());
       notes.add(
           Line.of(
               Tone.FAINT,
-              "monitor slow: timed out " + times + " on " + timeouts.node() + ", asked again"));
+              "monitor slow: timed out " + times + " on " + timeouts.node() + " and was retried"));
     }
     return Line.join(" · ", notes);
+  }
+
+  private boolean hasError(ResourceStatus resource) {
+    return status.errors().stream()
+        .flatMap(problem -> problem.resource().stream())
+        .anyMatch(id -> StatusLookup.resource(status, id).filter(r -> r.id().equals(resource.id())).isPresent());
   }
 
   // ---- instances -----------------------------------------------------------------------------
@@ -225,7 +232,7 @@ final class ResourcesView {
       case UNKNOWN ->
           Line.of(
               Tone.WARNING,
-              instance.node().isPresent() ? "unknown" : "unknown: not all nodes are heard");
+              instance.node().isPresent() ? "unknown" : "unknown: not all nodes are reachable");
     };
   }
 

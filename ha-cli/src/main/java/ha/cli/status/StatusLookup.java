@@ -1,4 +1,6 @@
 package ha.cli.status;
+import ha.api.ClusterStatus.Waiting;
+import ha.api.StatusProblem;
 
 import ha.api.ClusterStatus;
 import ha.api.ResourceStatus;
@@ -92,9 +94,18 @@ public final class StatusLookup {
         about(status.resources(), node),
         status.overrides(),
         status.problems().stream()
-            .filter(p -> p.node().isEmpty() || p.node().equals(Optional.of(node)))
+            .filter(p -> p.node().isEmpty() || p.node().equals(Optional.of(node)) || isWait(status, p))
             .toList(),
-        status.detection());
+        status.detection(),
+        status.down().stream()
+            .filter(down -> down.node().map(node::equals).orElse(true))
+            .toList());
+  }
+
+  /** The missing quorum concerns every node, whichever one is waited for. */
+  private static boolean isWait(ClusterStatus status, StatusProblem problem) {
+    Optional<Waiting> waiting = status.quorum().waiting().filter(w -> w.problem().isPresent());
+    return waiting.isPresent() && problem.since().equals(waiting.map(Waiting::since));
   }
 
   private static List<ResourceStatus> about(List<ResourceStatus> resources, NodeName node) {

@@ -1,4 +1,7 @@
 package ha.cli.status;
+import java.time.Duration;
+import ha.cli.text.Table;
+import ha.api.ClusterStatus.DownService;
 
 import ha.api.ClusterStatus;
 import ha.api.ClusterStatus.QuorumStatus;
@@ -14,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The whole picture: header, problems, nodes, resources, orders in force, failed operations. */
+/** The status page: header, services that are down, problems, nodes, resources and the rest. */
 public final class StatusView {
   private final ClusterStatus status;
   private final ClusterStatus shown;
@@ -48,16 +51,39 @@ public final class StatusView {
   /** Puts the header and the problems on {@code page}. */
   public void problemsOnto(Page page) {
     header(page);
+    servicesDown(page);
     new ProblemsView(shown, zone).onto(page);
+  }
+
+  private void servicesDown(Page page) {
+    if (shown.down().isEmpty()) {
+      return;
+    }
+    page.heading("Services down");
+    Table table = new Table(Table.KEEP, Table.KEEP, 1, Table.KEEP);
+    for (DownService down : shown.down()) {
+      String age = down.since().map(since -> " for " + Times.rough(Duration.between(since, status.at()))).orElse("");
+      table.row(
+          Line.of(Tone.BAD, "✖ ").plus(Tone.STRONG, down.service().value()),
+          Line.of(Tone.BAD, "down" + age),
+          Line.of(Tone.FAINT, down.node().map(node -> "last ran on " + node).orElse("")),
+          down.needsAction()
+              ? Line.of(Tone.BAD, "an administrator must act")
+              : Line.of(Tone.WARNING, "automatic recovery in progress"));
+    }
+    table.onto(page, 2);
   }
 
   private void header(Page page) {
     Line start = Line.of(Tone.STRONG, status.cluster() + "  ");
     Line rest = Line.of(" ".repeat(start.width()));
     List<Line> facts = new ArrayList<>();
+    if (!status.down().isEmpty()) {
+      facts.add(Line.of(Tone.BAD, "✖ " + Phrases.counted(status.down().size(), "service") + " down"));
+    }
     facts.add(summary());
     if (status.maintenance() && summary().spans().getFirst().tone() == Tone.BAD) {
-      facts.add(Line.of(Tone.WARNING, "maintenance, hands off"));
+      facts.add(Line.of(Tone.WARNING, "maintenance mode"));
     }
     facts.add(quorum(status.quorum()));
     facts.add(
@@ -66,7 +92,7 @@ public final class StatusView {
             .map(leader -> Line.of("leader " + leader))
             .orElse(Line.of(Tone.BAD, "no leader")));
     facts.add(
-        Line.of(status.revision() == 0 ? "no definitions yet" : "revision " + status.revision()));
+        Line.of(status.revision() == 0 ? "no configuration yet" : "revision " + status.revision()));
     if (wide) {
       facts.add(Line.of("term " + status.term()));
     }
@@ -89,7 +115,7 @@ public final class StatusView {
         .flatMap(detection -> DetectionLines.of(detection, status.at(), wide).stream())
         .forEach(line -> page.add(rest, rest, line));
     if (!status.leader().equals(Optional.of(status.answeredBy()))) {
-      page.add(rest, rest, Line.of(Tone.FAINT, "as " + status.answeredBy() + " sees it"));
+      page.add(rest, rest, Line.of(Tone.FAINT, "as seen from " + status.answeredBy()));
     }
   }
 
@@ -103,12 +129,12 @@ public final class StatusView {
       return Line.of(Tone.BAD, "✖ " + Phrases.counted(errors, "problem"));
     }
     if (status.maintenance()) {
-      return Line.of(Tone.WARNING, "▲ maintenance, hands off");
+      return Line.of(Tone.WARNING, "▲ maintenance mode");
     }
     if (warnings > 0) {
       return Line.of(Tone.WARNING, "▲ " + Phrases.counted(warnings, "warning"));
     }
-    return status.settled() ? Line.of(Tone.GOOD, "✔ healthy") : Line.of(Tone.WARNING, "◐ working");
+    return status.settled() && status.down().isEmpty() ? Line.of(Tone.GOOD, "✔ healthy") : Line.of(Tone.WARNING, "◐ working");
   }
 
   private static Line quorum(QuorumStatus quorum) {

@@ -1,4 +1,21 @@
 package ha.daemon.core;
+import ha.daemon.api.view.QuorumProblems.ElectionInProgress;
+import ha.daemon.api.view.QuorumProblems.StateDiskFailed;
+import ha.daemon.api.view.QuorumProblems.FencingNotPossible;
+import ha.daemon.api.view.QuorumProblems.FencingFailed;
+import ha.daemon.api.view.QuorumProblems.FencingPeer;
+import ha.daemon.api.view.QuorumProblems.PeerMayBeRunning;
+import ha.daemon.api.view.QuorumProblems.WaitingForPeer;
+import ha.daemon.api.view.QuorumProblems.WaitingForAllNodes;
+import ha.daemon.api.view.QuorumProblems.NoMajority;
+import ha.daemon.api.view.QuorumProblems;
+import ha.membership.agreement.AgreementEvent;
+import ha.membership.agreement.WaitReason;
+import ha.model.plan.Problem.Severity;
+import ha.model.message.ProblemKind;
+import ha.model.message.Fix;
+import ha.model.Phrases;
+import ha.api.StatusProblem;
 
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.ClusterStatus.Waiting;
@@ -18,9 +35,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The agreement's view in the words of the API. */
+/** Converts the agreement's view into the quorum status of the API, with advice for the user. */
 final class QuorumText {
-  /** So long it may take until a daemon that has begun hears one that was there all the time. */
+  /** A daemon that has just started may need this long to notice a peer that was always online. */
   private static final Duration FIRST_MOMENTS = Duration.ofSeconds(10);
 
   private QuorumText() {}
@@ -45,91 +62,111 @@ final class QuorumText {
     boolean two = view.electorate().voters().size() == 2;
     int needed = two && view.mayAct() ? votes : total / 2 + 1;
     if (!view.mayAct()) {
-      String why = waitsFor(view, missing, diagnosis);
+      StatusProblem problem =
+          problem(view, missing, age, diagnosis).withTimes(Optional.of(since), Optional.empty());
       Waiting waiting =
-          new Waiting(missing, since, why, wayOut(view, two, missing, age, diagnosis));
-      return new QuorumStatus(false, votes, needed, total, why, Optional.of(waiting));
+          new Waiting(missing, since, problem.text(), problem.remedy(), Optional.of(problem));
+      return new QuorumStatus(false, votes, needed, total, problem.text(), Optional.of(waiting));
     }
     return new QuorumStatus(true, votes, needed, total, reason(view, two), Optional.empty());
   }
 
-  /** The agreement knows who is missing; that one lives all the same only the links know. */
-  private static String waitsFor(
-      AgreementView view, List<NodeName> missing, LinkDiagnosis diagnosis) {
-    List<String> living =
-        missing.stream().flatMap(node -> diagnosis.oneWay(node).stream()).toList();
-    return living.isEmpty()
-        ? view.waitsFor().replaceFirst("; to go on without it: .*", "") // That is the way out.
-        : String.join("; ", living);
-  }
-
   private static String reason(AgreementView view, boolean two) {
     return two && view.members().size() == 1
-        ? "alone: "
-            + view.lastMan()
-                .map(l -> l.peer() + (l.left() ? " said goodbye" : " is known to be off"))
-                .orElse("")
-        : view.members().size() + " nodes agree";
+        ? view.lastMan()
+            .map(l -> l.peer() + (l.left() ? " shut down cleanly" : " is confirmed off"))
+            .orElse("running alone")
+        : Phrases.counted(view.members().size(), "node") + " online";
   }
 
-  private static String wayOut(
-      AgreementView view,
-      boolean two,
-      List<NodeName> missing,
-      Duration age,
-      LinkDiagnosis diagnosis) {
-    if (missing.isEmpty()) {
-      return view.diskTrouble().isEmpty()
-          ? ""
-          : "free space on the state disk of " + view.self() + ", or make it writable again";
+  /** The agreement knows which nodes are missing. Only the links show that one of them runs. */
+  private static StatusProblem problem(
+      AgreementView view, List<NodeName> missing, Duration age, LinkDiagnosis diagnosis) {
+    for (NodeName node : missing) {
+      Optional<ProblemKind> obstacle = diagnosis.obstacle(node);
+      if (obstacle.isPresent()) {
+        return StatusProblem.of(Severity.ERROR, node, obstacle.get());
+      }
     }
-    List<String> living =
-        missing.stream()
-            .filter(node -> diagnosis.oneWay(node).isPresent())
-            .map(diagnosis::wayOut)
-            .distinct()
-            .toList();
-    if (!living.isEmpty()) {
-      return String.join(", and ", living);
+    ProblemKind kind = kind(view, missing);
+    Optional<NodeName> first = missing.stream().findFirst();
+    StatusProblem problem = StatusProblem.of(Severity.ERROR, Optional.empty(), first, kind);
+    return first.isEmpty() || kind instanceof StateDiskFailed
+        ? problem
+        : problem.withFixes(fixes(view, missing, age, diagnosis));
+  }
+
+  private static ProblemKind kind(AgreementView view, List<NodeName> missing) {
+    if (view.diskTrouble().isPresent()) {
+      return new StateDiskFailed(view.self(), view.diskTrouble().get());
     }
+    return switch (view.waitReason().orElseThrow()) {
+      case WaitReason.MajorityMissing r -> new NoMajority(r.votes(), r.total(), r.missing());
+      case WaitReason.FirstStart r -> new WaitingForAllNodes(r.missing());
+      case WaitReason.PeerUnseen r -> new WaitingForPeer(r.peer(), r.confirmedOff());
+      case WaitReason.PeerNotOff r -> new PeerMayBeRunning(r.peer(), r.poweredOn());
+      case WaitReason.PeerUnconfirmed r ->
+          r.failure().map(QuorumText::failed).orElse(new FencingPeer(r.peer()));
+      case WaitReason.OtherReason _ ->
+          minority(view, missing).orElse(new ElectionInProgress(view.waitsFor()));
+    };
+  }
+
+  private static ProblemKind failed(AgreementEvent.FenceFailed failure) {
+    return failure.device().isEmpty()
+        ? new FencingNotPossible(failure.node(), failure.cause())
+        : new FencingFailed(failure.node(), failure.device(), failure.cause());
+  }
+
+  /** A node that never proposes a term, such as a witness, does not count the votes itself. */
+  private static Optional<ProblemKind> minority(AgreementView view, List<NodeName> missing) {
+    List<NodeName> absent = missing.stream().filter(view.electorate()::votes).toList();
+    long total = view.electorate().votesOfAll();
+    long votes = total - view.electorate().votesOf(new TreeSet<>(absent));
+    return view.electorate().voters().size() > 2 && 2 * votes <= total
+        ? Optional.of(new NoMajority(votes, total, absent))
+        : Optional.empty();
+  }
+
+  private static List<Fix> fixes(
+      AgreementView view, List<NodeName> missing, Duration age, LinkDiagnosis diagnosis) {
     NodeName first = missing.getFirst();
-    String open =
-        diagnosis.port(first).map(port -> " (is UDP port " + port + " open on both?)").orElse("");
-    boolean heard = view.peers().stream().anyMatch(p -> p.node().equals(first) && p.heard());
-    if (two && !heard && diagnosis.isRunning(first)) {
-      // A leader that has to be fenced sends no heartbeats, but its links stay up.
-      return "wait: "
-          + first
-          + " is running; if one of the two is to be fenced, check its fence device";
+    String port =
+        diagnosis.port(first).map(number -> " and check that UDP port " + number + " is open").orElse("");
+    if (view.electorate().voters().size() != 2) {
+      List<String> names = missing.stream().map(node -> named(view, node)).toList();
+      return List.of(Fix.advice("start " + Phrases.any(names) + port));
     }
-    return two
-        ? withoutTheOther(view, first, open, age)
-        : "start "
-            + String.join(" or ", missing.stream().map(node -> named(view, node)).toList())
-            + open.replace("both", "all");
+    if (view.peers().stream().anyMatch(peer -> peer.node().equals(first) && peer.heard())) {
+      return waitBecause(first + " is running and sends heartbeats; if this lasts, check its log");
+    }
+    if (diagnosis.isRunning(first)) {
+      // A leader that has to be fenced sends no heartbeats, but its links stay up.
+      return waitBecause(
+          first + " is running; if one of the two nodes must be fenced, check its fence device");
+    }
+    return withoutPeer(view, first, Fix.advice("start had on " + first + port), age);
   }
 
   /**
-   * Who has lost the other knows all that it knew, and needs only the word that it is off. To lead
-   * alone is a risk, which is not advised while the other may be a moment away.
+   * A node that has lost its peer has the latest state and only needs to know that the peer is off.
+   * Forcing quorum is a risk, so it is not suggested while the peer may appear at any moment.
    */
-  private static String withoutTheOther(
-      AgreementView view, NodeName other, String open, Duration age) {
-    if (view.peers().stream().anyMatch(peer -> peer.node().equals(other) && peer.heard())) {
-      return "wait: " + other + " is on, for it is heard; if it stays so, look at its log";
+  private static List<Fix> withoutPeer(AgreementView view, NodeName peer, Fix start, Duration age) {
+    WaitReason reason = view.waitReason().orElseThrow();
+    if (reason instanceof WaitReason.MajorityMissing) {
+      return List.of(start); // The configuration does not let one node continue alone.
     }
-    boolean lost = view.waitsFor().contains("hactl fence confirm");
-    if (!lost && age.compareTo(FIRST_MOMENTS) < 0) {
-      return "wait: this node has just begun and listens for "
-          + other
-          + "; if it stays so, the status says what helps";
+    if (reason instanceof WaitReason.PeerUnconfirmed) {
+      return List.of(QuorumProblems.confirmOff(peer), start);
     }
-    if (view.lastMan().isPresent()) {
-      return "start had on %s%s, or power %1$s off; if it is certainly off: hactl quorum lead-alone --off %1$s --reason \"...\""
-          .formatted(other, open);
-    }
-    return "start %s%s; or, if it is certainly off: hactl %s %s --reason \"...\""
-        .formatted(other, open, lost ? "fence confirm" : "quorum lead-alone --off", other);
+    return age.compareTo(FIRST_MOMENTS) < 0
+        ? waitBecause("this node has just started and is looking for " + peer)
+        : List.of(start, QuorumProblems.forceQuorum(peer));
+  }
+
+  private static List<Fix> waitBecause(String reason) {
+    return List.of(Fix.advice("wait: " + reason));
   }
 
   private static String named(AgreementView view, NodeName node) {

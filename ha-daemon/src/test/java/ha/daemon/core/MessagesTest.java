@@ -5,78 +5,55 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * {@code docs/MESSAGES.md} quotes what a cluster and {@code hactl check} say, word for word. {@code
- * -Drewrite=true} writes messages and remedies anew; what they mean is written by people, and
- * stays.
+ * Pins the codes and texts that a cluster and {@code hactl check} report in common faults. {@code
+ * -Drewrite=true} regenerates the golden files.
  */
 class MessagesTest {
-  private static final Path PAGE = Path.of("..", "docs", "MESSAGES.md");
-  private static final String HEAD = "| message | means | what helps |\n|---|---|---|\n";
-  private static final String UNEXPLAINED = "(say what it means)";
+  private static final Path FOLDER = Path.of("src/test/resources/ha/daemon/core/messages");
 
-  /** The tables of the page. */
-  enum Table {
-    NOBODY_LEADS,
+  /** Each has one golden file. */
+  enum Topic {
+    QUORUM,
     NODES,
     RESOURCES,
     EXPLANATIONS,
     REFUSALS,
-    DEFINITIONS
+    CONFIGURATION
   }
 
-  private static Map<String, String> said(Table table) {
-    return switch (table) {
-      case NOBODY_LEADS -> TroubledClusters.nobodyLeads();
+  /** An indented detail of a message; nothing if the text is empty. */
+  static String line(String label, String text) {
+    return text.isEmpty() ? "" : "  " + label + ": " + text.strip() + "\n";
+  }
+
+  private static Map<String, String> messages(Topic topic) {
+    return switch (topic) {
+      case QUORUM -> TroubledClusters.nobodyLeads();
       case NODES -> TroubledClusters.nodes();
       case RESOURCES -> TroubledClusters.resources();
       case EXPLANATIONS -> TroubledClusters.explanations();
       case REFUSALS -> TroubledClusters.refusals();
-      case DEFINITIONS -> TroubledDefinitions.said();
+      case CONFIGURATION -> TroubledDefinitions.said();
     };
   }
 
   @ParameterizedTest
   @EnumSource
-  void quotesTheCluster(Table table) throws IOException {
-    String page = Files.readString(PAGE);
-    String begin = "<!-- " + table + " -->\n";
-    int from = page.indexOf(begin) + begin.length();
-    int to = page.indexOf("<!-- end -->", from);
-    String written = page.substring(from, to);
-    String quoted = quoted(said(table), meanings(written));
+  void messagesMatchTheGoldenFile(Topic topic) throws IOException {
+    StringBuilder text = new StringBuilder();
+    messages(topic).forEach((message, details) -> text.append(message).append('\n').append(details));
+    Path file = FOLDER.resolve(topic.name().toLowerCase(Locale.ROOT) + ".txt");
     if (Boolean.getBoolean("rewrite")) {
-      Files.writeString(PAGE, page.substring(0, from) + quoted + page.substring(to));
-      written = quoted;
+      Files.createDirectories(FOLDER);
+      Files.writeString(file, text);
     }
 
-    assertThat(written).isEqualTo(quoted).doesNotContain(UNEXPLAINED);
-  }
-
-  private static String quoted(Map<String, String> said, Map<String, String> meanings) {
-    StringBuilder rows = new StringBuilder(HEAD);
-    said.forEach((message, remedy) ->
-        rows.append("| ")
-            .append(
-                String.join(" | ", message, meanings.getOrDefault(message, UNEXPLAINED), remedy))
-            .append(" |\n"));
-    return rows.toString();
-  }
-
-  /** By message. */
-  private static Map<String, String> meanings(String table) {
-    Map<String, String> meanings = new HashMap<>();
-    for (String row : table.lines().toList()) {
-      String[] cells = row.split(" \\| ", -1);
-      if (cells.length == 3) {
-        meanings.put(cells[0].substring(2), cells[1]);
-      }
-    }
-    return meanings;
+    assertThat(text.toString()).isEqualTo(Files.readString(file));
   }
 }

@@ -1,4 +1,5 @@
 package ha.daemon.core;
+import ha.api.StatusProblem;
 
 import ha.api.ApiError;
 import ha.api.ApplyRequest;
@@ -34,7 +35,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Clusters in which something is wrong, and what they say of it: each message with what helps. */
+/** Drives clusters into faults, and collects their messages with the suggested fixes. */
 final class TroubledClusters {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");
@@ -121,6 +122,7 @@ final class TroubledClusters {
     all.status(bus);
     fence(bus, leader, new FenceProgress.OnEnded(false, "no answer"));
     all.status(bus);
+    all.status(poweredOnAgain());
 
     Bus well = cluster(THREE, ALICE, BOB, CAROL);
     FenceCheckResult proof =
@@ -213,6 +215,16 @@ final class TroubledClusters {
     return bus;
   }
 
+  private static Bus poweredOnAgain() {
+    Bus bus = cluster(THREE, ALICE, BOB, CAROL);
+    bus.silent.add(CAROL);
+    bus.pass(Duration.ofSeconds(2));
+    var life = bus.fenced.getLast().incarnation();
+    fence(bus, bus.leader(), new FenceProgress.OffConfirmed("pdu", "read back", life, true));
+    fence(bus, bus.leader(), new FenceProgress.OnEnded(true, "on"));
+    return bus;
+  }
+
   private static Bus aloneForAWhile() {
     Bus bus = cluster(TWO, ALICE);
     bus.pass(Duration.ofSeconds(10));
@@ -271,9 +283,13 @@ final class TroubledClusters {
   }
 
   private void status(Bus bus) {
-    Json.read(ask(bus, Endpoints.STATUS, "", "").body(), ClusterStatus.class)
-        .problems()
-        .forEach(problem -> said.putIfAbsent(problem.text(), problem.remedy()));
+    for (StatusProblem problem :
+        Json.read(ask(bus, Endpoints.STATUS, "", "").body(), ClusterStatus.class).problems()) {
+      String next = (problem.requiresAction() ? "(needs action) " : "") + problem.next();
+      said.putIfAbsent(
+          "[" + problem.code().orElseThrow() + "] " + problem.text(),
+          MessagesTest.line("next", next) + MessagesTest.line("do", problem.remedy()));
+    }
   }
 
   private void explain(Bus bus, String resource) {
@@ -289,11 +305,11 @@ final class TroubledClusters {
   private void take(Cause cause) {
     said.putIfAbsent(
         cause.text(),
-        cause.remedies().stream().map(Remedy::text).collect(Collectors.joining("; ")));
+        cause.remedies().stream().map(r -> MessagesTest.line("do", r.text())).collect(Collectors.joining()));
   }
 
   private void refused(ApiReply reply) {
     ApiError error = Json.read(reply.body(), ApiError.class);
-    said.putIfAbsent(error.message(), error.remedy());
+    said.putIfAbsent(error.message() + error.code().map(code -> " [" + code + "]").orElse(""), MessagesTest.line("do", error.remedy()));
   }
 }

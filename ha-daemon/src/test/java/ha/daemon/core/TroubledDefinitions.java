@@ -48,7 +48,7 @@ final class TroubledDefinitions {
     new YamlReader()
         .read("example.yaml", TEXT)
         .findings()
-        .forEach(finding -> said.put(finding.message(), finding.fix()));
+        .forEach(finding -> said.put(finding.toString().strip(), ""));
     return said;
   }
 }

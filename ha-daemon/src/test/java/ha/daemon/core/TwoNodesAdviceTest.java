@@ -1,4 +1,13 @@
 package ha.daemon.core;
+import ha.daemon.controller.event.ControllerEvent.FenceProgress;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.FenceCheckResult;
+import ha.daemon.api.view.QuorumProblems.FencingFailed;
+import ha.daemon.api.view.QuorumProblems.FencingPeer;
+import ha.daemon.api.view.QuorumProblems;
+import ha.api.ClusterStatus.DownService;
+import ha.model.DeviceId;
+import java.util.Map;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -86,16 +95,16 @@ final class TwoNodesAdviceTest {
           assertThat(status.revision()).isEqualTo(1);
           assertThat(status.resources()).hasSize(1);
           assertThat(status.nodes()).hasSize(2).noneMatch(node -> node.fenceDevices().isEmpty());
-          assertThat(status.problems()).noneMatch(p -> p.remedy().contains("lead-alone"));
+          assertThat(status.problems()).noneMatch(p -> p.remedy().contains("quorum force"));
         });
   }
 
   @Test
   void toLeadAloneIsAdvisedOnlyAfterTheFirstMoments() {
     Bus bus = running(ALICE);
-    assertThat(wayOut(bus)).startsWith("wait: this node has just begun");
+    assertThat(wayOut(bus)).startsWith("wait: this node has just started");
     bus.pass(Duration.ofSeconds(10));
-    assertThat(wayOut(bus)).contains("hactl quorum lead-alone --off bob");
+    assertThat(wayOut(bus)).contains("hactl quorum force --off bob");
   }
 
   @Test
@@ -120,6 +129,36 @@ final class TwoNodesAdviceTest {
             TroubledClusters.link(
                 NodeStatus.LinkState.UP, Optional.empty(), Optional.empty(), Optional.empty())));
     assertThat(wayOut(bus)).startsWith("wait: bob is running");
+  }
+
+  @Test
+  void aFailedFenceOfARunningPeerDoesNotSuggestToConfirmIt() {
+    Bus bus = running(ALICE, BOB);
+    bus.silent.add(BOB);
+    bus.pass(Duration.ofSeconds(2));
+    var failure = new FenceProgress.Failed("pdu", "no answer");
+    bus.step(ALICE, new CoreEvent.FenceProgressed(bus.fenced.getLast().request(), failure));
+    assertThat(status(bus).errors()).singleElement().matches(p -> p.is(FencingFailed.class));
+
+    for (var link :
+        List.of(
+            TroubledClusters.link(NodeStatus.LinkState.DOWN, NodeStatus.OneWay.ONLY_FROM_IT),
+            TroubledClusters.link(NodeStatus.LinkState.UP, Optional.empty(), Optional.empty(), Optional.empty()))) {
+      bus.step(ALICE, TroubledClusters.links(link));
+      assertThat(status(bus).errors())
+          .singleElement()
+          .satisfies(p -> assertThat(p.fixes()).isNotEmpty().allMatch(fix -> fix.command().isEmpty()));
+    }
+  }
+
+  @Test
+  void theStatusHasTheAttributesOfANodeButNotTheInternalOnes() {
+    Bus bus = running(ALICE, BOB);
+    bus.step(BOB, new CoreEvent.AttributeSet("connectivity", Optional.of("2")));
+    bus.step(BOB, new CoreEvent.AttributeSet("#installed", Optional.of("9")));
+    bus.pass(Duration.ofSeconds(1));
+
+    assertThat(status(bus).node(BOB).orElseThrow().attributes()).containsExactly(Map.entry("connectivity", "2"));
   }
 
   @Test

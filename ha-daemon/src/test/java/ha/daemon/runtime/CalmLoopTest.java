@@ -108,6 +108,6 @@ class CalmLoopTest {
 
     await()
         .atMost(PATIENCE)
-        .untilAsserted(() -> assertThat(said).anyMatch(s -> s.contains("was not run for")));
+        .untilAsserted(() -> assertThat(said).anyMatch(s -> s.contains("was paused for")));
   }
 }

@@ -1,4 +1,6 @@
 package ha.membership.agreement;
+import java.util.function.UnaryOperator;
+import ha.model.ledger.LedgerEntry;
 
 import ha.membership.ledger.Durable;
 import ha.membership.ledger.MembershipRecord;
@@ -18,12 +20,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * One node's part in agreeing who leads, with whom, and on what. A deterministic state machine:
- * {@link #step} takes what happened and gives what is to be done; there is no clock, thread, file
- * or random number inside. Not thread-safe: one thread owns it.
+ * One node's part in the consensus on the leader, the members and the replicated log. It is a
+ * deterministic state machine: {@link #step} takes an event and returns the effects to carry out.
+ * It uses no clock, thread, file or random number, and one thread owns it.
  *
- * <p>A {@code Tick} is to come every half heartbeat, or at the end of a {@link #calmUntil calm}. A
- * step that comes more than a lease after the one before ends whatever authority there was.
+ * <p>The caller must send a {@code Tick} every half heartbeat interval, except until {@link
+ * #calmUntil}. If more than a lease passes between two steps, the node loses its right to act.
  */
 public final class Agreement {
   private final AgreementState state;
@@ -108,6 +110,16 @@ public final class Agreement {
     return calm ? Optional.of(due) : Optional.empty();
   }
 
+  /** The entry that would record the loss of this incarnation now. */
+  public LedgerEntry.NodeLost loss(NodeName node, Incarnation incarnation) {
+    return TermOpening.lost(state, node, incarnation, Optional.empty());
+  }
+
+  /** Sets the function that adds details for reports to the entries that begin a term. */
+  public void annotateWith(UnaryOperator<LedgerEntry> annotation) {
+    state.annotation = annotation;
+  }
+
   /** The format in which the cluster works. */
   public int format() {
     return state.formats.own().needs();
@@ -159,8 +171,9 @@ public final class Agreement {
     state.silences.stepsAfter(gap);
     if (gap.compareTo(state.settings.lease()) > 0) {
       state.say(
-          "This process was not run for " + Durations.text(gap) + "; taking nothing for granted.");
-      state.role.leave("this process was not run for " + Durations.text(gap));
+          "The daemon was paused for %s, which is longer than its lease. It must rejoin the cluster."
+              .formatted(Durations.text(gap)));
+      state.role.leave("the daemon was paused for " + Durations.text(gap));
       state.listenAnew();
       state.two.skipRound();
     }
@@ -169,6 +182,7 @@ public final class Agreement {
   private void take(AgreementEvent event) {
     switch (event) {
       case AgreementEvent.Tick ignored -> {
+        state.detectionChange.upkeep();
         state.hubs.upkeep();
         state.peers.upkeep();
         earlyReading.upkeep();
@@ -206,9 +220,9 @@ public final class Agreement {
   private void append(AgreementEvent.Append append) {
     LeaderTerm leaderTerm = state.leaderTerm;
     if (leaderTerm == null || !leaderTerm.open() || !state.role.authority(state.now)) {
-      String leader = state.role.leader().map(node -> "; " + node + " leads").orElse("");
+      String leader = state.role.leader().map(node -> "; the leader is " + node).orElse("");
       state.out.add(
-          new AgreementEffect.AppendFailed(append.token(), false, "not leading" + leader));
+          new AgreementEffect.AppendFailed(append.token(), false, "this node is not the leader" + leader));
       return;
     }
     if (append.entries().isEmpty()) {
@@ -329,7 +343,7 @@ public final class Agreement {
     LeaderTerm leaderTerm = state.leaderTerm;
     boolean newer = beat.leadsWithAuthority() && beat.term().newerThan(state.role.term());
     if (newer && leaderTerm != null && leaderTerm.open() && state.configured(from)) {
-      state.role.leave(from + " leads the newer term " + beat.term());
+      state.role.leave(from + " is the leader of the newer term " + beat.term());
     }
   }
 
@@ -339,10 +353,10 @@ public final class Agreement {
     }
     String reason =
         from
-            + " says that life "
+            + " reports that this node (incarnation "
             + state.incarnation
-            + " of this node is "
-            + (outcast.standing() == Standing.FENCED ? "confirmed off" : "lost");
+            + ") was "
+            + (outcast.standing() == Standing.FENCED ? "confirmed off" : "declared lost");
     if (outcast.standing() == Standing.FENCED) {
       state.out.add(new AgreementEffect.Disowned(reason));
     }
@@ -428,6 +442,7 @@ public final class Agreement {
         acts,
         leaseUntil(),
         acts ? "" : authority.waitsFor(),
+        acts ? Optional.empty() : Optional.of(authority.waitReason()),
         peers,
         state.electorate(),
         state.journal.last(),

@@ -1,4 +1,5 @@
 package ha.membership.agreement;
+import ha.model.Phrases;
 
 import ha.membership.ledger.Electorate;
 import ha.membership.ledger.ElectorateReader;
@@ -28,7 +29,7 @@ public record AgreementConfig(
     unsafe = Collections.unmodifiableSet(new TreeSet<>(unsafe));
     if (!seed.nodes().containsKey(self)) {
       throw new IllegalArgumentException(
-          "node " + self + " is not among the configured nodes " + seed.nodes().keySet());
+          "node " + self + " is not one of the configured nodes: " + Phrases.list(seed.nodes().keySet()));
     }
   }
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What an {@link Agreement} wants done, in this order. */
+/** An output of the {@link Agreement}. The caller carries out the effects of a step in order. */
 public sealed interface AgreementEffect {
   /**
    * For the links, the disk, devices and the log: whoever drives the agreement carries these out.

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What can happen to an {@link Agreement}. */
+/** An input of the {@link Agreement}: a message, a timer tick, a result or a request. */
 public sealed interface AgreementEvent {
   /** Time went by: half a heartbeat, or a calm. */
   record Tick() implements AgreementEvent {}

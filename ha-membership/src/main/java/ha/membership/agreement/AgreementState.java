@@ -1,4 +1,5 @@
 package ha.membership.agreement;
+import java.util.function.UnaryOperator;
 
 import ha.membership.ledger.Durable;
 import ha.membership.ledger.Electorate;
@@ -60,6 +61,7 @@ final class AgreementState {
   Meta meta;
 
   @Nullable LeaderTerm leaderTerm;
+  UnaryOperator<LedgerEntry> annotation = UnaryOperator.identity();
   Term highestTerm;
   long claim;
   boolean beatSoon = true;
@@ -217,6 +219,11 @@ final class AgreementState {
         && !rebirth
         && !awaitingFence.isSilent()
         && welcomes(journal.tailMembership(), self, incarnation);
+  }
+
+  /** Why {@link #fit} is false. */
+  String whyUnfit() {
+    return disk.trouble().orElse("it is shutting down, being fenced or was declared lost");
   }
 
   boolean welcomes(MembershipRecord membership, NodeName node, Incarnation life) {

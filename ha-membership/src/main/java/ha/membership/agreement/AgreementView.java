@@ -12,13 +12,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What a node can say of its agreement, for status and for the controller.
+ * The state of a node's {@link Agreement}, for the status and the controller.
  *
  * @param term the newest promised
  * @param members of the open term; empty if none
  * @param mayAct at the moment of the last step
  * @param build this program, in this cluster
- * @param waitsFor why it may not act and how out; empty if it may
+ * @param waitsFor why it may not act, for the log; empty if it may
+ * @param waitReason the same as data
  * @param last end of the log, {@code commit} the newest committed index
  * @param entriesSinceSnapshot how many committed entries a snapshot would replace
  * @param diskTrouble why the disk cannot be written; empty if it can
@@ -34,6 +35,7 @@ public record AgreementView(
     boolean mayAct,
     MonoTime leaseUntil,
     String waitsFor,
+    Optional<WaitReason> waitReason,
     List<PeerView> peers,
     Electorate electorate,
     Position last,

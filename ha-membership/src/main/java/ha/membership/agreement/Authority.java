@@ -28,7 +28,7 @@ final class Authority {
   void endLapsed() {
     boolean led = state.leaderTerm != null && state.leaderTerm.open() && announced.equals(place());
     if (led && !state.unsafe(Unsafe.IGNORE_LEASE) && !state.now.before(state.role.leaseUntil())) {
-      state.role.leave("the lease ran out before the others were heard");
+      state.role.leave("the lease expired before the other members responded");
     }
   }
 
@@ -67,22 +67,36 @@ final class Authority {
     return Optional.of(new Place(state.role.inBeats(), state.role.term()));
   }
 
-  /** Why this node may not act. */
+  /** Why this node may not act, for the log. */
   String waitsFor() {
+    return transition()
+        .orElseGet(() ->
+            state.role.why() + state.election.waits().map(w -> "; " + w.text()).orElse(""));
+  }
+
+  /** Why this node may not act. */
+  WaitReason waitReason() {
+    return state
+        .election
+        .waits()
+        .filter(_ -> transition().isEmpty())
+        .orElseGet(() -> new WaitReason.OtherReason(waitsFor()));
+  }
+
+  /** The change that this node is going through, if any. */
+  private Optional<String> transition() {
     if (state.departure.leaving()) {
-      return "leaving the cluster";
+      return Optional.of("leaving the cluster");
     }
     if (state.rebirth) {
-      return "beginning a new life";
+      return Optional.of("preparing to rejoin the cluster");
     }
     LeaderTerm leaderTerm = state.leaderTerm;
     if (leaderTerm != null && !leaderTerm.open()) {
-      return leaderTerm.waitsFor();
+      return Optional.of(leaderTerm.waitsFor());
     }
-    if (state.role.open()) {
-      return "the lease ran out; waiting to hear the other members";
-    }
-    String waits = state.election.waits();
-    return state.role.why() + (waits.isEmpty() ? "" : "; " + waits);
+    return state.role.open()
+        ? Optional.of("the lease expired; waiting for heartbeats from the other members")
+        : Optional.empty();
   }
 }

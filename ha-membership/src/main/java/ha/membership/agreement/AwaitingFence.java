@@ -1,4 +1,5 @@
 package ha.membership.agreement;
+import ha.model.Phrases;
 
 import ha.membership.ledger.Electorate;
 import ha.model.MonoTime;
@@ -40,15 +41,13 @@ final class AwaitingFence {
     rest.remove(state.self);
     if (state.electorates().stream().allMatch(e -> e.hasQuorum(rest, n -> mayBeLast(e, n)))) {
       since = state.now;
-      state.say("This node has to be fenced, and falls silent so that the others do it: " + reason);
-      state.role.leave("to be fenced by the others: " + reason);
+      state.say("This node must be fenced. It stops sending heartbeats so that the other nodes fence it: " + reason);
+      state.role.leave("waiting to be fenced by the other nodes: " + reason);
     } else if (!saidIn.equals(leaderTerm.term())) {
       saidIn = leaderTerm.term();
       state.say(
-          "This node has to be fenced, but "
-              + rest
-              + " could not go on without it; that waits for more nodes: "
-              + reason);
+          "This node must be fenced, but the remaining members (%s) would have no quorum. Fencing waits until more nodes are online: %s"
+              .formatted(rest.isEmpty() ? "none" : Phrases.list(rest), reason));
     }
   }
 
@@ -66,7 +65,7 @@ final class AwaitingFence {
     if (since != null && state.past(since, LONGEST)) {
       since = null;
       state.listenAnew();
-      state.say("Nobody has fenced this node: it takes part again.");
+      state.say("No other node has fenced this node, so it rejoins the cluster.");
     }
   }
 }

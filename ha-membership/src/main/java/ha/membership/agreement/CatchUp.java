@@ -102,14 +102,14 @@ final class CatchUp {
       String misfit =
           "the witness "
               + source
-              + " has a newer ledger, for which no node that may lead has vouched: start the node"
-              + " that led last";
-      state.say("No term " + term + ": " + misfit + ".");
+              + " has newer log entries that this node cannot authenticate; start the node that"
+              + " was the leader last";
+      state.say("Could not start term " + term + ": " + misfit + ".");
       return Optional.of(misfit);
     }
     answer.snapshot().ifPresent(this::take);
     if (answer.snapshot().isEmpty() && !state.journal.put(answer.after(), answer.entries())) {
-      return Optional.of("the ledger of " + source + " does not fit this one's");
+      return Optional.of("the replicated log of " + source + " does not match the log of this node");
     }
     if (!isDone()) {
       boolean partial = answer.snapshot().isEmpty() && !answer.entries().isEmpty();
@@ -124,11 +124,8 @@ final class CatchUp {
       state.journal.takeSnapshot(snapshot, () -> {});
     } else if (!taken) { // later it may be an old answer that was on its way
       state.say(
-          "This node committed entries that the newer record of "
-              + source
-              + " does not have (up to "
-              + state.journal.commitPosition()
-              + "): an operator let one node go on without the other; they are replaced.");
+          "Discarding committed log entries (up to %s) that the newer log of %s does not have. An administrator let one node continue without the other."
+              .formatted(state.journal.commitPosition(), source));
       state.journal.install(snapshot, () -> {});
     }
     taken = true;

@@ -61,9 +61,9 @@ final class Departure {
             ? state.electorate().voters().size() <= 1
             : state.meta.lastMan().isPresent() && state.disk.durableMeta().lastMan().isPresent();
     if (recorded && last) {
-      leave(true, "nobody is left");
+      leave(true, "this was the last node online");
     } else if (state.past(since, state.settings.detection().multipliedBy(PATIENCE))) {
-      leave(recorded, recorded ? "nobody said farewell" : "there is nobody to record it");
+      leave(recorded, recorded ? "the shutdown was recorded but not acknowledged" : "no leader was available to record the shutdown");
     }
   }
 
@@ -108,7 +108,7 @@ final class Departure {
 
   void farewell(PeerMessage.Farewell message) {
     if (leaving && !left && message.incarnation().equals(state.incarnation)) {
-      leave(true, "the others know");
+      leave(true, "the other nodes acknowledged the shutdown");
     }
   }
 }

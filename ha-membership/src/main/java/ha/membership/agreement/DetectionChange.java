@@ -27,11 +27,31 @@ final class DetectionChange {
   /** When one who has not has had its turn, at the latest. */
   private Duration formerTurnsEnd = Duration.ZERO;
 
+  /** The settings in the newest format. The lease in an older format may be shorter. */
+  private ClusterSettings configured;
+
   DetectionChange(AgreementState state) {
     this.state = state;
+    this.configured = state.settings;
+    state.settings = active();
   }
 
-  void take(ClusterSettings settings) {
+  private ClusterSettings active() {
+    return state.journal.committedMembership().format() < Build.AUTOMATIC_LEASE
+        ? configured.withLeaseOfFormat4()
+        : configured;
+  }
+
+  /** Follows a change of the format, whether it came with a log entry or with a snapshot. */
+  void upkeep() {
+    if (!active().lease().equals(state.settings.lease())) {
+      take(configured);
+    }
+  }
+
+  void take(ClusterSettings next) {
+    configured = next;
+    ClusterSettings settings = active();
     boolean otherDetection = !settings.detection().equals(state.settings.detection());
     boolean otherDelay =
         !settings.fenceDelay().equals(state.settings.fenceDelay())
@@ -42,9 +62,9 @@ final class DetectionChange {
       // Until the peer hears that this node has changed too, a split delays the fence.
       state.beatSoon = true;
     }
-    if (otherDetection) {
+    if (otherDetection || !settings.lease().equals(state.settings.lease())) {
       state.say(
-          "Detection is %s from now on, the lease %s."
+          "The failure detection timeout is now %s, and the lease is %s."
               .formatted(Durations.text(settings.detection()), Durations.text(settings.lease())));
     }
     Duration interval = longestInterval();
@@ -78,7 +98,7 @@ final class DetectionChange {
 
   /** The longest lease that a former life of this node may have given. */
   Duration formerLease() {
-    return Stream.concat(Stream.of(state.settings.lease()), coming().map(DetectionBounds::leaseOf))
+    return Stream.concat(Stream.of(configured.lease()), coming().map(DetectionBounds::leaseOf))
         .max(Comparator.naturalOrder())
         .orElseThrow();
   }

@@ -105,7 +105,7 @@ final class DiskQueue {
     }
     current = null;
     if (trouble != null) {
-      state.say("The disk takes writes again.");
+      state.say("The state disk is writable again.");
       trouble = null;
     }
     job.then.forEach(Runnable::run);
@@ -116,7 +116,7 @@ final class DiskQueue {
       return;
     }
     if (trouble == null) {
-      state.say("Cannot write to the disk: " + cause + ". Trying again every second.");
+      state.say("Cannot write to the state disk: " + cause + ". Retrying every second.");
     }
     trouble = cause;
     asked = false;
@@ -133,7 +133,7 @@ final class DiskQueue {
   Optional<String> trouble() {
     if (trouble == null && !able()) {
       return Optional.of(
-          "a write has not ended for "
+          "a write has been hanging for "
               + Durations.text(state.now.since(currentSince).truncatedTo(ChronoUnit.SECONDS)));
     }
     return Optional.ofNullable(trouble);

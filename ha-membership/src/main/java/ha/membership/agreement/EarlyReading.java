@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the power of a member that has missed heartbeats for a quarter of the detection timeout. If
- * it reads off for another quarter, the node is lost immediately. That is only a hint: leases run
- * their time, and the fence still sends the power-off and reads for itself.
+ * Queries the power state of a member that has missed heartbeats for a quarter of the failure
+ * detection timeout. If the member is off for another quarter, it is declared lost immediately. This
+ * only saves time: leases must still expire, and the fence still powers the node off and verifies it.
  *
- * <p>A BMC has few sessions, and the fence may need one in a moment. So one node reads, one node at
- * a time, no longer than until that is lost anyway, and not again soon.
+ * <p>A BMC allows few sessions, and the fence may soon need one. So only one node sends queries, for
+ * one member at a time. It stops when the member is lost anyway, and pauses before the next query.
  */
 final class EarlyReading {
   private static final Duration AGAIN = Duration.ofMinutes(1);

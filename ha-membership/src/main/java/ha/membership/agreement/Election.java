@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether this node should propose a term now, and with whom. */
 final class Election {
-  private static final String NOT_ITS_TURN = "it is another node's turn to propose";
+  private static final String NOT_ITS_TURN = "another node is next to propose a term";
 
   private final AgreementState state;
   private final TreeMap<NodeName, MonoTime> shunned = new TreeMap<>();
@@ -38,7 +38,7 @@ final class Election {
 
   private MonoTime notBefore;
   private MonoTime nominatedUntil;
-  private String waits = "";
+  private Optional<WaitReason> waits = Optional.empty();
   private @Nullable LeaderTerm invitation;
 
   Election(AgreementState state) {
@@ -50,7 +50,7 @@ final class Election {
   }
 
   /** What keeps this node from proposing; empty if nothing does. */
-  String waits() {
+  Optional<WaitReason> waits() {
     return waits;
   }
 
@@ -72,7 +72,7 @@ final class Election {
     if (state.formats.own().needs() >= Build.HANDOVER) {
       state.send(request.to(), new PeerMessage.TakeOver(state.role.term()));
     }
-    state.role.leave("handing the leadership to " + request.to() + ": " + request.reason());
+    state.role.leave("handing over leadership to " + request.to() + ": " + request.reason());
     notBefore = state.now.plus(state.settings.detection().multipliedBy(2));
   }
 
@@ -89,7 +89,7 @@ final class Election {
 
   /** Proposes a term if one is called for and this node is the one to do it. */
   void consider() {
-    waits = "";
+    waits = Optional.empty();
     LeaderTerm leaderTerm = state.leaderTerm;
     boolean bound = leaderTerm == null ? !state.role.free() : !leaderTerm.open();
     if (leaderTerm == null || bound) {
@@ -98,9 +98,9 @@ final class Election {
     if (bound || state.departure.leaving()) {
       return;
     }
-    Optional<String> unable = cannotPropose();
+    Optional<WaitReason> unable = cannotPropose();
     if (unable.isPresent()) {
-      waits = unable.get();
+      waits = unable;
       return;
     }
     shunned.values().removeIf(until -> !state.now.before(until));
@@ -114,9 +114,9 @@ final class Election {
     if (leaderTerm != null && next.equals(leaderTerm.members()) && !outlivedLastMan(leaderTerm)) {
       return;
     }
-    Optional<String> reason = reasonToWait(leaderTerm, candidates);
+    Optional<WaitReason> reason = reasonToWait(leaderTerm, candidates);
     if (reason.isPresent()) {
-      waits = reason.get();
+      waits = reason;
       return;
     }
     if (leaderTerm != null && isInviting(leaderTerm)) {
@@ -126,34 +126,39 @@ final class Election {
         invitation == null ? new LeaderTerm(state, nextTerm(), desired) : invitation;
     invitation = null;
     if (leaderTerm != null) {
-      leaderTerm.ended("a new term with " + desired.keySet() + " is proposed");
+      leaderTerm.ended("proposing a new term with " + Phrases.list(desired.keySet()));
     }
     state.leaderTerm = proposal;
     proposal.begin();
   }
 
   /** Why this node is not one to propose now, whoever else is there; empty if it is. */
-  private Optional<String> cannotPropose() {
+  private Optional<WaitReason> cannotPropose() {
     if (!state.configured(state.self)) {
-      return Optional.of(
-          state.self + " is not among the configured nodes of the newest definitions known here");
+      return because(state.self + " is not a node in the latest configuration that it has");
     }
     if (!state.fit()) {
-      return Optional.of(
-          state.disk.trouble().orElse("this life of " + state.self + " is over by the record"));
+      return because(
+          state.disk.trouble().orElse("the cluster has removed " + state.self + " as a member"));
     }
     if (state.electorate().isWitness(state.self)) {
-      return Optional.of("a witness never leads");
+      return because("a witness cannot be the leader");
     }
     Optional<String> outdated = state.formats.incompatibility(state.self);
     if (outdated.isPresent() || state.hubs.includeSelf()) {
-      return outdated;
+      return outdated.flatMap(Election::because);
     }
-    return state
-        .formats
-        .incompatibility()
+    return incompatibility()
         .or(() -> lacksQuorum(state.peers.hearsWithSelf()))
-        .or(() -> Optional.of(NOT_ITS_TURN));
+        .or(() -> because(NOT_ITS_TURN));
+  }
+
+  private Optional<WaitReason> incompatibility() {
+    return state.formats.incompatibility().flatMap(Election::because);
+  }
+
+  private static Optional<WaitReason> because(String text) {
+    return Optional.of(new WaitReason.OtherReason(text));
   }
 
   /**
@@ -199,7 +204,9 @@ final class Election {
     }
     Optional<String> vain = present.stillInviting();
     if (vain.isPresent()) {
-      state.say("No term " + present.term() + " with " + newcomers + ": " + vain.get() + ".");
+      state.say(
+          "Could not start term %s with %s: %s."
+              .formatted(present.term(), Phrases.list(newcomers), vain.get()));
       invitation = null;
       retryLater();
     }
@@ -224,35 +231,39 @@ final class Election {
     return led != null && state.peers.of(node).incarnation.equals(led.members().get(node));
   }
 
-  private Optional<String> reasonToWait(
+  private Optional<WaitReason> reasonToWait(
       @Nullable LeaderTerm leaderTerm, SortedSet<NodeName> candidates) {
-    Optional<String> lacks = lacksQuorum(desired.keySet());
-    if (lacks.isPresent()) {
-      return state.formats.incompatibility().or(() -> lacks);
-    }
+    Optional<WaitReason> lacks = lacksQuorum(desired.keySet());
+    return lacks.isPresent()
+        ? incompatibility().or(() -> lacks)
+        : reasonToDelay(leaderTerm, candidates).flatMap(Election::because);
+  }
+
+  private Optional<String> reasonToDelay(
+      @Nullable LeaderTerm leaderTerm, SortedSet<NodeName> candidates) {
     Optional<String> missing = missing(candidates);
     if (missing.isPresent()) {
       return missing;
     }
     if (state.now.before(notBefore)) {
-      return Optional.of("trying again shortly");
+      return Optional.of("retrying shortly");
     }
     // A new term cannot include a node that is being fenced. It would have to wait for the end of
     // that node's lease, and meanwhile no member could act or feed its watchdog.
     Optional<NodeName> fenced =
         desired.keySet().stream().filter(state.peers::isBeingFenced).findFirst();
     if (leaderTerm != null && fenced.isPresent()) {
-      return Optional.of("waiting for the fence of " + fenced.get() + " to end");
+      return Optional.of("waiting until the fencing of " + fenced.get() + " has finished");
     }
     if (leaderTerm == null) {
       for (NodeName node : candidates) {
         if (state.peers.says(node, this::busy)) {
-          return Optional.of(node + " is bound to another leader");
+          return Optional.of(node + " follows another leader");
         }
       }
       Optional<NodeName> leader = state.others().stream().filter(state.peers::leads).findFirst();
       if (leader.isPresent()) {
-        return Optional.of(leader.get() + " leads, and does not hear this node yet");
+        return Optional.of(leader.get() + " is the leader, but does not receive this node's heartbeats yet");
       }
       int rank = isNominated() ? 0 : rank();
       MonoTime from = state.role.freeSince().max(desiredSince);
@@ -269,7 +280,7 @@ final class Election {
                 state.settings.detection().multipliedBy(2));
     return waitedEnough || state.past(desiredSince, settle())
         ? Optional.empty()
-        : Optional.of("letting others join first");
+        : Optional.of("waiting briefly for more nodes to join");
   }
 
   /** The nodes that could be members now, without this one. */
@@ -420,7 +431,7 @@ final class Election {
               || state.two.certainlyOver(node)
               || state.peers.lost(node);
       if (!gone) {
-        return Optional.of("waiting to hear " + node + " or to know it lost");
+        return Optional.of("waiting until " + node + " responds or is declared lost");
       }
     }
     return Optional.empty();
@@ -446,7 +457,7 @@ final class Election {
   }
 
   /** Why these may not act for the cluster; empty if they may. */
-  Optional<String> lacksQuorum(Set<NodeName> present) {
+  Optional<WaitReason> lacksQuorum(Set<NodeName> present) {
     if (!state.hasQuorum(present)) {
       return Optional.of(
           state.two.other().map(state.two::waitsFor).orElseGet(() -> needs(present)));
@@ -457,23 +468,16 @@ final class Election {
     SortedSet<NodeName> unseen = state.electorate().voters();
     unseen.removeAll(present);
     if (nobodyHasLedger && !ordered && !unseen.isEmpty()) {
-      return Optional.of(
-          "waiting for "
-              + Phrases.all(unseen)
-              + ": the very first term needs every configured node that votes");
+      return Optional.of(new WaitReason.FirstStart(List.copyOf(unseen)));
     }
     return Optional.empty();
   }
 
-  private String needs(Set<NodeName> present) {
+  WaitReason needs(Set<NodeName> present) {
     Electorate electorate = state.electorate();
     SortedSet<NodeName> absent = electorate.voters();
     absent.removeAll(present);
-    return "no quorum: "
-        + electorate.votesOf(present)
-        + " of "
-        + electorate.votesOfAll()
-        + " votes are here, more than half are needed; waiting for "
-        + Phrases.any(absent);
+    return new WaitReason.MajorityMissing(
+        electorate.votesOf(present), electorate.votesOfAll(), List.copyOf(absent));
   }
 }

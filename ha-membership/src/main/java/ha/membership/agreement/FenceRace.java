@@ -6,20 +6,20 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 
 /**
- * Which of two nodes fences first should they lose each other now. Each holds a rank; it waits that
+ * Decides which of two nodes fences first if they lose contact. Each node has a rank and waits that
  * many fence delays.
  *
  * <pre>
- * own rank  becomes  when
- * none      0 or 1   a term with the other is open; the leader chooses what the other has not
- * none      1        a term of the other is promised, which it may open unheard
- * 1         2        the other has 0, and this node's claim is greater: it asks for 0
- * 0         1        the other has 2: it is given 0
- * 2         0        the other has 1: it has given 0
+ * own rank  next rank  when
+ * none      0 or 1     a term with the peer is open; the leader takes a rank that the peer lacks
+ * none      1          it accepted a term of the peer, which may open without its knowledge
+ * 1         2          the peer has 0 and this node has the higher priority: it requests rank 0
+ * 0         1          the peer has 2: this node releases rank 0
+ * 2         0          the peer has 1: it has released rank 0
  * </pre>
  *
- * Each step is taken by one side only, after it has heard of the step before. So whenever the link
- * is cut the ranks differ, which claims compared on both sides would not guarantee.
+ * Only one node takes each step, after it has learned of the previous one. So the ranks differ
+ * whenever the link fails. Comparing priorities on both nodes would not guarantee that.
  */
 final class FenceRace {
   private final AgreementState state;

@@ -35,7 +35,7 @@ final class Formats {
     Build mine = own();
     Build theirs = of(node);
     if (theirs.outdates(theirs)) {
-      return Optional.of(tooOld(node, theirs) + ", and its ledger is in " + theirs.needs());
+      return Optional.of(tooOld(node, theirs) + ", but its stored state has format " + theirs.needs());
     }
     if (mine.outdates(theirs)) {
       return Optional.of(tooOld(node, theirs) + worksIn(state.self, mine));
@@ -46,11 +46,11 @@ final class Formats {
   }
 
   private static String tooOld(NodeName node, Build old) {
-    return old + " on " + node + " is too old: it knows formats up to " + old.knows();
+    return old + " on " + node + " is too old: it supports cluster formats up to " + old.knows();
   }
 
   private static String worksIn(NodeName node, Build newer) {
-    return ", and " + newer + " on " + node + " works in " + newer.needs();
+    return ", but " + newer + " on " + node + " uses format " + newer.needs();
   }
 
   /** The same of any node that is heard. */
@@ -68,7 +68,7 @@ final class Formats {
     String now = incompatibility.orElse("");
     if (!now.equals(before)) {
       said.put(node, now);
-      incompatibility.ifPresent(why -> state.say("Not with " + node + ": " + why + "."));
+      incompatibility.ifPresent(why -> state.say("Cannot form a cluster with " + node + ": " + why + "."));
     }
     return incompatibility.isEmpty();
   }

@@ -1,4 +1,5 @@
 package ha.membership.agreement;
+import ha.model.NodeName;
 
 import ha.membership.ledger.LastMan;
 import ha.model.MonoTime;
@@ -6,8 +7,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A last-man record found at startup may come from a restored snapshot, while the peer runs
- * everything. So it is used only after the peer's power was read, and not while that is on.
+ * Verifies a last-man record that was found at startup. The record may come from a restored disk
+ * snapshot while the peer runs all resources. It is therefore used only after the peer's power state
+ * was queried, and never while the peer is powered on.
  */
 final class LastManCheck {
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -43,14 +45,10 @@ final class LastManCheck {
   }
 
   /** Why the peer may be running; empty if there is no sign of that. */
-  Optional<String> objection() {
-    if (!isPending() || !(seenOn || refused)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        seenOn
-            ? "which is powered on and may be running the resources"
-            : "which may be running the resources: its fence device refuses to report the power");
+  Optional<WaitReason> objection(NodeName peer) {
+    return isPending() && (seenOn || refused)
+        ? Optional.of(new WaitReason.PeerNotOff(peer, seenOn))
+        : Optional.empty();
   }
 
   void upkeep() {
@@ -67,7 +65,7 @@ final class LastManCheck {
       case OFF -> verified();
       case ON -> {
         if (isPending() && !seenOn && !state.peers.isHeard(answer.node())) {
-          state.say("Not leading alone: " + answer.node() + " is powered on, but unreachable.");
+          state.say("Not continuing alone: " + answer.node() + " is powered on but unreachable.");
         }
         seenOn = true;
       }

@@ -90,7 +90,7 @@ final class LeaderTerm {
     stage = Stage.INVITING;
     asked = newcomers;
     state.noteTerm(term);
-    state.say("Inviting " + newcomers + " to term " + term + ".");
+    state.say("Inviting " + Phrases.list(newcomers) + " to join term " + term + ".");
     ask();
   }
 
@@ -121,7 +121,7 @@ final class LeaderTerm {
     stage = Stage.ASKING;
     asked = new TreeSet<>(members.keySet());
     progressAt = state.now;
-    state.say("Proposing term " + term + " with " + members.keySet() + ".");
+    state.say("Proposing term " + term + " with " + Phrases.list(members.keySet()) + ".");
     NodeLife self = new NodeLife(state.self, state.incarnation);
     state.role.promise(
         term, self, members, firstBeat, () -> accept(state.self, state.role.promiseMessage()));
@@ -202,7 +202,7 @@ final class LeaderTerm {
       state.election.shun(from);
     } else if (stage == Stage.ASKING) {
       state.election.retryLater();
-      drop(from + " refuses: " + refuse.why());
+      drop(from + " rejected the proposal: " + refuse.why());
     }
   }
 
@@ -258,16 +258,16 @@ final class LeaderTerm {
   private Optional<String> reasonToDrop() {
     if (!state.fit() && !(open() && state.departure.leaving() && state.disk.able())) {
       return Optional.of(
-          "this node cannot take part: " + state.disk.trouble().orElse("not welcome"));
+          "this node cannot be a member: " + state.whyUnfit());
     }
     if (!state.configured(state.self)) {
-      return Optional.of("this node is no longer configured");
+      return Optional.of("this node was removed from the configuration");
     }
     Optional<String> broken = broken();
     if (broken.isEmpty() && !open() && state.past(progressAt, patience())) {
       state.election.retryLater();
       unanswered().forEach(state.election::shun);
-      return Optional.of("term " + term + " did not come about: " + waitsFor());
+      return Optional.of("term " + term + " timed out before it started: " + waitsFor());
     }
     return broken;
   }
@@ -283,10 +283,10 @@ final class LeaderTerm {
         return Optional.of(node + " was restarted");
       }
       if (!state.peers.usable(node)) {
-        return Optional.of("lost " + node);
+        return Optional.of("lost contact with " + node);
       }
       if (turnedAway(node, peer)) {
-        return Optional.of(node + " turned away from term " + term);
+        return Optional.of(node + " left term " + term);
       }
     }
     return Optional.empty();
@@ -324,11 +324,8 @@ final class LeaderTerm {
         state.election.shun(member.getKey());
         state.election.retryLater();
         drop(
-            "the record says that "
-                + member.getKey()
-                + "'s life "
-                + member.getValue()
-                + " is over");
+            "incarnation %s of %s has ended according to the replicated log"
+                .formatted(member.getValue(), member.getKey()));
         return;
       }
     }
@@ -336,7 +333,7 @@ final class LeaderTerm {
         members.keySet().stream()
             .flatMap(node -> state.formats.incompatibility(node).stream())
             .findFirst()
-            .or(() -> state.election.lacksQuorum(members.keySet()));
+            .or(() -> state.election.lacksQuorum(members.keySet()).map(WaitReason::text));
     if (lacks.isPresent()) {
       state.election.retryLater();
       drop(lacks.get());
@@ -344,6 +341,7 @@ final class LeaderTerm {
     }
     stage = Stage.BEGINNING;
     List<LedgerEntry> entries = TermOpening.entries(state, membership, term, members);
+    entries.replaceAll(state.annotation);
     state.journal.append(term, entries);
     beginning = state.journal.last().index() - entries.size() + 1;
     promises.forEach(replication::begin);
@@ -465,14 +463,14 @@ final class LeaderTerm {
       case INVITING, ASKING -> {
         TreeSet<NodeName> missing = new TreeSet<>(asked);
         missing.removeAll(promises.keySet());
-        yield "waiting for the promise of " + Phrases.all(missing);
+        yield "waiting for " + Phrases.all(missing) + " to accept the new term";
       }
       case FETCHING ->
-          "fetching newer entries" + (catchUp == null ? "" : " from " + catchUp.source());
-      case WAITING -> "waiting until the leases of those left out have run out";
+          "fetching newer log entries" + (catchUp == null ? "" : " from " + catchUp.source());
+      case WAITING -> "waiting for the leases of the missing nodes to expire";
       case BEGINNING ->
-          "waiting for the ledger to reach " + Phrases.all(replication.behind(beginning));
-      case CLEARING -> "writing that this node is not the last one any more";
+          "replicating the log to " + Phrases.all(replication.behind(beginning));
+      case CLEARING -> "recording on disk that this node is no longer alone";
       case OPEN -> "open";
     };
   }

@@ -16,9 +16,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Where nobody has quorum after the one that fenced dies in the midst, nobody is left to switch the
- * fenced on again. So whom a node may have switched off is written down, and a new life of it makes
- * it good.
+ * Makes sure that a fenced node is powered on again. If the fencing node dies midway and no quorum
+ * remains, no other node would do that. So a node stores which peers it may have powered off, and
+ * its next incarnation powers them on.
  */
 final class PeerPower {
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);

@@ -358,10 +358,10 @@ final class Peers {
     }
     return switch (gone(node)) {
       case NOTHING ->
-          "not heard for "
+          "no heartbeat for "
               + Durations.text(state.settings.detection())
               + (of(node).portClosed ? ", and its port is closed" : "");
-      case POWER -> "it is silent, and its power is off";
+      case POWER -> "it sends no heartbeats and is powered off";
     };
   }
 

@@ -57,10 +57,8 @@ final class Replication {
     progress.next = (progress.snapshot ? base : commit.index()) + 1;
     if (progress.reset) {
       state.say(
-          member
-              + " committed entries that this record does not have (up to "
-              + commit
-              + "): an operator let one node go on without the other; they are replaced.");
+          "Replacing committed log entries on %s (up to %s) that this node does not have. An administrator let one node continue without the other."
+              .formatted(member, commit));
     }
     send(member, progress);
   }

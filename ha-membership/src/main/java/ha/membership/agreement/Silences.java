@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Measures the silences between a leader and its members, on both sides, and tells the leader of
- * those that matter. What was measured outlasts the term and the life of this node: a long silence
- * ends both.
+ * Measures heartbeat gaps between the leader and its members, on both sides, and reports the
+ * significant ones to the leader. Measurements survive the end of a term or an incarnation, because
+ * a long gap ends both.
  */
 final class Silences {
   /** Beats are lost "again and again" when that happens so often within {@link #LOSS_WINDOW}. */

@@ -1,4 +1,5 @@
 package ha.membership.agreement;
+import ha.model.Phrases;
 
 import ha.membership.ledger.Meta.NodeLife;
 import ha.model.Incarnation;
@@ -52,7 +53,7 @@ final class TermRole {
   private MonoTime leaseUntil;
   private MonoTime leasesEnd;
   private long matched;
-  private String why = "just started";
+  private String why = "the daemon has just started";
 
   TermRole(AgreementState state) {
     this.state = state;
@@ -163,7 +164,7 @@ final class TermRole {
     if (other) {
       endLeaderTerm(candidate.node() + " proposed term " + next);
     }
-    why = "agreeing on term " + next + " led by " + candidate.node();
+    why = "joining term " + next + " with leader " + candidate.node();
     leasesEnd = leasesOfOthers(taking);
     stage = Stage.PROMISING;
     term = next;
@@ -252,10 +253,10 @@ final class TermRole {
     Term promised = state.meta.promised();
     boolean stale = !propose.term().newerThan(promised);
     if (stale && !state.unsafe(Unsafe.FORGET_PROMISES)) {
-      return Optional.of("term " + promised + " is promised already");
+      return Optional.of("it has already accepted term " + promised);
     }
     if (!state.fit()) {
-      return Optional.of("cannot take part now");
+      return Optional.of("it cannot be a member at the moment");
     }
     Optional<String> incompatibility = state.formats.incompatibility(candidate.node());
     if (incompatibility.isPresent()) {
@@ -265,14 +266,14 @@ final class TermRole {
     // lease.
     boolean heard = leads() || state.peers.leads(leader.node());
     if (open() && !candidate.equals(leader) && heard && authority(state.now)) {
-      return Optional.of("in term " + term + " led by " + leader.node());
+      return Optional.of("it is in term " + term + " with leader " + leader.node());
     }
     // Who leads already was told to go on alone as well, and does not wait for a proposal.
     boolean leads = state.peers.leads(candidate.node());
     if (state.meta.lastMan().isPresent() && state.two.other().isPresent() && !leads) {
       boolean newer = propose.lastMan() && state.journal.last().compareTo(propose.position()) <= 0;
       if (!newer) {
-        return Optional.of("holding the right to lead alone; will propose myself");
+        return Optional.of("it was the last node online and will propose a term itself");
       }
     }
     return Optional.empty();
@@ -301,7 +302,9 @@ final class TermRole {
       since = state.now;
       tellStage();
       state.two.opened(members);
-      state.say("Term " + term + " is open: " + leader.node() + " leads " + members.keySet() + ".");
+      state.say(
+          "Term %s is open: leader %s, members %s."
+              .formatted(term, leader.node(), Phrases.list(members.keySet())));
     }
   }
 
@@ -313,16 +316,16 @@ final class TermRole {
     NodeName node = leader.node();
     Peers.Peer peer = state.peers.of(node);
     if (!peer.incarnation.equals(leader.incarnation())) {
-      leave(node + ", which led term " + term + ", was restarted");
+      leave(node + ", the leader of term " + term + ", was restarted");
     } else if (!state.peers.alive(node)) {
-      leave("lost " + node + ", which led term " + term);
+      leave("lost contact with " + node + ", the leader of term " + term);
     } else if (stage != Stage.OPEN
         && state.past(since, state.settings.detection().multipliedBy(6))) {
-      leave("term " + term + " proposed by " + node + " did not come about");
+      leave("term " + term + ", proposed by " + node + ", did not start");
     } else if (!state.fit() && !state.departure.leaving()) {
-      leave("cannot take part: " + state.disk.trouble().orElse("not welcome"));
+      leave("this node cannot be a member: " + state.whyUnfit());
     } else if (peer.beat != null && peer.beat.seq() > leaderBeat && turnedAway(peer.beat)) {
-      leave(node + " does not lead term " + term + " any more");
+      leave(node + " is no longer the leader of term " + term);
     }
   }
 

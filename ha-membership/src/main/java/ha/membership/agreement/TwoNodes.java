@@ -23,24 +23,26 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What certainly ended lives mean, and the rules for exactly two voters: who lost the other fences
- * it, writes down that it is the last man, and only then goes on alone.
+ * Tracks which incarnations are confirmed to have ended, and implements the rules for exactly two
+ * voters. A node that loses its peer fences it, stores a last-man record, and only then continues
+ * alone.
  *
  * <pre>
- * the other is  becomes      when
- * heard         being fenced it is lost without goodbye, and this life was in an open term with it
- * being fenced  heard        it is back, or need not be fenced: the fence is called off
- * being fenced  not fenced   the attempt failed, or is forbidden
- * not fenced    being fenced after 5 s; after each further failure twice as long, 1 min at most
- * any           over         its life is confirmed off by a device or, unless it is heard, by a
- *                            person; or its goodbye is recorded, or was said before it fell silent
- * over          left behind  this node has written that it is the last man, and may lead alone: if
- *                            it was in an open term with the other, or was ordered to
- * left behind   heard        both are on the way into a common term: the last man's note is cleared
- * over          heard        it is there again, as a new life
+ * peer state    next state    when
+ * online        being fenced  it is lost without a clean shutdown, after an open term with this
+ *                             incarnation
+ * being fenced  online        it is back or needs no fencing, which cancels the fence
+ * being fenced  not fenced    the attempt failed, or fencing is not allowed
+ * not fenced    being fenced  after 5 s, doubled after each failure up to 1 min
+ * any           ended         a device confirms it off, an administrator does so while it is
+ *                             unreachable, or it has shut down cleanly
+ * ended         left behind   this node has stored the last-man record, which requires an earlier
+ *                             open term with the peer or forced quorum
+ * left behind   online        both join a common term, which clears the last-man record
+ * ended         online        it is back as a new incarnation
  * </pre>
  *
- * Who of the two fences first is for {@link FenceRace} to say.
+ * {@link FenceRace} decides which node fences first.
  */
 final class TwoNodes {
   private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
@@ -52,6 +54,7 @@ final class TwoNodes {
 
   private static final Duration WORTH_TELLING = Duration.ofSeconds(10);
   private static final int ONE_ROUND = 3;
+  private static final String CLEAN_SHUTDOWN = "it shut down cleanly";
 
   private final AgreementState state;
   private final FenceRace race;
@@ -69,7 +72,9 @@ final class TwoNodes {
   private @Nullable MonoTime lostAt;
 
   private boolean failed;
-  private String lastFailure = "";
+
+  /** Only reported: why the last fence since the loss of the peer did not succeed. */
+  private Optional<AgreementEvent.FenceFailed> lastFailure = Optional.empty();
 
   /**
    * Since the last term opened, this process was paused, or a fence was ordered or cancelled. The
@@ -181,7 +186,7 @@ final class TwoNodes {
     if (!left.node().equals(state.self)
         && before.isOneOf(state.self, state.incarnation, Standing.MEMBER)) {
       over.put(
-          left.node(), new Over(left.incarnation(), true, true, "", "cluster", "said goodbye"));
+          left.node(), new Over(left.incarnation(), true, true, "", "cluster", CLEAN_SHUTDOWN));
     }
   }
 
@@ -193,27 +198,20 @@ final class TwoNodes {
     }
     if (state.newestLife(node).newerThan(event.incarnation())) {
       state.say(
-          "Fencing of "
-              + node
-              + "'s life "
-              + event.incarnation()
-              + " is confirmed, but it was"
-              + " started again since.");
+          "Incarnation %s of %s is confirmed off, but the node has restarted since."
+              .formatted(event.incarnation(), node));
     }
     if (byPerson && state.peers.alive(node)) {
       state.say(
-          event.author()
-              + " says that "
-              + node
-              + " is off, but it is heard; not believed. Stop it"
-              + " first.");
+          "Ignoring the confirmation by %s that %s is off: the node still sends heartbeats."
+              .formatted(event.author(), node));
       return;
     }
     String how = event.how();
     if (byPerson && asked != null && asked.node.equals(node)) {
-      String why = event.author() + " says that " + node + " is off";
+      String why = event.author() + " confirmed that " + node + " is off";
       state.out.add(new AgreementEffect.BreakOffFence(node, why));
-      how += "; an attempt to fence it was broken off";
+      how += "; the running fence attempt was aborted";
     }
     // Nobody could write the loss down, so history dates it now.
     if (lostAt != null && state.past(lostAt, WORTH_TELLING)) {
@@ -232,7 +230,7 @@ final class TwoNodes {
       asked = null;
     }
     retry = FIRST_RETRY;
-    lastFailure = "";
+    lastFailure = Optional.empty();
   }
 
   void fenceFailed(AgreementEvent.FenceFailed event) {
@@ -246,36 +244,30 @@ final class TwoNodes {
       return;
     }
     nextAttempt = state.now.plus(retry);
-    lastFailure = "; the last attempt by " + event.device() + " failed: " + event.cause();
+    lastFailure = Optional.of(event);
     state.say(
-        "Fencing "
-            + event.node()
-            + " failed: "
-            + event.cause()
-            + "; next try in "
-            + Durations.text(retry)
-            + ".");
+        "Fencing of %s failed: %s. Retrying in %s."
+            .formatted(event.node(), event.cause(), Durations.text(retry)));
     retry = Durations.min(retry.multipliedBy(2), LONGEST_RETRY);
   }
 
   /** What forbids it may end at any moment, and nobody says so where nobody leads. */
   private void refused(AgreementEvent.FenceFailed event) {
     nextAttempt = state.now.plus(FIRST_RETRY);
-    String why = "; it is not fenced, because " + event.cause();
-    if (!why.equals(lastFailure)) {
+    if (!lastFailure.equals(Optional.of(event))) {
       state.say("Not fencing " + event.node() + ": " + event.cause() + ".");
     }
-    lastFailure = why;
+    lastFailure = Optional.of(event);
   }
 
   void leadAloneOrdered(AgreementEvent.LeadAloneOrdered event) {
     Optional<NodeName> peer = other();
     if (peer.isEmpty()) {
       state.say(
-          "Ordered to lead alone: that is for exactly two voting nodes; more than half of the"
-              + " votes are needed here.");
+          "Cannot force quorum: that requires exactly two voting nodes. This cluster needs more"
+              + " than half of the votes.");
     } else if (state.role.open() || state.peers.alive(peer.get())) {
-      state.say("Ordered to lead alone, but " + peer.get() + " is there; nothing done.");
+      state.say("Not forcing quorum, because " + peer.get() + " is online.");
     } else {
       order = event;
     }
@@ -304,14 +296,14 @@ final class TwoNodes {
   void upkeep() {
     Optional<NodeName> peer = other();
     if (peer.isEmpty()) {
-      cancelFence("there are not two voting nodes any more");
+      cancelFence("the cluster no longer has exactly two voting nodes");
       return;
     }
     NodeName node = peer.get();
     Incarnation life = state.newestLife(node);
     boolean silent = state.peers.lost(node);
     if (silent && companions.contains(node) && saidGoodbye(node, life) && !isOver(node)) {
-      over.put(node, new Over(life, true, false, "", "cluster", "said goodbye"));
+      over.put(node, new Over(life, true, false, "", "cluster", CLEAN_SHUTDOWN));
     }
     // New definitions may make two of an open term the only voters.
     if (state.role.isOpenWith(node, life) && !race.pairedWith(life)) {
@@ -343,11 +335,11 @@ final class TwoNodes {
     }
     Term atLeast =
         companions.contains(node) ? Term.NONE : state.meta.promised().orderedAt(state.wall);
-    String how = order == null ? known.how() : known.how() + "; ordered: " + order.reason();
+    String how = order == null ? known.how() : known.how() + "; quorum was forced: " + order.reason();
     LastMan last =
         new LastMan(
             state.wall, node, life, known.left(), known.device(), known.author(), how, atLeast);
-    state.say("This node is the last man, without " + node + ": " + how + ".");
+    state.say("This node continues without " + node + " (last man standing): " + how + ".");
     state.saveMeta(state.meta.withLastMan(Optional.of(last)), () -> {});
   }
 
@@ -363,7 +355,7 @@ final class TwoNodes {
             && state.fit()
             && wouldHaveQuorum();
     if (!want) {
-      cancelFence(node + " is back or need not be fenced");
+      cancelFence(node + " is back or no longer needs to be fenced");
       return;
     }
     int rank = Math.abs(race.rank(node));
@@ -426,50 +418,31 @@ final class TwoNodes {
     skipsRound |= lostAt != null;
     lostAt = null;
     failed = false;
+    lastFailure = Optional.empty();
     nextAttempt = state.now;
   }
 
-  /** What this one of two nodes waits for, and the way out. */
-  String waitsFor(NodeName peer) {
+  /** Why this one of two nodes has no quorum. */
+  WaitReason waitsFor(NodeName peer) {
     if (state.peers.usable(peer)) {
-      return "agreeing with " + peer;
+      return new WaitReason.OtherReason("electing a leader with " + peer);
     }
-    String way = "; to go on without it: make sure that it is off, then hactl ";
-    Optional<String> objection = state.lastManCheck.objection();
+    Optional<WaitReason> objection = state.lastManCheck.objection(peer);
     if (objection.isPresent()) {
-      return "waiting for "
-          + peer
-          + ", "
-          + objection.get()
-          + way
-          + "quorum lead-alone --off "
-          + peer
-          + " --reason ...";
+      return objection.get();
     }
     if (state.lastManCheck.isPending()) {
-      return "reading the power of " + peer + " before this node leads alone";
+      return new WaitReason.OtherReason(
+          "checking the power state of " + peer + " before this node continues alone");
     }
     if (state.meta.lastMan().isPresent()) {
-      return "writing down that this node is the last man";
+      return new WaitReason.OtherReason("recording on disk that this node continues alone");
     }
-    if (companions.contains(peer)) {
-      return "waiting until "
-          + peer
-          + " is confirmed off or comes back"
-          + (asked == null ? "" : "; this node is trying to fence it")
-          + lastFailure
-          + way
-          + "fence confirm "
-          + peer
-          + " --reason ...";
+    if (!state.settings.lastMan() && isOver(peer)) {
+      return state.election.needs(Collections.singleton(state.self));
     }
-    return "waiting for "
-        + peer
-        + ", which may know what this node does not"
-        + (isOver(peer) ? " (it is confirmed off)" : "")
-        + way
-        + "quorum lead-alone --off "
-        + peer
-        + " --reason ...";
+    return companions.contains(peer)
+        ? new WaitReason.PeerUnconfirmed(peer, asked != null, lastFailure)
+        : new WaitReason.PeerUnseen(peer, isOver(peer));
   }
 }

@@ -95,11 +95,11 @@ final class FormatsTest {
     assertThat(alice.mayAct()).as(world.picture()).isTrue();
     assertThat(bob.mayAct()).isFalse();
     assertThat(alice.said())
-        .filteredOn(s -> s.contains("had 1 on bob is too old: it knows formats up to 0"))
+        .filteredOn(s -> s.contains("had 1 on bob is too old: it supports cluster formats up to 0"))
         .as("said once")
         .hasSize(1);
     assertThat(bob.view().waitsFor())
-        .contains("had 1 on bob is too old", "up to 0", "ledger is in " + Build.NEWEST);
+        .contains("had 1 on bob is too old", "up to 0", "stored state has format " + Build.NEWEST);
   }
 
   /** It alone may lead by the record that it was the last, and would write what it half knows. */
@@ -116,7 +116,7 @@ final class FormatsTest {
 
     assertThat(alice.mayAct()).isFalse();
     assertThat(alice.view().waitsFor())
-        .contains("had 1 on alice is too old", "ledger is in " + Build.NEWEST);
+        .contains("had 1 on alice is too old", "stored state has format " + Build.NEWEST);
   }
 
   @Test
@@ -127,9 +127,9 @@ final class FormatsTest {
     world.run(Duration.ofSeconds(5));
 
     String why =
-        "had 2 on alice is too old: it knows formats up to "
+        "had 2 on alice is too old: it supports cluster formats up to "
             + Build.NEWEST
-            + ", and had 9 on bob works in 7";
+            + ", but had 9 on bob uses format 7";
     assertThat(alice.view().waitsFor()).endsWith(why);
     assertThat(bob.view().waitsFor()).endsWith(why);
   }

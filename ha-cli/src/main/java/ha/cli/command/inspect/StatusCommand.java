@@ -34,16 +34,16 @@ public final class StatusCommand implements Callable<Integer> {
   private final OptionSpec watch =
       OptionSpec.builder("-w", "--watch")
           .type(boolean.class)
-          .description("Show it anew whenever something happens.")
+          .description("Keep running and refresh the output whenever the status changes.")
           .build();
   private final OptionSpec node =
       OptionSpec.builder("--node")
           .type(NodeName.class)
           .paramLabel("NODE")
-          .description("Only what has to do with this node.")
+          .description("Show only this node and its resources and problems.")
           .build();
   private final OptionSpec problems =
-      OptionSpec.builder("--problems").type(boolean.class).description("Only problems.").build();
+      OptionSpec.builder("--problems").type(boolean.class).description("Show only the services that are down and the problems.").build();
 
   public StatusCommand(Context context) {
     this.context = context;
@@ -54,8 +54,8 @@ public final class StatusCommand implements Callable<Integer> {
     CommandSpec spec = CommandSpec.wrapWithoutInspection(this).name("status");
     spec.usageMessage()
         .description(
-            "Shows the cluster: problems first, nodes, resources, orders in force, failures.",
-            "Exits with 4 without quorum; with --problems, with 3 if there are any.");
+            "Show the cluster status: services that are down, problems, nodes and resources.",
+            "Exits with 4 if there is no quorum. With --problems, exits with 3 if there are problems.");
     return spec.addOption(watch).addOption(node).addOption(problems);
   }
 

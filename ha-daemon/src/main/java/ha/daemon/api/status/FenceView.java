@@ -1,4 +1,7 @@
 package ha.daemon.api.status;
+import ha.daemon.api.status.DeviceProblems.FenceDeviceFailed;
+import ha.daemon.api.view.QuorumProblems;
+import ha.model.message.Fix;
 import ha.daemon.api.view.ApiView;
 
 import ha.api.FenceChecks;
@@ -27,32 +30,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What can fence a node, and whether it would. */
+/** Reports the fence devices of each node and the results of their checks. */
 public record FenceView(ApiView situation, Definitions definitions) {
-
-  /** Fencings on record, newest first. */
-  public static FenceHistory history(ClusterRecord record) {
-    return new FenceHistory(record.fences().reversed().stream().map(FenceView::shown).toList());
-  }
-
-  private static FenceHistory.FenceRecord shown(FenceFact f) {
-    boolean over = f.state() == FenceFact.State.CONFIRMED;
-    return new FenceHistory.FenceRecord(
-        f.node(),
-        f.incarnation(),
-        f.orderedAt(),
-        over ? Optional.of(f.changedAt()) : Optional.empty(),
-        switch (f.state()) {
-          case ORDERED -> FenceHistory.Outcome.UNDER_WAY;
-          case FAILED -> FenceHistory.Outcome.FAILED;
-          case CONFIRMED -> FenceHistory.Outcome.CONFIRMED;
-        },
-        f.by(),
-        "cluster",
-        f.reason(),
-        f.detail(),
-        f.attempts());
-  }
 
   /** True if the history may show an open fence of this member that nobody wants any more. */
   static boolean isCanceled(ApiView situation, NodeName node) {
@@ -142,7 +121,7 @@ public record FenceView(ApiView situation, Definitions definitions) {
         identity(id, node));
   }
 
-  /** Devices that would not fence. */
+  /** Devices that fail or are unsafe. */
   List<StatusProblem> problems() {
     List<StatusProblem> found = new ArrayList<>();
     for (NodeName node : definitions.nodes().keySet()) {
@@ -157,55 +136,56 @@ public record FenceView(ApiView situation, Definitions definitions) {
     return found;
   }
 
+  /** A failed device, if every fencing level of the node has one that fails from this node. */
+  Optional<FenceCheckResult> blocker(NodeName node) {
+    List<Optional<FenceCheckResult>> levels =
+        FenceTopology.levels(definitions, node).stream()
+            .map(level ->
+                level.stream()
+                    .flatMap(id -> proofs(id, node).stream())
+                    .filter(check -> !check.good() && check.by().equals(situation.self()))
+                    .findFirst())
+            .toList();
+    return levels.isEmpty() || levels.contains(Optional.empty())
+        ? Optional.empty()
+        : levels.getFirst();
+  }
+
   /** The command that sets a new password, if a device of the node rejects the current one. */
-  Optional<String> passwordCommand(NodeName node) {
+  Optional<Fix> passwordFix(NodeName node) {
     return ids(node).stream()
         .flatMap(id -> proofs(id, node).stream())
         .filter(FenceCheckResult::isBadPassword)
         .findFirst()
-        .map(this::passwordCommand);
+        .map(this::passwordFix);
   }
 
-  private String passwordCommand(FenceCheckResult check) {
-    String absent =
-        definitions.nodes().keySet().stream()
-            .filter(node -> situation.quorum().held() && !definitions.witnesses().contains(node))
-            .filter(node -> situation.standing(node) != Standing.MEMBER)
-            .map(node -> " --without " + node)
-            .collect(Collectors.joining());
-    return "hactl fence password " + check.device() + absent;
+  private Fix passwordFix(FenceCheckResult check) {
+    Fix fix = Fix.hactl("fence", "password", check.device());
+    for (NodeName node : definitions.nodes().keySet()) {
+      if (situation.quorum().held()
+          && !definitions.witnesses().contains(node)
+          && situation.standing(node) != Standing.MEMBER) {
+        fix = fix.with("--without", node);
+      }
+    }
+    return fix.after("enter the fence device's current password");
   }
 
-  private StatusProblem problem(FenceCheckResult proof) {
-    NodeName node = proof.target();
-    boolean awaited =
+  private StatusProblem problem(FenceCheckResult check) {
+    NodeName node = check.target();
+    boolean fencing =
         situation.record().isFenceOrdered(node, situation.record().node(node).incarnation())
             && !isCanceled(situation, node);
-    return new StatusProblem(
-        awaited ? Severity.ERROR : Severity.WARNING,
-        Optional.empty(),
-        Optional.of(node),
-        proof.device()
-            + " would not fence "
-            + proof.target()
-            + " now: "
-            + proof.sentence()
-            + " (asked by "
-            + proof.by()
-            + ")",
-        Optional.of(proof.at()),
-        awaited ? "is tried again and again" : "is checked again",
-        awaited
-            ? Optional.empty()
-            : Optional.of(proof.at().plus(FenceCheckResult.AGAIN_AFTER_FAILURE)),
-        awaited
-            ? "look at the machine; if it is off: hactl fence confirm " + node + " --reason \"...\""
-            : fix(proof));
-  }
-
-  private String fix(FenceCheckResult check) {
-    return check.isBadPassword()
-        ? "enter the device's current password: " + passwordCommand(check)
-        : "mend its address, account or cable, then: hactl fence test " + check.target();
+    var kind = new FenceDeviceFailed(check.device(), node, check.by(), check.sentence(), fencing);
+    Optional<Instant> since = Optional.of(check.at());
+    if (fencing) {
+      return StatusProblem.of(Severity.ERROR, node, kind)
+          .withTimes(since, Optional.empty())
+          .withFixes(List.of(QuorumProblems.confirmOff(node)));
+    }
+    return StatusProblem.of(Severity.WARNING, node, kind)
+        .withTimes(since, Optional.of(check.at().plus(FenceCheckResult.AGAIN_AFTER_FAILURE)))
+        .withFixes(check.isBadPassword() ? List.of(passwordFix(check)) : kind.fixes());
   }
 }

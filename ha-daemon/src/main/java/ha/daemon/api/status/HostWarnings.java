@@ -1,4 +1,11 @@
 package ha.daemon.api.status;
+import ha.daemon.api.status.NodeProblems.OtherHostProblem;
+import ha.daemon.api.status.NodeProblems.NotEnabledAtBoot;
+import ha.daemon.api.status.NodeProblems.FileDescriptorsLow;
+import ha.daemon.api.status.NodeProblems.StateDiskProblem;
+import ha.model.message.ProblemKind;
+import ha.model.message.Fix;
+import java.util.Arrays;
 import ha.daemon.api.view.ApiView;
 
 import ha.api.StatusProblem;
@@ -19,22 +26,29 @@ final class HostWarnings {
       for (var attribute : report.getValue().attributes().entrySet()) {
         if (HostProblem.isAttribute(attribute.getKey())) {
           HostProblem.read(attribute.getValue())
-              .ifPresent(problem -> found.add(warning(report.getKey(), problem)));
+              .ifPresent(problem -> found.add(warning(report.getKey(), attribute.getKey(), problem)));
         }
       }
     }
     return found;
   }
 
-  private static StatusProblem warning(NodeName node, HostProblem problem) {
-    return new StatusProblem(
-        Problem.Severity.WARNING,
-        Optional.empty(),
-        Optional.of(node),
-        "on " + node + " " + problem.text(),
-        Optional.empty(),
-        problem.next(),
-        Optional.empty(),
-        problem.remedy());
+  private static StatusProblem warning(NodeName node, String attribute, HostProblem problem) {
+    ProblemKind kind =
+        Arrays.stream(HostProblem.Kind.values())
+            .filter(known -> known.attribute().equals(attribute))
+            .findFirst()
+            .map(known -> kind(known, node, problem))
+            .orElse(new OtherHostProblem(node, problem.text(), problem.next(), attribute));
+    return StatusProblem.of(Problem.Severity.WARNING, node, kind)
+        .withFixes(List.of(Fix.advice(problem.remedy())));
+  }
+
+  private static ProblemKind kind(HostProblem.Kind kind, NodeName node, HostProblem problem) {
+    return switch (kind) {
+      case STATE_DISK -> new StateDiskProblem(node, problem.text(), problem.next());
+      case FILE_DESCRIPTORS -> new FileDescriptorsLow(node, problem.text(), problem.next());
+      case START_AT_BOOT -> new NotEnabledAtBoot(node, problem.text(), problem.next());
+    };
   }
 }

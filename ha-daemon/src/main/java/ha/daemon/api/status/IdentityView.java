@@ -1,4 +1,10 @@
 package ha.daemon.api.status;
+import ha.model.message.Described;
+import ha.daemon.api.status.DeviceProblems.FenceDeviceAmbiguous;
+import ha.daemon.api.status.DeviceProblems.FenceDelayTooShort;
+import ha.model.message.Coded;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError.Kind;
@@ -68,16 +74,10 @@ public record IdentityView(ApiView situation, Definitions definitions) {
       needed = needed.plusSeconds(1);
     }
     return Optional.of(
-        warning(
+        StatusProblem.of(
+            Severity.WARNING,
             level.node(),
-            ("fence-delay %s is too short for %s, which took %s to cut the power: a split may"
-                    + " power off both nodes")
-                .formatted(
-                    Durations.text(settings.fenceDelay()),
-                    level.names(),
-                    Durations.rounded(latency)),
-            "set fence-delay to %s or more under cluster, then: hactl apply FILE"
-                .formatted(Durations.text(needed))));
+            new FenceDelayTooShort(level.names(), settings.fenceDelay(), latency, needed)));
   }
 
   private Duration tolerated(Duration fenceDelay) {
@@ -85,23 +85,22 @@ public record IdentityView(ApiView situation, Definitions definitions) {
   }
 
   private static StatusProblem guessedSystem(FenceDeviceDefinition device, NodeName node) {
-    return warning(
-        node,
-        "%s has no systems-uri, so %s may report on another system than %s"
-            .formatted(device.id(), device.agent(), node),
-        "set systems-uri, or prove the device: hactl fence test " + node + " --really");
+    return StatusProblem.of(
+        Severity.WARNING, node, new FenceDeviceAmbiguous(device.id(), device.agent(), node));
   }
 
-  private static StatusProblem warning(NodeName node, String text, String remedy) {
-    return new StatusProblem(
-        Severity.WARNING,
-        Optional.empty(),
-        Optional.of(node),
-        text,
-        Optional.empty(),
-        "",
-        Optional.empty(),
-        remedy);
+  /** The history event of {@link #clear}. */
+  public record DeviceSuspicionCleared(String devices, String author, String reason)
+      implements Described {
+    @Override
+    public String text() {
+      return "%s cleared the suspicion of %s: %s".formatted(author, devices, reason);
+    }
+  }
+
+  /** Why {@link #clear} is refused. */
+  public enum IdentityError implements Coded {
+    NO_SUSPECTED_DEVICE
   }
 
   /** The entries that remove the faults of the node's devices. */
@@ -109,8 +108,9 @@ public record IdentityView(ApiView situation, Definitions definitions) {
     if (situation.format() < Build.DEVICE_IDENTITY) {
       throw new Refusal(
           Kind.REFUSED,
-          "this command needs the current version on every node",
-          "hactl upgrade; until then, see docs/FENCE-TESTING.md");
+          RequestError.UPGRADE_REQUIRED,
+          "this command requires the current version on every node",
+          Fix.hactl("upgrade"));
     }
     List<LedgerEntry> entries = new ArrayList<>();
     for (PowerLevel level : PowerLevel.of(definitions, node)) {
@@ -119,14 +119,17 @@ public record IdentityView(ApiView situation, Definitions definitions) {
         Optional<String> cleared = Optional.of(Json.text(evidence.cleared()));
         String name = SharedEvidence.attribute(level);
         entries.add(new LedgerEntry.AttributeChanged(situation.at(), node, name, cleared, author));
-        String text = "%s cleared the suspicion of %s: %s".formatted(author, level.names(), reason);
+        var event = new DeviceSuspicionCleared(level.names(), author, reason);
         entries.add(
-            new LedgerEntry.Noted(situation.at(), text, Optional.empty(), Optional.of(node)));
+            LedgerEntry.Noted.of(situation.at(), event, Optional.empty(), Optional.of(node)));
       }
     }
     if (entries.isEmpty()) {
       throw new Refusal(
-          Kind.REFUSED, "no fence device of " + node + " is suspected", "hactl fence test " + node);
+          Kind.REFUSED,
+          IdentityError.NO_SUSPECTED_DEVICE,
+          "no fence device of " + node + " is suspected of controlling the wrong server",
+          Fix.hactl("fence", "test", node));
     }
     return entries;
   }

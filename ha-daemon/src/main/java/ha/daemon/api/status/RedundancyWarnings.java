@@ -1,4 +1,12 @@
 package ha.daemon.api.status;
+import ha.daemon.api.status.ServiceProblems.FailoverNodeUnsuitable;
+import ha.daemon.api.status.ServiceProblems.ResourceNotPromoted;
+import ha.daemon.api.status.ServiceProblems.ResourceDegraded;
+import ha.daemon.api.status.NodeProblems.OfflineState;
+import ha.daemon.api.status.NodeProblems.NodeOffline;
+import ha.daemon.api.status.NodeProblems.NodeNeverJoined;
+import ha.daemon.api.status.DeviceProblems.WatchdogTimeoutTooShort;
+import ha.model.message.ProblemKind;
 import ha.daemon.api.view.InstanceStates;
 import ha.daemon.api.view.ForbiddenNodes;
 import ha.daemon.api.view.ApiView;
@@ -32,11 +40,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What still works and would not survive the next blow: a resource whose agent finds it degraded,
- * and a node that is off.
+ * Warnings about reduced redundancy, such as a degraded resource or an offline node. The services
+ * run, but may not survive the next failure.
  */
 public record RedundancyWarnings(ApiView situation, Definitions definitions) {
   private static final Duration NEW_TERM = Duration.ofSeconds(2);
+  private static final Duration MAX_BOOT_TIME = Duration.ofMinutes(15);
 
   public List<StatusProblem> problems() {
     List<StatusProblem> found = new ArrayList<>();
@@ -84,16 +93,10 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
         .filter(r -> !active.getOrDefault(r.resource(), Set.of()).contains(r.node()))
         .filter(r -> !forbidden.contain(new ResourceId(r.resource()), r.node()) && !hasFailed(r))
         .map(r ->
-            new StatusProblem(
-                Severity.WARNING,
-                Optional.of(new ResourceId(r.resource())),
+            warning(
+                new ResourceId(r.resource()),
                 Optional.of(r.node()),
-                r.text(),
-                Optional.empty(),
-                "other nodes are preferred; " + r.node() + " checks again every 30 s",
-                Optional.empty(),
-                "fix this on %s, or add avoids: {%s: never} to the resource"
-                    .formatted(r.node(), r.node())))
+                new FailoverNodeUnsuitable(new ResourceId(r.resource()), r.node(), r.why())))
         .toList();
   }
 
@@ -117,33 +120,15 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
     return looks;
   }
 
-  private static StatusProblem degraded(NodeName node, OperationRecord look) {
-    String base = look.resource().base();
-    boolean replica = look.agent().type().equals("drbd");
-    return new StatusProblem(
-        Severity.WARNING,
-        Optional.of(new ResourceId(base)),
-        Optional.of(node),
-        // Told once, when it began: the agent may have other reasons by now.
-        base + " on " + node + " is degraded; at first: " + look.exitReason(),
-        look.lastChange(),
-        "it goes on as it is",
-        Optional.empty(),
-        replica ? "hactl drbd status" : "mend what it says");
+  private static StatusProblem warning(
+      ResourceId resource, Optional<NodeName> node, ProblemKind kind) {
+    return StatusProblem.of(Severity.WARNING, Optional.of(resource), node, kind);
   }
 
-  private static StatusProblem awaited(NodeName name, NodeFact fact) {
-    return new StatusProblem(
-        Severity.WARNING,
-        Optional.empty(),
-        Optional.of(name),
-        name + " is not there yet: it was added to the definitions, and has never taken part",
-        Optional.of(fact.since()),
-        "it takes part once its daemon runs",
-        Optional.empty(),
-        "hactl init, which shows the hactl join to type on "
-            + name
-            + "; or take it out of the definitions");
+  private static StatusProblem degraded(NodeName node, OperationRecord look) {
+    ResourceId base = new ResourceId(look.resource().base());
+    var kind = new ResourceDegraded(base, node, look.agent().type(), look.exitReason());
+    return warning(base, Optional.of(node), kind).withTimes(look.lastChange(), Optional.empty());
   }
 
   /** When the leader fails, no member may feed its watchdog until the next term opens. */
@@ -155,20 +140,11 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
         .resetWithin()
         .filter(timeout -> timeout.compareTo(needed) < 0)
         .map(timeout ->
-            new StatusProblem(
-                Severity.WARNING,
-                Optional.empty(),
-                Optional.of(node),
-                "watchdog-timeout %s of %s is too short for the failure detection timeout"
-                    .formatted(Durations.text(timeout), node),
-                Optional.empty(),
-                "a failure of the leader may reset this node too",
-                Optional.empty(),
-                "set watchdog-timeout to at least %s in had.yaml on %s, then restart had there"
-                    .formatted(Durations.text(needed), node)));
+            StatusProblem.of(
+                Severity.WARNING, node, new WatchdogTimeoutTooShort(node, timeout, needed)));
   }
 
-  /** Copies run, and none of them does what they are there for. */
+  /** A promotable clone that runs without a promoted instance. */
   private Optional<StatusProblem> unpromoted(ResourceDefinition resource) {
     boolean promotable =
         resource instanceof ResourceDefinition.Clone
@@ -188,31 +164,25 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
     return !runs || states.contains(State.PROMOTED) || states.contains(State.UNKNOWN)
         ? Optional.empty()
         : Optional.of(
-            new StatusProblem(
-                Severity.WARNING,
-                Optional.of(new ResourceId(name)),
+            warning(
+                new ResourceId(name),
                 Optional.empty(),
-                name + " runs, but is promoted nowhere" + why(name),
-                Optional.empty(),
-                "it is promoted as soon as one of its copies may be",
-                Optional.empty(),
-                "hactl explain " + name));
+                new ResourceNotPromoted(new ResourceId(name), why(name))));
   }
 
   private static Optional<String> said(ResourceDefinition resource, String option) {
     return AttributeSet.first(resource.options(), option);
   }
 
-  private String why(String name) {
+  private Optional<String> why(String name) {
     return situation.plan().decisions().stream()
         .filter(d -> d.resource().base().equals(name))
         .flatMap(d -> d.reasons().stream())
         .findFirst()
-        .map(reason -> ": " + reason.text())
-        .orElse("");
+        .map(reason -> reason.text());
   }
 
-  /** Who is away for maintenance, or on standby, is so by somebody's wish. */
+  /** A node in maintenance or on standby is offline on purpose. */
   private Optional<StatusProblem> off(NodeDefinition node) {
     NodeName name = node.name();
     NodeFact fact = situation.record().node(name);
@@ -222,29 +192,33 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
     boolean meant =
         situation.record().override("maintenance/" + name).isPresent()
             || situation.record().override("standby/" + name).isPresent();
-    if (fact.isNewcomer() && !member && !lives) {
-      return Optional.of(awaited(name, fact));
+    if (member || lives || !(fact.isNewcomer() || (node.hasLinks() && off && !meant))) {
+      return Optional.empty();
     }
-    return node.hasLinks() && off && !member && !meant && !lives
-        ? Optional.of(
-            new StatusProblem(
-                Severity.WARNING,
-                Optional.empty(),
-                Optional.of(name),
-                name
-                    + (fact.standing() == Standing.LEFT ? " has left" : " is off")
-                    + (node.kind() == NodeDefinition.Kind.WITNESS
-                        ? ": with another node the majority would be lost"
-                        : ": nothing can run there if another node fails")
-                    + OwedPower.staysOff(situation.record(), name)
-                        .map(why -> "; it was not switched on again: " + why)
-                        .orElse(""),
-                Optional.of(fact.since()),
-                OwedPower.isOwed(situation.record(), name)
-                    ? "it is being switched on again"
-                    : "it takes part again once its daemon runs",
-                Optional.empty(),
-                "if it does not come back by itself: switch it on, or start had there"))
-        : Optional.empty();
+    ProblemKind kind =
+        fact.isNewcomer()
+            ? new NodeNeverJoined(name)
+            : new NodeOffline(
+                name,
+                offlineState(name),
+                node.kind() == NodeDefinition.Kind.WITNESS,
+                OwedPower.staysOff(situation.record(), name));
+    return Optional.of(
+        StatusProblem.of(Severity.WARNING, name, kind)
+            .withTimes(Optional.of(fact.since()), Optional.empty()));
+  }
+
+  private OfflineState offlineState(NodeName node) {
+    if (situation.record().node(node).standing() == Standing.LEFT) {
+      return OfflineState.SHUT_DOWN;
+    }
+    if (OwedPower.isOwed(situation.record(), node)) {
+      return OfflineState.POWERING_ON;
+    }
+    if (!situation.isBooting(node)) {
+      return OfflineState.FENCED;
+    }
+    boolean overdue = situation.record().node(node).since().plus(MAX_BOOT_TIME).isBefore(situation.at());
+    return overdue ? OfflineState.OVERDUE : OfflineState.BOOTING;
   }
 }

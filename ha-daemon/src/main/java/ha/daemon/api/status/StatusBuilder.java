@@ -1,4 +1,22 @@
 package ha.daemon.api.status;
+import ha.model.definition.ClusterSettings;
+import ha.membership.agreement.Build;
+import ha.model.ledger.LedgerEntry.NodeLost;
+import ha.daemon.api.view.CurrentState;
+import ha.daemon.api.view.QuorumProblems.ElectionInProgress;
+import ha.daemon.api.view.QuorumProblems.FencingFailed;
+import ha.daemon.api.view.QuorumProblems.FencingPeer;
+import ha.daemon.api.status.NodeProblems.VersionIncompatible;
+import ha.daemon.api.status.NodeProblems.WaitingForStartup;
+import ha.daemon.api.status.ServiceProblems.ActionDeferred;
+import ha.model.plan.FencingProblems.NodeMustBeFenced;
+import ha.api.ClusterStatus.DownService;
+import ha.api.ClusterStatus.QuorumStatus;
+import ha.api.ClusterStatus.Waiting;
+import ha.model.message.Fix;
+import java.util.stream.Stream;
+import java.util.Collections;
+import java.util.TreeMap;
 import ha.daemon.api.view.LinkDiagnosis;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.controller.state.LeaderView;
@@ -35,12 +53,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
 
-/** Makes the status that {@code hactl status} shows. */
+/** Builds the status that {@code hactl status} shows. */
 public record StatusBuilder(ApiView situation) {
+  private static final String INTERNAL_ATTRIBUTE = "#";
 
   public ClusterStatus build() {
     Optional<Definitions> definitions = situation.definitions();
     Optional<Revision> revision = situation.record().revision();
+    List<StatusProblem> problems = problems();
     return new ClusterStatus(
         situation.at(),
         definitions.map(d -> d.cluster().name()).orElse(""),
@@ -56,16 +76,18 @@ public record StatusBuilder(ApiView situation) {
         definitions.map(d -> List.copyOf(d.witnesses())).orElse(List.of()),
         definitions.map(d -> new ResourceTree(situation, asOrdered(d)).build()).orElse(List.of()),
         situation.record().overrides(),
-        problems(),
-        definitions.map(this::detection));
+        problems,
+        definitions.map(this::detection),
+        down(problems));
   }
 
   private DetectionStatus detection(Definitions definitions) {
     Optional<Experience> known = situation.record().experience();
     Detection detection = new Detection(definitions.cluster(), known);
+    ClusterSettings times = TimesInForce.of(definitions, known);
     return new DetectionStatus(
         detection.inForce(),
-        TimesInForce.of(definitions, known).lease(),
+        (situation.format() < Build.AUTOMATIC_LEASE ? times.withLeaseOfFormat4() : times).lease(),
         definitions.cluster().range().least(),
         definitions.cluster().range().most(),
         detection.reason(),
@@ -95,11 +117,10 @@ public record StatusBuilder(ApiView situation) {
   private NodeStatus node(NodeName name, Optional<Definitions> definitions) {
     NodeFact fact = situation.record().node(name);
     Standing standing = situation.standing(name);
-    boolean known = !fact.since().equals(Instant.EPOCH);
     return new NodeStatus(
         name,
         standing,
-        known ? Optional.of(fact.since()) : Optional.empty(),
+        since(name, fact, standing),
         fact.incarnation(),
         fact.detail(),
         situation.record().override("standby/" + name).isPresent()
@@ -112,7 +133,34 @@ public record StatusBuilder(ApiView situation) {
         pending(name, standing),
         DaemonAbsence.is(fact) ? List.copyOf(fact.keeps()) : List.of(),
         Optional.ofNullable(situation.programs().get(name)).map(Program::version),
-        installed(name, standing));
+        installed(name, standing),
+        attributes(name, definitions),
+        Optional.of(situation.isBooting(name)));
+  }
+
+  /** A node is lost since its last heartbeat, also if no leader could record the loss yet. */
+  private Optional<Instant> since(NodeName name, NodeFact fact, Standing standing) {
+    if (standing == Standing.LOST) {
+      Optional<Instant> lost = CurrentState.of(situation).loss(name, fact.incarnation()).map(NodeLost::began);
+      if (lost.isPresent() || fact.standing() == Standing.MEMBER) {
+        return lost.or(() -> situation.quorum().waiting().map(Waiting::since));
+      }
+    }
+    return Optional.of(fact.since()).filter(since -> !since.equals(Instant.EPOCH));
+  }
+
+  private SortedMap<String, String> attributes(NodeName name, Optional<Definitions> definitions) {
+    TreeMap<String, String> all = new TreeMap<>();
+    definitions
+        .map(d -> d.nodes().get(name))
+        .ifPresent(node -> all.putAll(AttributeSet.withoutRule(node.attributes())));
+    all.putAll(situation.record().attributes().getOrDefault(name, Collections.emptySortedMap()));
+    if (name.equals(situation.self())) {
+      // Without a leader, changes are not recorded.
+      all.putAll(situation.own().attributes());
+    }
+    all.keySet().removeIf(attribute -> attribute.startsWith(INTERNAL_ATTRIBUTE));
+    return all;
   }
 
   private Optional<String> installed(NodeName name, Standing standing) {
@@ -156,164 +204,134 @@ public record StatusBuilder(ApiView situation) {
 
   public List<StatusProblem> problems() {
     List<StatusProblem> all = new ArrayList<>();
-    situation.quorum().waiting().ifPresent(w -> all.add(waiting(w)));
-    if (!situation.quorum().held() && situation.quorum().waiting().isEmpty()) {
-      all.add(
-          problem(
-              Severity.ERROR,
-              "no quorum: " + situation.quorum().reason(),
-              "goes on by itself when enough nodes are back",
-              ""));
-    }
-    situation.leading().ifPresent(l -> all.addAll(awaited(l)));
+    Optional<StatusProblem> noQuorum = noQuorum();
+    noQuorum.ifPresent(all::add);
+    situation.leading().flatMap(StatusBuilder::awaited).ifPresent(all::add);
     situation.leading().ifPresent(l -> l.heldBack().forEach(held -> all.add(heldBack(held))));
-    all.addAll(new PlanProblems(situation.plan(), situation.record(), situation.at()).all());
-    all.addAll(failedFences());
+    List<StatusProblem> failedFences = failedFences();
+    for (StatusProblem problem :
+        new PlanProblems(situation.plan(), situation.record(), situation.at()).all()) {
+      boolean stalled =
+          problem.is(NodeMustBeFenced.class)
+              && failedFences.stream().anyMatch(failed -> failed.node().equals(problem.node()));
+      all.add(stalled ? problem.stalled() : problem);
+    }
+    all.addAll(failedFences);
     situation.definitions().ifPresent(d -> all.addAll(new FenceView(situation, d).problems()));
     situation
         .definitions()
         .ifPresent(d -> all.addAll(new RedundancyWarnings(situation, d).problems()));
     all.addAll(AlertFailures.problems(situation));
     all.addAll(HostWarnings.problems(situation));
-    String waitsFor = situation.quorum().waiting().map(ClusterStatus.Waiting::text).orElse("");
     situation.diagnosis().problems().stream()
-        .filter(problem -> !waitsFor.contains(problem.text()))
+        .filter(problem -> noQuorum.filter(shown -> isSame(shown, problem)).isEmpty())
         .forEach(all::add);
-    situation
-        .programs()
-        .forEach((node, p) -> p.quarrel().map(q -> tooOld(node, q)).ifPresent(all::add));
-    all.replaceAll(this::ofLiving);
-    all.replaceAll(this::ofAwaited);
-    all.replaceAll(this::ofBadPassword);
+    situation.programs().forEach((node, program) ->
+        program
+            .incompatibility()
+            .map(why -> StatusProblem.of(Severity.ERROR, node, new VersionIncompatible(node, why)))
+            .ifPresent(all::add));
+    all.replaceAll(this::withSafeFixes);
     all.sort(Comparator.comparing(StatusProblem::severity).reversed());
     return all;
   }
 
-  private static StatusProblem waiting(ClusterStatus.Waiting w) {
-    return new StatusProblem(
-        Severity.ERROR,
-        Optional.empty(),
-        w.nodes().stream().findFirst(),
-        w.text(),
-        Optional.of(w.since()),
-        "goes on by itself when they appear",
-        Optional.empty(),
-        w.wayOut());
+  /** The services that are down, given the result of {@link #problems}. */
+  public List<DownService> down(List<StatusProblem> problems) {
+    return new DownServices(situation, problems).all();
+  }
+
+  private static boolean isSame(StatusProblem one, StatusProblem other) {
+    return one.code().equals(other.code()) && one.node().equals(other.node());
+  }
+
+  private Optional<StatusProblem> noQuorum() {
+    QuorumStatus quorum = situation.quorum();
+    if (quorum.held()) {
+      return Optional.empty();
+    }
+    StatusProblem problem =
+        quorum
+            .waiting()
+            .flatMap(Waiting::problem)
+            .orElse(StatusProblem.of(Severity.ERROR, new ElectionInProgress(quorum.reason())));
+    return problem
+        .node()
+        .filter(_ -> problem.is(FencingPeer.class) || problem.is(FencingFailed.class))
+        .flatMap(this::failingDevices)
+        .map(failed -> failed.withTimes(problem.since(), Optional.empty()).withFixes(problem.fixes()))
+        .or(() -> Optional.of(problem));
   }
 
   private static StatusProblem heldBack(DeferredAction held) {
     PlannedAction.Operation action = held.action();
-    return new StatusProblem(
-        Severity.WARNING,
-        Optional.of(action.base()),
-        Optional.of(action.node()),
-        held.toString(),
-        Optional.empty(),
-        "goes on by itself once that has changed",
-        Optional.empty(),
-        held.remedy());
+    var kind = new ActionDeferred(action.operation(), action.base(), action.node(), held.why());
+    return StatusProblem.of(
+            Severity.WARNING, Optional.of(action.base()), Optional.of(action.node()), kind)
+        .withFixes(List.of(held.fix()));
   }
 
-  private List<StatusProblem> awaited(LeaderView leading) {
-    if (leading.waitingFor().isEmpty()) {
-      return List.of();
-    }
-    String names = Phrases.list(new TreeSet<>(leading.waitingFor()));
-    return List.of(
-        problem(
-            Severity.WARNING,
-            "waiting for " + names + " to appear before anything is started",
-            "a node that does not appear in time is fenced, then resources start",
-            ""));
+  private static Optional<StatusProblem> awaited(LeaderView leading) {
+    return Optional.of(leading.waitingFor().stream().sorted().toList())
+        .filter(missing -> !missing.isEmpty())
+        .map(missing -> StatusProblem.of(Severity.WARNING, new WaitingForStartup(missing)));
   }
 
   private List<StatusProblem> failedFences() {
-    List<StatusProblem> found = new ArrayList<>();
-    for (NodeName name : situation.record().nodes().keySet()) {
-      openFence(name)
-          .filter(f -> f.state() == FenceFact.State.FAILED)
-          .ifPresent(f ->
-              found.add(
-                  new StatusProblem(
-                      Severity.ERROR,
-                      Optional.empty(),
-                      Optional.of(name),
-                      name + " could not be fenced: " + f.detail(),
-                      Optional.of(f.orderedAt()),
-                      "is tried again (attempt " + (f.attempts() + 1) + ")",
-                      Optional.empty(),
-                      "look at the machine; if it is off: hactl fence confirm "
-                          + name
-                          + " --reason \"...\"")));
+    if (!situation.quorum().held()) {
+      return List.of(); // Only a leader retries them.
     }
-    return found;
+    return situation.record().nodes().keySet().stream()
+        .flatMap(node -> openFence(node).flatMap(this::failure).stream())
+        .toList();
   }
 
-  /** What lives is not to be declared off, whoever advised that without knowing it. */
-  private StatusProblem ofLiving(StatusProblem problem) {
-    LinkDiagnosis diagnosis = situation.diagnosis();
-    Optional<NodeName> living = problem.node().filter(node -> diagnosis.oneWay(node).isPresent());
-    return living.isEmpty() || !problem.remedy().contains("hactl fence confirm")
-        ? problem
-        : advised(problem, diagnosis.wayOut(living.get()));
+  private Optional<StatusProblem> failure(FenceFact fence) {
+    NodeName node = fence.node();
+    return failingDevices(node)
+        .or(() ->
+            Optional.of(new FencingFailed(node, fence.by(), fence.detail()))
+                .filter(_ -> fence.state() == FenceFact.State.FAILED)
+                .map(kind -> StatusProblem.of(Severity.ERROR, node, kind)))
+        .map(problem -> problem.withTimes(Optional.of(fence.orderedAt()), Optional.empty()));
   }
 
-  /** Where nobody leads there is one way to go on without a node, whatever else is known of it. */
-  private StatusProblem ofAwaited(StatusProblem problem) {
-    return situation
-        .quorum()
-        .waiting()
-        .filter(w -> problem.remedy().contains("hactl fence confirm"))
-        .filter(w -> problem.node().filter(w.nodes()::contains).isPresent())
-        .map(w -> advised(problem, w.wayOut()))
-        .orElse(problem);
+  /** A fence retries its devices for a long time before it fails, so the status does not wait. */
+  private Optional<StatusProblem> failingDevices(NodeName node) {
+    return fenceView()
+        .flatMap(view -> view.blocker(node))
+        .map(check -> new FencingFailed(node, check.device().value(), check.sentence()))
+        .map(kind -> StatusProblem.of(Severity.ERROR, node, kind));
   }
 
-  /** The node may well be running, so the new password comes before a manual confirmation. */
-  private StatusProblem ofBadPassword(StatusProblem problem) {
-    return problem
-        .node()
-        .filter(_ -> problem.remedy().contains("hactl fence confirm"))
-        .flatMap(node ->
-            situation.definitions().flatMap(d -> new FenceView(situation, d).passwordCommand(node)))
-        .map(command -> "enter the fence device's current password: " + command)
-        .map(first -> advised(problem, first + "; or " + problem.remedy()))
-        .orElse(problem);
+  private Optional<FenceView> fenceView() {
+    return situation.definitions().map(definitions -> new FenceView(situation, definitions));
   }
 
-  private static StatusProblem advised(StatusProblem problem, String remedy) {
-    return new StatusProblem(
-        problem.severity(),
-        problem.resource(),
-        problem.node(),
-        problem.text(),
-        problem.since(),
-        problem.next(),
-        problem.nextAt(),
-        remedy);
+  /** Replaces advice to confirm a node as off wherever more is known about that node. */
+  private StatusProblem withSafeFixes(StatusProblem problem) {
+    if (problem.node().isEmpty() || !confirmsOff(problem.fixes())) {
+      return problem;
+    }
+    NodeName node = problem.node().get();
+    if (situation.diagnosis().obstacle(node).isPresent()) {
+      return problem.withFixes(situation.diagnosis().fixes(node));
+    }
+    // Without a leader, only the quorum status knows how to continue without the node.
+    List<Fix> fixes =
+        situation
+            .quorum()
+            .waiting()
+            .filter(waiting -> waiting.nodes().contains(node))
+            .map(Waiting::fixes)
+            .orElse(problem.fixes());
+    // The node may well be running, so the new password comes before a manual confirmation.
+    Optional<Fix> password =
+        fenceView().filter(_ -> confirmsOff(fixes)).flatMap(view -> view.passwordFix(node));
+    return problem.withFixes(Stream.concat(password.stream(), fixes.stream()).toList());
   }
 
-  private static StatusProblem tooOld(NodeName node, String quarrel) {
-    return new StatusProblem(
-        Severity.ERROR,
-        Optional.empty(),
-        Optional.of(node),
-        quarrel,
-        Optional.empty(),
-        "it takes part once it is replaced",
-        Optional.empty(),
-        "install the newer version on all nodes: docs/OPERATING.md, A new version");
-  }
-
-  private static StatusProblem problem(Severity severity, String text, String next, String remedy) {
-    return new StatusProblem(
-        severity,
-        Optional.empty(),
-        Optional.empty(),
-        text,
-        Optional.empty(),
-        next,
-        Optional.empty(),
-        remedy);
+  private static boolean confirmsOff(List<Fix> fixes) {
+    return fixes.stream().anyMatch(fix -> fix.isHactl("fence", "confirm"));
   }
 }

@@ -1,4 +1,10 @@
 package ha.daemon.api.view;
+import ha.model.event.NodeEvents.NodePoweredOn;
+import ha.model.event.NodeEvents;
+import ha.model.ledger.LedgerEntry;
+import ha.api.ClusterStatus.Waiting;
+import ha.model.message.Fix;
+import ha.api.RequestError;
 import ha.daemon.controller.state.LeaderView;
 
 import ha.api.ApiError.Kind;
@@ -31,7 +37,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * All that answers are made from.
+ * The state from which API responses are built.
  *
  * @param leading present on the leader only
  * @param own what this node reports of itself
@@ -39,6 +45,7 @@ import java.util.TreeMap;
  * @param programs the daemons of this node and of those that are heard
  * @param format in which the cluster works ({@code ha.membership.agreement.Build})
  * @param counts since this daemon began
+ * @param unrecorded what this node has observed without a leader and could not write to the log
  */
 public record ApiView(
     Instant at,
@@ -53,19 +60,38 @@ public record ApiView(
     SortedMap<NodeName, List<LinkStatus>> links,
     SortedMap<NodeName, Program> programs,
     int format,
-    MetricFacts.Counts counts) {
+    MetricFacts.Counts counts,
+    List<LedgerEntry> unrecorded) {
   /** By this attribute a node says which version is installed there, if it runs another one. */
   public static final String INSTALLED = "#installed";
 
   private static final Duration FENCE_DEADLINE = Duration.ofMinutes(15);
 
+  /** A view in which everything is recorded. */
+  public ApiView(
+      Instant at,
+      NodeName self,
+      ClusterRecord record,
+      Optional<Definitions> definitions,
+      Term term,
+      Optional<NodeName> leader,
+      Optional<LeaderView> leading,
+      NodeReport own,
+      QuorumStatus quorum,
+      SortedMap<NodeName, List<LinkStatus>> links,
+      SortedMap<NodeName, Program> programs,
+      int format,
+      MetricFacts.Counts counts) {
+    this(at, self, record, definitions, term, leader, leading, own, quorum, links, programs, format, counts, List.of());
+  }
+
   /**
    * A node's daemon.
    *
    * @param version empty from one that is too old to say it
-   * @param quarrel why it cannot work with this one; empty if it can
+   * @param incompatibility why it cannot work with this one; empty if it can
    */
-  public record Program(String version, Optional<String> quarrel) {}
+  public record Program(String version, Optional<String> incompatibility) {}
 
   /** Reports of all members on the leader, of this node alone elsewhere. */
   public SortedMap<NodeName, NodeReport> reports() {
@@ -93,6 +119,17 @@ public record ApiView(
     return unheard && fact.standing() == Standing.MEMBER ? Standing.LOST : fact.standing();
   }
 
+  /** Whether the node was powered on after a fence, and has not rejoined yet. */
+  public boolean isBooting(NodeName name) {
+    return standing(name) == Standing.FENCED
+        && record.history().reversed().stream()
+            .filter(event -> event.node().equals(Optional.of(name)))
+            .filter(event -> event.is(NodePoweredOn.class) || event.is(NodeEvents.FenceConfirmed.class))
+            .findFirst()
+            .filter(event -> event.is(NodePoweredOn.class))
+            .isPresent();
+  }
+
   /** Number of the definitions in force; 0 while there are none. */
   public long revision() {
     return record.revision().map(Revision::number).orElse(0L);
@@ -106,10 +143,17 @@ public record ApiView(
   public Refusal noLeader() {
     if (leader.isPresent()) {
       return new Refusal(
-          Kind.NO_QUORUM, "the leader changed meanwhile: it is " + leader.get(), "try again");
+          Kind.NO_QUORUM,
+          RequestError.LEADER_CHANGED,
+          "the leader changed to " + leader.get() + " during the request",
+          Fix.advice("retry the command"));
     }
-    String wayOut = quorum.waiting().map(w -> w.wayOut()).orElse("hactl status");
-    return new Refusal(Kind.NO_QUORUM, "nobody leads: " + quorum.reason(), wayOut);
+    List<Fix> fixes = quorum.waiting().map(Waiting::fixes).orElse(List.of(Fix.hactl("status")));
+    return new Refusal(
+        Kind.NO_QUORUM,
+        RequestError.NO_LEADER,
+        "the cluster has no leader: " + quorum.reason(),
+        fixes.toArray(Fix[]::new));
   }
 
   /** What the leader would decide on now. */

@@ -1,4 +1,16 @@
 package ha.daemon.api.view;
+import ha.daemon.api.view.LinkProblems.NodeImpersonated;
+import ha.daemon.api.view.LinkProblems.NodeKeyMissing;
+import ha.daemon.api.view.LinkProblems.NodeKeyMismatch;
+import ha.daemon.api.view.LinkProblems.OwnKeyRejected;
+import ha.daemon.api.view.LinkProblems.DuplicateNode;
+import ha.daemon.api.view.LinkProblems.LinkPacketLoss;
+import ha.daemon.api.view.LinkProblems.LinkMtuTooSmall;
+import ha.daemon.api.view.LinkProblems.LinkOneWay;
+import ha.daemon.api.view.LinkProblems.LinkDown;
+import ha.daemon.api.view.LinkProblems.NodeUnreachableOneWay;
+import ha.model.message.ProblemKind;
+import ha.model.message.Fix;
 
 import ha.api.NodeStatus.KeyOwner;
 import ha.api.NodeStatus.LinkState;
@@ -23,8 +35,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What this node's links tell of the others: who lives although it takes no part, and which links
- * do not do what they should. A node whose datagrams arrive is on, whatever else is known of it.
+ * Interprets the state of this node's links: which links are faulty, and which nodes run although
+ * they are unreachable. A node whose packets arrive is powered on, whatever else is known.
  *
  * @param links by node
  */
@@ -42,78 +54,49 @@ public record LinkDiagnosis(SortedMap<NodeName, List<LinkStatus>> links) {
     return of(node).stream().anyMatch(link -> link.state() == LinkState.UP);
   }
 
-  /** Why a node that lives and this one cannot talk; empty if they can, or nothing is heard. */
+  /** Why a running node and this one cannot communicate; empty if they can or nothing arrives. */
+  public Optional<ProblemKind> obstacle(NodeName node) {
+    return ownKeyRejected(node)
+        .or(() ->
+            direction(node)
+                .map(way ->
+                    new NodeUnreachableOneWay(node, way == OneWay.ONLY_FROM_IT, port(node))));
+  }
+
+  /** The text of {@link #obstacle}. */
   public Optional<String> oneWay(NodeName node) {
-    return unwelcome(node)
-        .map(StatusProblem::text)
-        .or(() -> direction(node).map(way -> oneWay(node.value(), way, words(port(node)))));
+    return obstacle(node).map(ProblemKind::text);
+  }
+
+  /** What to do about {@link #obstacle}. */
+  public List<Fix> fixes(NodeName node) {
+    return obstacle(node).map(ProblemKind::fixes).orElse(List.of());
+  }
+
+  /** The text of {@link #fixes}. */
+  public String wayOut(NodeName node) {
+    return Fix.text(fixes(node));
   }
 
   private Optional<OtherKey> otherKey(NodeName node) {
     return of(node).stream().flatMap(link -> link.otherKey().stream()).findFirst();
   }
 
-  /** The node lives, and does not hear this one because of its key. */
-  private Optional<StatusProblem> unwelcome(NodeName node) {
+  private Optional<ProblemKind> ownKeyRejected(NodeName node) {
     return otherKey(node)
         .filter(key -> key.owner() == KeyOwner.THIS_NODE)
         .map(key -> problem(node, key));
   }
 
-  private static StatusProblem problem(NodeName node, OtherKey other) {
-    String somebody =
-        "somebody at " + other.at() + " has the cluster's key and says that it is " + node;
-    String thief = "hactl key renew, with --without for a node that others may have got at";
+  private static ProblemKind problem(NodeName node, OtherKey other) {
     return switch (other.owner()) {
-      case THIS_NODE ->
-          problem(
-              Severity.ERROR,
-              node,
-              node + " knows " + other.at() + " by another key, and does not hear it",
-              "",
-              "on another node: hactl key accept " + other.at() + " " + other.key().orElse(""));
-      case IMPOSTOR ->
-          problem(Severity.ERROR, node, somebody + ", which it is not", "it is not heard", thief);
+      case THIS_NODE -> new OwnKeyRejected(node, other.at(), other.key().orElse("KEY"));
+      case IMPOSTOR -> new NodeImpersonated(node, other.at());
       case THAT_NODE ->
-          other
-              .key()
-              .map(key ->
-                  problem(
-                      Severity.ERROR,
-                      node,
-                      somebody + ", but has another key of its own",
-                      "it is not heard",
-                      "only if "
-                          + node
-                          + " was set up anew, and hactl key show there says the same: hactl key"
-                          + " accept "
-                          + node
-                          + " "
-                          + key))
-              .orElseGet(() ->
-                  problem(
-                      Severity.ERROR,
-                      node,
-                      somebody + ", but has no key of its own",
-                      "it is not heard",
-                      "if had on "
-                          + node
-                          + " is too old, install the version of the others; else: "
-                          + thief));
+          other.key().isPresent()
+              ? new NodeKeyMismatch(node, other.at(), other.key().orElseThrow())
+              : new NodeKeyMissing(node, other.at());
     };
-  }
-
-  /** What to do about {@link #oneWay}. */
-  public String wayOut(NodeName node) {
-    Optional<StatusProblem> unwelcome = unwelcome(node);
-    if (unwelcome.isPresent()) {
-      return unwelcome.get().remedy();
-    }
-    boolean there = direction(node).equals(Optional.of(OneWay.ONLY_FROM_IT));
-    return "let UDP port "
-        + words(port(node))
-        + " through "
-        + (there ? "on " + node : "on this node");
   }
 
   /** The direction that all links have in common that carry anything. */
@@ -129,50 +112,33 @@ public record LinkDiagnosis(SortedMap<NodeName, List<LinkStatus>> links) {
     return of(node).stream().flatMap(link -> link.port().stream()).findFirst();
   }
 
-  private static String words(Optional<Integer> port) {
-    return port.map(String::valueOf).orElse("of the cluster");
-  }
-
-  private static String oneWay(String node, OneWay way, String port) {
-    return switch (way) {
-      case ONLY_FROM_IT ->
-          node + "'s datagrams arrive, ours do not reach it: is UDP port " + port + " open there?";
-      case ONLY_TO_IT ->
-          "ours reach "
-              + node
-              + ", its own datagrams do not arrive: is UDP port "
-              + port
-              + " open on this node?";
-    };
-  }
-
-  /** What is wrong with links that carry something: by link, in words. */
+  /** For the log: the faults of links that are not simply down, by the name of the link. */
   public SortedMap<String, String> troubles() {
     TreeMap<String, String> troubles = new TreeMap<>();
     links.forEach((node, all) ->
         all.forEach(link ->
-            unwelcome(node)
-                .map(p -> p.text() + "; " + p.remedy())
-                .or(() -> trouble(node, link))
-                .ifPresent(trouble -> troubles.put(name(node, link), trouble))));
+            ownKeyRejected(node)
+                .or(() -> fault(node, link))
+                .map(problem -> problem.text() + "; " + Fix.text(problem.fixes()))
+                .ifPresent(text -> troubles.put(down(node, link).linkName(), text))));
     return troubles;
   }
 
-  private static String name(NodeName node, LinkStatus link) {
-    return "link " + link.number() + " to " + node + " (" + link.address() + ")";
+  private static LinkDown down(NodeName node, LinkStatus link) {
+    return new LinkDown(node, link.number(), link.address());
   }
 
-  private static Optional<String> trouble(NodeName node, LinkStatus link) {
-    String port = words(link.port());
+  private static Optional<ProblemKind> fault(NodeName node, LinkStatus link) {
+    int number = link.number();
+    String address = link.address();
     return link.oneWay()
-        .map(way -> oneWay(node.value(), way, port))
-        .or(() ->
-            link.longestPacket()
-                .map(bytes -> "packets of more than " + bytes + " bytes get lost on the way"))
-        .or(() -> link.lostPercent().map(share -> share + " % of the datagrams get lost"));
+        .<ProblemKind>map(
+            way -> new LinkOneWay(node, number, address, way == OneWay.ONLY_FROM_IT, link.port()))
+        .or(() -> link.longestPacket().map(max -> new LinkMtuTooSmall(node, number, address, max)))
+        .or(() -> link.lostPercent().map(lost -> new LinkPacketLoss(node, number, address, lost)));
   }
 
-  /** The same answer, where it advises to declare a node off that lives with what helps instead. */
+  /** The same answer, but advice to treat a running node as off is replaced by the real fix. */
   public Answer withoutLivingOff(Answer answer) {
     List<Place> places =
         answer.places().stream()
@@ -194,13 +160,10 @@ public record LinkDiagnosis(SortedMap<NodeName, List<LinkStatus>> links) {
   }
 
   private Remedy orWayOut(Remedy remedy) {
-    return links.keySet().stream()
-        .filter(node ->
-            remedy.text().contains("hactl fence confirm " + node + " ")
-                || remedy.text().contains("if " + node + " is off"))
-        .filter(node -> oneWay(node).isPresent())
-        .findFirst()
-        .map(node -> Remedy.act(wayOut(node) + ": " + oneWay(node).orElse("")))
+    return remedy
+        .ifDown()
+        .flatMap(this::obstacle)
+        .map(problem -> Remedy.act(Fix.text(problem.fixes()) + " (" + problem.text() + ")"))
         .orElse(remedy);
   }
 
@@ -210,71 +173,27 @@ public record LinkDiagnosis(SortedMap<NodeName, List<LinkStatus>> links) {
         .flatMap(List::stream)
         .flatMap(link -> link.duplicate().stream())
         .distinct()
-        .forEach(node -> found.add(duplicate(node)));
+        .forEach(node -> found.add(StatusProblem.of(Severity.ERROR, node, new DuplicateNode(node))));
     links.forEach((node, all) -> {
-      Optional<OtherKey> key = otherKey(node);
-      if (key.isPresent()) {
-        found.add(problem(node, key.get()));
-      } else if (direction(node).isPresent()) {
-        found.add(problem(Severity.ERROR, node, oneWay(node).orElse(""), "", wayOut(node)));
+      Optional<ProblemKind> ofNode =
+          otherKey(node).map(key -> problem(node, key)).or(() -> obstacle(node));
+      if (ofNode.isPresent()) {
+        found.add(StatusProblem.of(Severity.ERROR, node, ofNode.get()));
       } else {
-        boolean reached = all.stream().anyMatch(link -> link.state() == LinkState.UP);
-        all.stream().flatMap(link -> problem(node, link, reached)).forEach(found::add);
+        all.stream()
+            .flatMap(link -> problem(node, link).stream())
+            .forEach(kind -> found.add(StatusProblem.of(Severity.WARNING, node, kind)));
       }
     });
     return found;
   }
 
-  private static StatusProblem duplicate(NodeName node) {
-    return problem(
-        Severity.ERROR,
-        node,
-        "duplicate node: a second host uses the name, keys and addresses of " + node,
-        "the second daemon is refused; this message stays for "
-            + Durations.text(Links.DUPLICATE_REPORTED_FOR)
-            + " after its last packet",
-        "power off the clone of " + node + ", or disconnect it from the cluster's networks");
-  }
-
-  private static Stream<StatusProblem> problem(NodeName node, LinkStatus link, boolean reached) {
-    String others = "the other links carry on";
-    Optional<String> trouble = trouble(node, link);
-    if (link.state() == LinkState.DOWN) {
-      return reached || trouble.isPresent()
-          ? Stream.of(
-              problem(
-                  Severity.WARNING,
-                  node,
-                  name(node, link) + " is down" + trouble.map(t -> ": " + t).orElse(""),
-                  others,
-                  trouble.isPresent()
-                      ? "look at firewalls, routes and the address"
-                      : "look at cable, port and address"))
-          : Stream.empty();
+  /** The links of a node that is offline are down as expected. */
+  private Optional<ProblemKind> problem(NodeName node, LinkStatus link) {
+    Optional<ProblemKind> fault = fault(node, link);
+    if (link.state() != LinkState.DOWN || link.oneWay().isPresent()) {
+      return fault;
     }
-    boolean narrow = link.longestPacket().isPresent();
-    return trouble.stream()
-        .map(text ->
-            problem(
-                Severity.WARNING,
-                node,
-                name(node, link) + ": " + text,
-                narrow ? "goes on with smaller ones" : "what gets lost is sent again",
-                narrow
-                    ? "set the same MTU at both ends and on all between, tunnels included"
-                    : "look at cable, port and load"));
-  }
-
-  private static StatusProblem problem(
-      Severity severity, NodeName node, String text, String next, String remedy) {
-    return new StatusProblem(
-        severity,
-        Optional.empty(),
-        Optional.of(node),
-        text,
-        Optional.empty(),
-        next,
-        Optional.empty(),
-        remedy);
+    return isRunning(node) || fault.isPresent() ? Optional.of(down(node, link)) : Optional.empty();
   }
 }

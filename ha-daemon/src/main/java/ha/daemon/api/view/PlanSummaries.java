@@ -103,7 +103,7 @@ public final class PlanSummaries {
     List<String> risks = new ArrayList<>();
     for (PlannedAction action : plan.actions()) {
       if (action instanceof PlannedAction.Fence f) {
-        risks.add(f.node() + " is switched off; what runs there is interrupted");
+        risks.add(f.node() + " is powered off, which interrupts the resources that run there");
       }
     }
     for (Problem p : plan.problems()) {

@@ -35,8 +35,8 @@ class HostWarningsTest extends HandlerScene {
             s.counts());
 
     assertThat(new StatusBuilder(view).problems())
-        .filteredOn(problem -> problem.text().startsWith("on alice "))
+        .filteredOn(problem -> problem.text().startsWith("on alice, "))
         .map(problem -> problem.text() + " | " + problem.remedy())
-        .containsExactly("on alice /var/lib/had is full | free space");
+        .containsExactly("on alice, /var/lib/had is full | free space");
   }
 }

@@ -92,7 +92,7 @@ final class IdentityViewTest extends HandlerScene {
         .singleElement()
         .satisfies(problem -> {
           assertThat(problem.text()).startsWith("fence-delay 5s is too short for bob-bmc");
-          assertThat(problem.remedy()).startsWith("set fence-delay to 7s or more");
+          assertThat(problem.remedy()).startsWith("set fence-delay to at least 7s");
         });
 
     inForce =
@@ -143,8 +143,8 @@ final class IdentityViewTest extends HandlerScene {
     assertThat(new StatusBuilder(leading()).problems())
         .extracting(StatusProblem::remedy)
         .anyMatch(remedy -> remedy.contains("hactl fence password bob-bmc --without bob; or"));
-    assertThat(new FenceView(alone(), inForce.orElseThrow()).passwordCommand(BOB))
-        .contains("hactl fence password bob-bmc");
+    assertThat(new FenceView(alone(), inForce.orElseThrow()).passwordFix(BOB).map(fix -> fix.command()))
+        .contains(List.of("hactl", "fence", "password", "bob-bmc"));
   }
 
   @Test

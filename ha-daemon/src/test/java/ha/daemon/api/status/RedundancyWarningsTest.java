@@ -32,7 +32,7 @@ final class RedundancyWarningsTest extends HandlerScene {
     var degraded =
         Ended.with("web", "dummy", "monitor", Duration.ofSeconds(10), 2, OcfExitCode.DEGRADED, 0);
     onAlice = List.of(started(), degraded);
-    assertThat(problems()).anyMatch(text -> text.startsWith("web on alice is degraded"));
+    assertThat(problems()).anyMatch(text -> text.startsWith("web is degraded on alice"));
 
     onAlice = List.of(started(), degraded, Ended.well("web", "dummy", "stop", 3, OcfExitCode.OK));
     assertThat(problems()).noneMatch(text -> text.contains("degraded"));
@@ -57,7 +57,7 @@ final class RedundancyWarningsTest extends HandlerScene {
         read(YAML + "  store: {agent: stateful, promotable: {promoted-max: 1}, interleave: true}");
     OperationRecord store = Ended.well("store", "stateful", "start", 2, OcfExitCode.OK);
     onAlice = List.of(started(), store);
-    assertThat(problems()).contains("store runs, but is promoted nowhere");
+    assertThat(problems()).contains("store is running but not promoted on any node");
 
     onAlice =
         List.of(started(), store, Ended.well("store", "stateful", "promote", 3, OcfExitCode.OK));
@@ -74,23 +74,23 @@ final class RedundancyWarningsTest extends HandlerScene {
               AT, WEB, ALICE, "monitor", Duration.ofSeconds(10), 7, "port 80 is taken", false));
     }
     assertThat(problems())
-        .contains("web fails again and again on alice, 3 times: port 80 is taken");
+        .contains("web keeps failing on alice (3 times): port 80 is taken");
   }
 
   @Test
   void nodeThatIsOffIsNamedUnlessSomebodyWantsItSo() {
     assertThat(problems()).noneMatch(text -> text.contains("carol"));
     commit(new LedgerEntry.FenceConfirmed(AT, CAROL, new Incarnation(1), "pdu", "alice", "off"));
-    assertThat(problems()).anyMatch(text -> text.startsWith("carol is off"));
+    assertThat(problems()).anyMatch(text -> text.startsWith("carol was fenced"));
 
     OperatorOverride order = new OperatorOverride.NodeMaintenance(CAROL, Optional.empty());
     commit(new LedgerEntry.OverrideSet(AT, order, "root@alice", "new disks"));
-    assertThat(problems()).noneMatch(text -> text.startsWith("carol is off"));
+    assertThat(problems()).noneMatch(text -> text.startsWith("carol was fenced"));
   }
 
   @Test
   void nodeThatWasAddedIsAwaited() {
     commit(new LedgerEntry.NodeLeft(AT, CAROL, Incarnation.UNKNOWN));
-    assertThat(problems()).anyMatch(text -> text.startsWith("carol is not there yet"));
+    assertThat(problems()).anyMatch(text -> text.startsWith("carol is in the configuration but has never joined"));
   }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Nodes and links that are heard and do not hear, or the other way round. */
 class LinkDiagnosisTest extends HandlerScene {
   private static final String DEAF =
-      "'s datagrams arrive, ours do not reach it: is UDP port 7805 open there?";
+      "%s is running but unreachable: packets from %1$s arrive, but packets to it do not";
 
   private final TreeMap<NodeName, List<LinkStatus>> links = new TreeMap<>();
 
@@ -69,32 +69,32 @@ class LinkDiagnosisTest extends HandlerScene {
   void whoseDatagramsArriveIsNotDeclaredOff() {
     links.put(BOB, List.of(link(0, OneWay.ONLY_FROM_IT), link(1, OneWay.ONLY_FROM_IT)));
     links.put(CAROL, List.of(link(0, OneWay.ONLY_FROM_IT)));
-    for (Order order :
+    for (Order.FenceConfirmOrder order :
         List.of(
             new Order.FenceConfirmOrder(BOB, "I think"),
             new Order.FenceConfirmOrder(CAROL, "I think"))) {
       ApiError error = error(order(order, seen(alone())));
       assertThat(error.kind()).isEqualTo(ApiError.Kind.REFUSED);
-      assertThat(error.message()).endsWith(DEAF);
+      assertThat(error.message()).endsWith(DEAF.formatted(order.node()));
     }
     inForce = read(YAML.replace("127.0.0.3]", "127.0.0.3], votes: 0"));
     Order leadAlone = new Order.LeadAloneOrder(List.of(BOB), "I think");
-    assertThat(error(order(leadAlone, seen(alone()))).message()).endsWith(DEAF);
+    assertThat(error(order(leadAlone, seen(alone()))).message()).endsWith(DEAF.formatted(BOB));
     Order confirm = new Order.FenceConfirmOrder(CAROL, "I think");
-    assertThat(error(order(confirm, seen(leading()))).message()).endsWith(DEAF);
+    assertThat(error(order(confirm, seen(leading()))).message()).endsWith(DEAF.formatted(CAROL));
   }
 
   @Test
   void aNodeThatIsOnIsNotCalledOff() {
     commit(
         new LedgerEntry.FenceConfirmed(AT, CAROL, new Incarnation(1), "pdu", "cluster", "fenced"));
-    assertThat(problems(seen(leading()))).anyMatch(p -> p.text().startsWith("carol is off"));
+    assertThat(problems(seen(leading()))).anyMatch(p -> p.text().startsWith("carol was fenced and is powered off"));
     links.put(CAROL, List.of(link(0, OneWay.ONLY_FROM_IT)));
     assertThat(problems(seen(leading())))
-        .noneMatch(p -> p.text().startsWith("carol is off"))
+        .noneMatch(p -> p.text().startsWith("carol was fenced and is powered off"))
         .anySatisfy(p -> {
-          assertThat(p.text()).isEqualTo("carol" + DEAF);
-          assertThat(p.remedy()).isEqualTo("let UDP port 7805 through on carol");
+          assertThat(p.text()).isEqualTo(DEAF.formatted(CAROL));
+          assertThat(p.remedy()).isEqualTo("allow UDP port 7805 in the firewall of carol");
         });
   }
 
@@ -104,12 +104,12 @@ class LinkDiagnosisTest extends HandlerScene {
         new LedgerEntry.FenceConfirmed(AT, CAROL, new Incarnation(1), "pdu", "cluster", "fenced"));
     assertThat(whatHelpsCarol())
         .singleElement(as(STRING))
-        .contains("if it is on: systemctl start had there");
+        .contains("if it is on, run 'systemctl start had' there");
 
     links.put(CAROL, List.of(link(0, OneWay.ONLY_FROM_IT)));
 
     assertThat(whatHelpsCarol())
-        .containsExactly("let UDP port 7805 through on carol: carol" + DEAF);
+        .containsExactly("allow UDP port 7805 in the firewall of carol (" + DEAF.formatted(CAROL) + ")");
   }
 
   private List<String> whatHelpsCarol() {
@@ -128,16 +128,15 @@ class LinkDiagnosisTest extends HandlerScene {
     links.put(BOB, List.of(link(0, OneWay.ONLY_TO_IT)));
     assertThat(problems(seen(leading())))
         .anyMatch(p ->
-            p.text().contains("ours reach bob")
-                && p.text().endsWith("is UDP port 7805 open on this node?")
-                && p.remedy().endsWith("on this node"));
+            p.text().endsWith("packets to bob arrive, but packets from it do not")
+                && p.remedy().equals("allow UDP port 7805 in the firewall of this node"));
   }
 
   @Test
   void aLinkInOneDirectionIsAProblemOfTheLink() {
     links.put(BOB, List.of(link(0), link(1, OneWay.ONLY_FROM_IT)));
     assertThat(problems(seen(leading())))
-        .anyMatch(p -> p.text().startsWith("link 1 to bob (10.0.1.2) is down: bob" + DEAF));
+        .anyMatch(p -> p.text().equals("link 1 to bob (10.0.1.2) is down: packets from bob arrive, but packets to it do not"));
     assertThat(new LinkDiagnosis(links).oneWay(BOB)).isEmpty();
   }
 
@@ -191,7 +190,6 @@ class LinkDiagnosisTest extends HandlerScene {
         .anyMatch(p ->
             p.text()
                 .equals(
-                    "link 1 to bob (10.0.1.2): packets of more than 1280 bytes get lost on the"
-                        + " way"));
+                    "link 1 to bob (10.0.1.2) drops packets larger than 1280 bytes"));
   }
 }

@@ -1,4 +1,5 @@
 package ha.daemon.api.view;
+import ha.model.plan.PlacementProblems;
 import ha.daemon.api.HandlerScene;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,15 +28,15 @@ final class PlanSummariesTest extends HandlerScene {
   }
 
   private static Problem problem(String text) {
-    return new Problem(Severity.ERROR, Optional.empty(), Optional.empty(), text, "", "");
+    return new Problem(Severity.ERROR, Optional.empty(), Optional.empty(), new PlacementProblems.OrderingCycle(List.of(text)));
   }
 
   @Test
   void whatIsWrongAnywayIsNoRiskOfAnOrder() {
-    plan = fencing(BOB, "web has failed");
+    plan = fencing(BOB, "web");
 
-    assertThat(PlanSummaries.of(fencing(BOB, "web has failed"), leading()).risks()).isEmpty();
-    assertThat(PlanSummaries.of(fencing(CAROL, "web has failed", "db stops"), leading()).risks())
-        .containsExactly("carol is switched off; what runs there is interrupted", "db stops");
+    assertThat(PlanSummaries.of(fencing(BOB, "web"), leading()).risks()).isEmpty();
+    assertThat(PlanSummaries.of(fencing(CAROL, "web", "db"), leading()).risks())
+        .containsExactly("carol is powered off, which interrupts the resources that run there", "ordering constraints form a cycle: db");
   }
 }

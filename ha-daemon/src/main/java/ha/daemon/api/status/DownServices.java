@@ -1,0 +1,65 @@
+package ha.daemon.api.status;
+import ha.daemon.api.view.QuorumProblems;
+
+import ha.api.ClusterStatus.DownService;
+import ha.api.StatusProblem;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.CurrentState;
+import ha.model.outage.Outage;
+import ha.model.plan.Problem.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Lists the services that are down, and decides whether each will recover automatically. */
+record DownServices(ApiView situation, List<StatusProblem> problems) {
+  List<DownService> all() {
+    List<StatusProblem> blockers =
+        problems.stream().filter(p -> p.severity() == Severity.ERROR && p.requiresAction()).toList();
+    Set<String> blocked = resources(blockers);
+    // One failed device blocks nothing while another fencing level may work.
+    List<StatusProblem> general =
+        blockers.stream()
+            .filter(p -> p.resource().isEmpty() && !p.is(DeviceProblems.FenceDeviceFailed.class))
+            .toList();
+    boolean retryPending =
+        problems.stream().anyMatch(p -> p.resource().isPresent() && p.nextAt().isPresent());
+    // A settled leader has done all that it can, unless it waits for the time of a retry.
+    boolean stuck = situation.isSettled() && !retryPending;
+    List<DownService> down = new ArrayList<>();
+    for (Outage outage : CurrentState.openOutages(situation)) {
+      boolean needsAction =
+          stuck
+              || blocked.contains(outage.service().base())
+              || general.stream().anyMatch(problem -> blocks(problem, outage));
+      if (needsAction || !outage.cause().isPlanned()) {
+        down.add(
+            new DownService(
+                outage.service(),
+                Optional.of(outage.began()),
+                Optional.of(outage.node()),
+                needsAction));
+      }
+    }
+    return down;
+  }
+
+  /** A failed fence can also block services that depend on those of its node. */
+  private boolean blocks(StatusProblem problem, Outage outage) {
+    if (!situation.quorum().held()) {
+      return true;
+    }
+    return problem.node().isEmpty()
+        || problem.is(QuorumProblems.FencingFailed.class)
+        || (problem.node().equals(Optional.of(outage.node())) && outage.awaitsFencing());
+  }
+
+  private static Set<String> resources(List<StatusProblem> problems) {
+    return problems.stream()
+        .flatMap(problem -> problem.resource().stream())
+        .map(id -> id.base())
+        .collect(Collectors.toSet());
+  }
+}
