@@ -1,4 +1,5 @@
 package ha.cli;
+import ha.api.FenceHistory;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import java.util.List;
@@ -60,6 +61,16 @@ class OutagesTest extends CommandTest {
     assertThat(daemon().received(Queries.OfOutages.class))
         .containsExactly(new Queries.OfOutages(Optional.empty(), Optional.of(report.since())));
     assertThat(Json.read(run().hactl("outages", "-o", "json").out(), OutageReport.class)).isEqualTo(report);
+  }
+
+  @Test
+  void anInterruptedFenceHasAnUnknownOutcome() {
+    var fence =
+        new FenceHistory.FenceRecord(
+            Samples.BOB, new Incarnation(1), ago(60), Optional.empty(), FenceHistory.Outcome.FAILED, "", "root@alice", "it hangs", "", 0, Optional.of(true));
+    daemon().on(Endpoints.FENCE_HISTORY, _ -> new FenceHistory(List.of(fence)));
+
+    assertThat(run().width(120).hactl("fence", "history").out()).contains("bob  ▲ outcome unknown  by root@alice  it hangs");
   }
 
   @Test

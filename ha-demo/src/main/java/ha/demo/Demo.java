@@ -1,4 +1,6 @@
 package ha.demo;
+import ha.model.outage.Outage;
+import ha.api.OutageReport;
 
 import ha.api.ApiClient;
 import ha.api.ClusterStatus;
@@ -173,30 +175,22 @@ final class Demo {
   }
 
   /** Detection, fencing and start, as the survivors recorded them. */
-  private void collect(DemoCluster cluster, NodeName asked, Instant since, DemoTimeline timeline) {
+  private void collect(DemoCluster cluster, NodeName asked, Instant since, DemoTimeline timeline)
+      throws InterruptedException, DemoFailed {
     ApiClient api = new ApiClient(cluster.directory().socket(asked), Duration.ofSeconds(5));
-    Queries.OfHistory query =
-        new Queries.OfHistory(
-            Optional.empty(), Optional.empty(), Optional.of(since), Optional.empty());
-    if (api.call(Endpoints.HISTORY, query) instanceof Reply.Done<HistoryPage> done) {
-      for (HistoryEvent event : done.answer().events()) {
-        String node = event.node().map(NodeName::value).orElse("");
-        if (event.text().contains(" lost: ")) {
-          timeline.add(event.at(), "detected", node);
-        } else if (event.text().contains(" is off: ")) {
-          timeline.add(event.at(), "fenced (off confirmed)", node);
-        }
-      }
-    }
-    Queries.OfProgress from = new Queries.OfProgress(Optional.of("0.0"), Optional.empty());
-    if (api.call(Endpoints.PROGRESS, from) instanceof Reply.Done<ProgressPage> done) {
-      for (ProgressPage.ProgressEvent event : done.answer().events()) {
-        boolean start = event.text().startsWith("start web on") && !event.at().isBefore(since);
-        if (start && event.kind() == ProgressPage.Kind.DONE) {
-          timeline.add(event.at(), "started", event.node().map(NodeName::value).orElse(""));
-        }
-      }
-    }
+    await(() -> endedOutage(api, since).isPresent(), "the cluster did not record the outage of web");
+    endedOutage(api, since).ifPresent(outage -> {
+      timeline.add(outage.detected(), "detected", outage.node().value());
+      timeline.add(outage.fenced(), "fenced (off confirmed)", outage.node().value());
+      timeline.add(outage.ended(), "started", outage.resumedOn().map(NodeName::value).orElse(""));
+    });
+  }
+
+  private static Optional<Outage> endedOutage(ApiClient api, Instant since) {
+    Queries.OfOutages query = new Queries.OfOutages(Optional.of(DemoPlan.WEB), Optional.of(since));
+    return api.call(Endpoints.OUTAGES, query) instanceof Reply.Done<OutageReport> done
+        ? done.answer().outages().stream().map(OutageReport.Item::outage).filter(o -> !o.ongoing()).findFirst()
+        : Optional.empty();
   }
 
   private void rejoin(DemoCluster cluster, DemoTimeline timeline)

@@ -90,7 +90,7 @@ public record FenceCommands(Context context) {
       return switch (fencing.outcome()) {
         case UNDER_WAY -> Line.of(Tone.WARNING, "◐ in progress" + by);
         case CONFIRMED -> Line.GOOD.plus("off" + by + took(fencing));
-        case FAILED -> Line.of(Tone.BAD, "✖ failed" + by);
+        case FAILED -> fencing.outcomeUnknown().orElse(false) ? Line.of(Tone.WARNING, "▲ outcome unknown") : Line.of(Tone.BAD, "✖ failed" + by);
       };
     }
 
