@@ -1,4 +1,6 @@
 package ha.cli.command;
+import ha.cli.command.config.ResourceEditCommands;
+import ha.cli.command.control.CancelCommand;
 import ha.cli.command.inspect.OutagesCommand;
 import ha.cli.command.inspect.WhyRebootedCommand;
 import ha.cli.command.upgrade.UpgradeCommand;
@@ -61,11 +63,13 @@ public final class BuiltInCommands implements CommandCatalog {
           "import",
           "apply",
           "config",
+          "resource",
           "migrate",
           "start",
           "stop",
           "restart",
           "cleanup",
+          "cancel",
           "standby",
           "unstandby",
           "maintenance",
@@ -112,11 +116,13 @@ public final class BuiltInCommands implements CommandCatalog {
       case "import" -> new ImportCommand(context);
       case "apply" -> new ApplyCommand(context);
       case "config" -> new ConfigCommands(context).group();
+      case "resource" -> new ResourceEditCommands(context).group();
       case "migrate" -> new MigrateCommand(context).spec();
       case "start" -> new ResourceCommands(context).new Start();
       case "stop" -> new ResourceCommands(context).new Stop();
       case "restart" -> new ResourceCommands(context).new Restart();
       case "cleanup" -> new ResourceCommands(context).new Cleanup();
+      case "cancel" -> new CancelCommand(context);
       case "standby" -> new StandbyCommands(context).new Standby();
       case "unstandby" -> new StandbyCommands(context).new Unstandby();
       case "maintenance" -> new MaintenanceCommand(context);

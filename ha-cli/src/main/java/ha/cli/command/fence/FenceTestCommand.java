@@ -137,7 +137,7 @@ final class FenceTestCommand implements Callable<Integer> {
     Optional<FenceRecord> earlier = newestFence(runner);
     int code =
         runner.runDisruptive(
-            new Order.FenceOrder(node, FenceMode.REBOOT, reason),
+            new Order.FenceOrder(node, FenceMode.REBOOT, reason, Optional.of(true)),
             "Power " + node + " off and on now?",
             after -> ended(runner, earlier));
     if (code == ExitCode.OK && options.waits() && !context.json()) {
