@@ -1,4 +1,5 @@
 package ha.daemon.api;
+import ha.daemon.api.view.CurrentState;
 import ha.api.RequestError;
 import ha.model.message.Fix;
 import ha.daemon.api.view.ApiView;
@@ -43,7 +44,7 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
   Explanation answer(Queries.OfResource query, List<ProgressEvent> lately, Decider decider)
       throws Refusal {
     if (situation.leading().isEmpty()) {
-      throw situation.noLeader();
+      return withoutLeader(query.resource());
     }
     PlanInputs inputs = situation.planInputs(definitions);
     Explainer why =
@@ -73,7 +74,21 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
         situation.revision(),
         answers,
         decisions,
-        lately(name, decisions, lately));
+        lately(name, decisions.stream().map(d -> d.base().value()).toList(), lately));
+  }
+
+  private Explanation withoutLeader(ResourceId subject) throws Refusal {
+    if (situation.leader().isPresent()) {
+      throw situation.noLeader(); // Another node became the leader, and can give a full answer.
+    }
+    String name = subject.value();
+    List<Answer> answers = new LeaderlessExplanation(situation, definitions).about(subject);
+    if (answers.isEmpty()) {
+      throw nothing(name, definitions.nodes().keySet().stream().map(NodeName::value).toList());
+    }
+    List<String> names = answers.stream().map(Answer::subject).toList();
+    return new Explanation(
+        name, situation.at(), situation.revision(), answers, List.of(), lately(name, names, List.of()));
   }
 
   /** The leader keeps a plan that it has carried out; that one tells of how things were before. */
@@ -129,7 +144,7 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
         decision.nodes().stream().filter(v -> v.node().equals(node)).toList());
   }
 
-  private Refusal nothing(String name, List<String> decided) {
+  private Refusal nothing(String name, List<String> decided) throws Refusal {
     Set<String> known = new TreeSet<>(decided);
     definitions.resources().keySet().forEach(r -> known.add(r.value()));
     definitions.primitives().forEach(p -> known.add(p.id().value()));
@@ -138,7 +153,7 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
       return new Refusal(
           ApiError.of(Kind.NOT_FOUND, RequestError.NO_SUCH_NAME, unknown, Fix.hactl("status")).at("", Phrases.perhaps(name, known)));
     }
-    Set<NodeName> awaited = situation.leading().orElseThrow().waitingFor();
+    Set<NodeName> awaited = situation.leading().orElseThrow(situation::noLeader).waitingFor();
     return awaited.isEmpty()
         ? new Refusal(
             Kind.NOT_FOUND,
@@ -168,12 +183,12 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
   // ---- lately --------------------------------------------------------------------------------
 
   /** What the record and the leader's memory of operations say of it. */
-  private List<Event> lately(String name, List<Decision> decisions, List<ProgressEvent> known) {
+  private List<Event> lately(String name, List<String> parts, List<ProgressEvent> known) {
     Set<String> names = new TreeSet<>(Set.of(name));
-    decisions.forEach(d -> names.add(d.base().value()));
+    names.addAll(parts);
     List<Event> events = new ArrayList<>();
-    for (HistoryEvent event : situation.record().history()) {
-      if (concerns(event, names)) {
+    for (HistoryEvent event : CurrentState.of(situation).history()) {
+      if (concerns(event, names) && !event.describesInternals()) {
         String by = event.author().equals("cluster") ? "" : "  by " + event.author();
         events.add(new Event(event.at(), event.text() + by));
       }

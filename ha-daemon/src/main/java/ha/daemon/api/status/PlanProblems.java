@@ -94,7 +94,10 @@ public record PlanProblems(Plan plan, ClusterRecord record, Instant at) {
   }
 
   private StatusProblem single(Problem p) {
-    ProblemKind kind = p.kind();
+    ProblemKind kind =
+        p.kind() instanceof FenceRequired fence && fence.lost()
+            ? LossCause.why(fence.node(), record, at).map(fence::withCause).orElse(fence)
+            : p.kind();
     return StatusProblem.of(p.severity(), p.resource(), p.node(), kind)
         .withTimes(Optional.empty(), p.nextAt());
   }
