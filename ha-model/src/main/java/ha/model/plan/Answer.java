@@ -104,11 +104,6 @@ public record Answer(
           Optional.empty());
     }
 
-    /** A command without typed arguments. */
-    public static Remedy command(String text) {
-      return new Remedy(Kind.COMMAND, text, SourcePosition.NONE, Optional.empty(), Optional.empty());
-    }
-
     /** A command of {@code hactl}. */
     public static Remedy hactl(Object... arguments) {
       return of(Fix.hactl(arguments));

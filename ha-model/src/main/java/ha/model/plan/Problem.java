@@ -28,31 +28,6 @@ public record Problem(
     this(severity, resource, node, kind, Optional.empty());
   }
 
-  /** A problem without a code. */
-  public Problem(
-      Severity severity,
-      Optional<ResourceId> resource,
-      Optional<NodeName> node,
-      String text,
-      String next,
-      String remedy) {
-    this(
-        severity,
-        resource,
-        node,
-        new ProblemKind() {
-          @Override
-          public String text() {
-            return text;
-          }
-
-          @Override
-          public SortedMap<String, String> fields() {
-            return new java.util.TreeMap<>();
-          }
-        });
-  }
-
   @JsonProperty("code")
   public Code code() {
     return kind.code();
