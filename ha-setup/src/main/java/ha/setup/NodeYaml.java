@@ -1,5 +1,6 @@
 package ha.setup;
-import ha.setup.preflight.SetupCode;
+
+import ha.model.definition.DeviceTrait;import ha.setup.preflight.SetupCode;
 
 import ha.model.DeviceId;
 import ha.model.NodeName;
@@ -30,7 +31,7 @@ final class NodeYaml {
       Definitions definitions, String node, String address, boolean running) {
     return definitions.fenceDevices().values().stream()
         .filter(device -> !device.id().value().equals(node + "-bmc"))
-        .filter(device -> device.agent().equals("ipmi"))
+        .filter(device -> device.has(DeviceTrait.ONE_NODE_PER_ADDRESS))
         .filter(device -> !device.parameters().containsKey("host-map"))
         .filter(device -> device.parameters().getOrDefault("port", IPMI_PORT).equals(IPMI_PORT))
         .filter(device -> address.equalsIgnoreCase(device.parameters().get("address")))

@@ -1,5 +1,6 @@
 package ha.cli.setup;
-import ha.setup.preflight.SetupCode;
+
+import ha.model.definition.DeviceTrait;import ha.setup.preflight.SetupCode;
 
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
@@ -43,7 +44,7 @@ record SetupCheck(Context context, SetupQuestions questions) {
 
   /** What nodes must know that only their BMCs can switch off. */
   static List<String> limit(Definitions definitions, String node) {
-    if (!definitions.fenceDevices().values().stream().allMatch(d -> d.agent().equals("ipmi"))) {
+    if (!definitions.fenceDevices().values().stream().allMatch(d -> d.has(DeviceTrait.SHARES_POWER))) {
       return List.of();
     }
     return List.of(

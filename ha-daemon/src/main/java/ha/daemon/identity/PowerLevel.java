@@ -1,5 +1,6 @@
 package ha.daemon.identity;
 
+import ha.model.definition.DeviceTrait;
 import ha.fencing.FenceTopology;
 import ha.model.DeviceId;
 import ha.model.NodeName;
@@ -76,7 +77,7 @@ public record PowerLevel(NodeName node, List<DeviceId> devices, String key) {
   }
 
   private static boolean switchesPower(FenceDeviceDefinition device) {
-    return !Set.of("disk", "watchdog").contains(device.agent())
+    return !device.has(DeviceTrait.SELF_FENCING)
         && !Set.of("true", "yes").contains(device.parameters().getOrDefault("unfence", ""))
         && UnreliableFenceAgent.of(device.agent()).isEmpty();
   }

@@ -1,5 +1,6 @@
 package ha.daemon.selffence;
 
+import ha.model.definition.DeviceTrait;
 import ha.fencing.FenceTopology;
 import ha.fencing.disk.DiskDeviceFactory;
 import ha.fencing.disk.DiskWatch;
@@ -34,7 +35,7 @@ public final class FenceDisks {
     FenceTopology.levels(definitions, self).stream()
         .flatMap(List::stream)
         .flatMap(id -> Optional.ofNullable(definitions.fenceDevices().get(id)).stream())
-        .filter(device -> device.agent().equals("disk"))
+        .filter(device -> device.has(DeviceTrait.MESSAGE_DISK))
         .flatMap(device -> DiskDeviceFactory.path(device).stream())
         .forEach(wanted::add);
     watches

@@ -1,5 +1,6 @@
 package ha.daemon.selffence;
 
+import ha.model.definition.DeviceTrait;
 import ha.fencing.FenceTopology;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
@@ -26,6 +27,9 @@ public enum WatchdogPromise {
             .flatMap(id -> Optional.ofNullable(definitions.fenceDevices().get(id)).stream())
             .map(FenceDeviceDefinition::agent)
             .collect(Collectors.toSet());
-    return agents.contains("watchdog") ? AUTHORITY : agents.contains("disk") ? DISK : NOTHING;
+    if (agents.stream().anyMatch(DeviceTrait.WATCHDOG::appliesTo)) {
+      return AUTHORITY;
+    }
+    return agents.stream().anyMatch(DeviceTrait.MESSAGE_DISK::appliesTo) ? DISK : NOTHING;
   }
 }

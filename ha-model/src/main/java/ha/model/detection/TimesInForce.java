@@ -1,5 +1,6 @@
 package ha.model.detection;
 
+import ha.model.definition.FenceDeviceDefinition;
 import ha.model.Durations;
 import ha.model.definition.ClusterSettings;
 import ha.model.definition.Definitions;
@@ -11,11 +12,9 @@ import java.util.Set;
 
 /** The times that follow a detection which the cluster has chosen. */
 public final class TimesInForce {
-  /** Fence devices that wait until a node must have reset itself, a lease among other things. */
-  private static final Set<String> WAITING = Set.of("watchdog", "disk");
 
   /** What their {@code margin} holds beside the lease. */
-  public static final Duration CLOCKS = Duration.ofSeconds(1);
+  public static final Duration CLOCKS = FenceDeviceDefinition.CLOCK_ALLOWANCE;
 
   private TimesInForce() {}
 
@@ -40,10 +39,9 @@ public final class TimesInForce {
     Duration wanted = DetectionBounds.leaseOf(detection);
     Duration room =
         definitions.fenceDevices().values().stream()
-            .filter(device -> WAITING.contains(device.agent()))
-            .flatMap(
-                device -> Durations.read(device.parameters().getOrDefault("margin", "")).stream())
-            .map(margin -> Durations.max(margin.minus(CLOCKS), written.lease()))
+            .filter(device -> device.parameters().containsKey("margin"))
+            .flatMap(device -> device.coveredLease().stream())
+            .map(covered -> Durations.max(covered, written.lease()))
             .min(Comparator.naturalOrder())
             .orElse(wanted);
     return Durations.min(wanted, room);

@@ -186,6 +186,6 @@ final class DetectionTest {
         definitions("fencing: false", "fence-devices: {self: {agent: watchdog, margin: 2s}}");
     assertThat(TimesInForce.of(tight, known).lease()).hasSeconds(1);
     assertThat(TimesInForce.longestLease(tight)).hasSeconds(1);
-    assertThat(TimesInForce.of(definitions("detection: 5s", ""), known).lease()).hasMillis(800);
+    assertThat(TimesInForce.of(definitions("detection: 5s", ""), known).lease()).hasSeconds(4);
   }
 }

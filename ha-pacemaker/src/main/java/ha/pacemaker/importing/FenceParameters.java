@@ -1,5 +1,6 @@
 package ha.pacemaker.importing;
 
+import ha.model.definition.DeviceTrait;
 import ha.model.DeviceId;
 import ha.model.Durations;
 import ha.model.SecretNames;
@@ -23,8 +24,6 @@ final class FenceParameters {
 
   private static final String TIMEOUT = "timeout";
 
-  /** Agents that take as long as a watchdog does. */
-  private static final Set<String> WAITING = Set.of("disk", "watchdog");
 
   private final Notes notes;
   private final DeviceId device;
@@ -142,7 +141,7 @@ final class FenceParameters {
   /** How long a device may take; that for off counts first, since nodes are switched off. */
   private void timeout(String name, String value) {
     Optional<String> time = Durations.readAny(value).flatMap(ImportedValues::duration);
-    if (time.isEmpty() || taken.containsKey(TIMEOUT) || WAITING.contains(agent)) {
+    if (time.isEmpty() || taken.containsKey(TIMEOUT) || DeviceTrait.SELF_FENCING.appliesTo(agent)) {
       leftOut(name, value, "ha powers nodes off and then on, and timeout applies to each step", "");
     } else {
       taken.put(TIMEOUT, time.get());

@@ -1,5 +1,6 @@
 package ha.setup.preflight;
 
+import ha.model.definition.AgentTrait;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.system.OptionalFiles;
@@ -13,9 +14,6 @@ import java.util.regex.Pattern;
 
 /** Virtual machines that start with this one. On two nodes they would run twice. */
 final class AutostartedVms {
-  private static final Set<String> AGENTS =
-      Set.of("xen", "ocf:heartbeat:Xen", "ocf:heartbeat:VirtualDomain");
-
   /** Where libvirt has its links, and how that driver is addressed. */
   private static final Map<String, String> LIBVIRT =
       Map.of("qemu", "qemu:///system", "libxl", "xen:///system", "lxc", "lxc:///system");
@@ -29,9 +27,9 @@ final class AutostartedVms {
   static List<PreflightIssue> of(FactSource source, List<Primitive> resources) {
     Set<String> managed = new HashSet<>();
     for (Primitive resource : resources) {
-      if (AGENTS.contains(resource.agent().toString())) {
+      if (resource.agent().has(AgentTrait.VIRTUAL_MACHINE)) {
         Map<String, String> given = AttributeSet.withoutRule(resource.parameters());
-        String config = given.getOrDefault("config", given.getOrDefault("xmfile", ""));
+        String config = AgentTrait.VIRTUAL_MACHINE.parameter(resource).orElse("");
         managed.add(plain(Path.of(config)));
         managed.add(given.getOrDefault("name", resource.id().value()));
       }

@@ -1,4 +1,5 @@
 package ha.daemon.api.replica;
+import ha.model.definition.AgentTrait;
 
 import ha.api.FencePeerAnswer;
 import ha.api.FencePeerAnswer.Word;
@@ -34,8 +35,6 @@ final class LocksHandler {
    */
   private static final Duration MEETING = Duration.ofSeconds(30);
 
-  /** Ours, and the OCF agent for the same daemon. */
-  private static final Set<String> LOCK_MANAGERS = Set.of("dlm", "controld");
 
   private final ApiView situation;
   private final Definitions definitions;
@@ -51,7 +50,7 @@ final class LocksHandler {
     this.call = call;
     this.managers =
         definitions.primitives().stream()
-            .filter(p -> LOCK_MANAGERS.contains(p.agent().type()))
+            .filter(p -> AgentTrait.LOCK_MANAGER.argument(p.agent().toString()).equals(Optional.of("gfs2")))
             .map(Primitive::id)
             .map(ResourceId::value)
             .toList();

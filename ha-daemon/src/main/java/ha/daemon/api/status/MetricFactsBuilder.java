@@ -1,5 +1,6 @@
 package ha.daemon.api.status;
-import ha.model.outage.Availability;
+
+import ha.model.definition.DeviceTrait;import ha.model.outage.Availability;
 import ha.daemon.api.view.CurrentState;
 import ha.daemon.api.view.ApiView;
 
@@ -150,7 +151,7 @@ public final class MetricFactsBuilder {
     definitions
         .fenceDevices()
         .forEach((id, device) -> {
-          if (device.agent().equals("disk")) {
+          if (device.has(DeviceTrait.MESSAGE_DISK)) {
             disks.put(id, device.parameters().getOrDefault("device", id.value()));
           }
         });
