@@ -172,7 +172,7 @@ class FenceMachineTest {
         .containsExactly(0, 3, 9, 18, 60, 120, 240, 540, 1200, 2700);
     assertThat(fencer.end(30).summary())
         .as("why it failed is told until the next order")
-        .contains("STILL_ON", "the next power-off is allowed in 16 min");
+        .contains("still-on", "the next power-off is allowed in 16 min");
 
     askEachMinute(61, 120);
     assertThat(fencer.news()).filteredOn(line -> line.contains("order")).hasSizeBetween(6, 10);

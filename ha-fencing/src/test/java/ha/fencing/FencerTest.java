@@ -221,7 +221,7 @@ class FencerTest {
     // The last attempt may have been cut short.
     assertThat(end.summary())
         .startsWith("bob ")
-        .contains("one=" + end.attempts().getLast().result().cause());
+        .contains("one: " + end.attempts().getLast().result().detail());
     assertThat(end.attempts())
         .as("no account is to be locked by repeated logins")
         .hasSizeLessThan(15)

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Injects one {@link Outage} and checks the cluster while the fault lasts: the services must run
+ * Injects one {@link OutageKind} and checks the cluster while the fault lasts: the services must run
  * again within the documented time, and only the expected number of nodes may be fenced.
  */
 final class OutageRun {
@@ -52,7 +52,7 @@ final class OutageRun {
   private final Operators operators;
   private final ServiceCheck health;
   private final Dice dice;
-  private final Outage outage;
+  private final OutageKind outage;
 
   OutageRun(World world, Pacer pacer, Operators operators, Dice dice) {
     this.world = world;
@@ -62,12 +62,12 @@ final class OutageRun {
     this.dice = dice;
     this.outage =
         dice.pick(
-            Arrays.stream(Outage.values())
+            Arrays.stream(OutageKind.values())
                 .flatMap(kind -> Collections.nCopies(kind.weight(world.blueprint()), kind).stream())
                 .toList());
   }
 
-  Outage kind() {
+  OutageKind kind() {
     return outage;
   }
 
@@ -166,7 +166,7 @@ final class OutageRun {
   }
 
   private Optional<String> running() {
-    return health.whyNotRunning(outage == Outage.START_AND_STOP_FAIL ? Set.of(JOB) : Set.of());
+    return health.whyNotRunning(outage == OutageKind.START_AND_STOP_FAIL ? Set.of(JOB) : Set.of());
   }
 
   private void requireFences(long max) {

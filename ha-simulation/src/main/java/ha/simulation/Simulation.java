@@ -105,7 +105,7 @@ final class Simulation {
   }
 
   /** The outage that this seed has drawn. */
-  Optional<Outage> outage() {
+  Optional<OutageKind> outage() {
     return outage.map(OutageRun::kind);
   }
 

@@ -22,7 +22,7 @@ final class OutageTest {
         new Simulation.Order(seed, nodes, false, variant, false, Optional.empty()));
   }
 
-  private static LongStream seeds(Outage outage, int nodes, long first) {
+  private static LongStream seeds(OutageKind outage, int nodes, long first) {
     return LongStream.range(first, first + MAX_SEEDS)
         .filter(
             seed -> simulation(seed, nodes, Variant.SOUND).outage().equals(Optional.of(outage)));
@@ -30,7 +30,7 @@ final class OutageTest {
 
   @ParameterizedTest(name = "{0}")
   @EnumSource
-  void theClusterHandlesIt(Outage outage) {
+  void theClusterHandlesIt(OutageKind outage) {
     long seed = seeds(outage, 0, 1).findFirst().orElseThrow();
     assertThat(simulation(seed, 0, Variant.SOUND).runOutage()).as("seed %d", seed).isEmpty();
   }
@@ -38,7 +38,7 @@ final class OutageTest {
   /** The wait for a watchdog proves nothing about the incarnation that boots after the reset. */
   @Test
   void aNodeThatWasResetIsFencedAgain() {
-    assertThat(seeds(Outage.STOP_FAILS, 3, 183).limit(4))
+    assertThat(seeds(OutageKind.STOP_FAILS, 3, 183).limit(4))
         .allSatisfy(seed -> assertThat(simulation(seed, 3, Variant.SOUND).runOutage()).isEmpty());
   }
 
@@ -56,7 +56,7 @@ final class OutageTest {
     "NEVER_HAND_OVER, ONE_MEMBER_REACHES_BMC, 3, 17, LIVENESS, must be fenced",
   })
   void aMissingSafeguardIsFound(
-      String name, Outage outage, int nodes, long first, String rule, String text) {
+      String name, OutageKind outage, int nodes, long first, String rule, String text) {
     Variant variant = Variant.named(name).orElseThrow();
     long seed =
         seeds(outage, nodes, first)

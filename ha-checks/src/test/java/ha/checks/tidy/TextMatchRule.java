@@ -1,4 +1,6 @@
 package ha.checks.tidy;
+import ha.checks.ProjectFile;
+import ha.checks.Project;
 
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -73,7 +73,7 @@ final class FenceDiskTest {
       FenceResult early = device.off(TARGET, Deadline.after(Duration.ofMillis(300)));
       assertThat(early.off()).isFalse();
       assertThat(early.cause().mayHaveActed()).as("bob obeys all the same").isTrue();
-      assertThat(early.detail()).contains("to go");
+      assertThat(early.detail()).contains("s remaining");
       await().atMost(LOSS).until(() -> bob.order().isPresent());
       assertThat(bob.order().orElseThrow()).contains("alice wrote a fence message");
 

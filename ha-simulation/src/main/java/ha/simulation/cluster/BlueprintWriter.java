@@ -23,7 +23,7 @@ public final class BlueprintWriter {
               "detection-least: 600ms",
               "detection-most: 5s",
               "detection-patience: 15s"),
-          List.of("heartbeat: 200ms", "detection: 2s", "lease: 1600ms"),
+          List.of("heartbeat: 200ms", "detection: 2s"),
           List.of("heartbeat: 1s", "detection: 8s", "lease: 6s"));
 
   /** Values of {@code fence-delay} for clusters whose BMCs cut the power immediately. */

@@ -4,7 +4,7 @@ import ha.simulation.cluster.Blueprint;
 import java.util.Locale;
 
 /** A fault that hits a healthy cluster and is not repaired until the cluster has handled it. */
-enum Outage {
+enum OutageKind {
   NODE_DIES,
   NODE_HANGS,
   DAEMON_DIES,
