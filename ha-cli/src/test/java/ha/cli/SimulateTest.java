@@ -212,7 +212,7 @@ class SimulateTest {
     assertThat(simulate("-f", yaml(), "--attribute", "bbo:rack=b").err()).contains("perhaps bob");
     assertThat(simulate("-f", yaml(), "--date", "soon").err()).contains("is not a valid time");
     assertThat(simulate("-f", yaml(), "--cib", cib(1)).err()).contains("cannot be used together");
-    assertThat(simulate().err()).contains("there is no daemon here");
+    assertThat(simulate().err()).contains("the daemon is not running");
     assertThat(simulate("-f", yaml(), "--node-down", "carol").code()).isNotEqualTo(ExitCode.OK);
   }
 

@@ -271,7 +271,7 @@ class DrbdAgentTest extends AgentContract {
     nodes.clear();
     assertThat(perform(Operation.PROMOTE))
         .isInstanceOfSatisfying(
-            Failed.class, f -> assertThat(f.reason()).contains("cannot be told"));
+            Failed.class, f -> assertThat(f.reason()).contains("the state of their nodes is unknown"));
   }
 
   @Test

@@ -52,7 +52,7 @@ class ExclusiveMountTest extends MountContract {
   void whatABindMountShowsMayStayMounted() throws Exception {
     machine.others = "60 21 8:16 / /whole rw - ext4 /dev/sdb rw\n";
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
-    assertFailedSoon(Operation.STOP, "the same file system is still there");
+    assertFailedSoon(Operation.STOP, "the same file system is still mounted");
     Map<String, String> bind = new HashMap<>(ready());
     bind.put("options", "bind,noatime");
     calls.with(bind);

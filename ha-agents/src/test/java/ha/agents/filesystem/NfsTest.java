@@ -117,7 +117,7 @@ class NfsTest extends MountContract {
   void deadServerIsAFailureAndNotAHang() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     machine.silent = true;
-    assertFailed(Operation.MONITOR, "did not answer within");
+    assertFailed(Operation.MONITOR, "did not respond within");
     Map<String, String> patient = parameters("");
     patient.put("recovery-time", "1min");
     calls.with(patient);

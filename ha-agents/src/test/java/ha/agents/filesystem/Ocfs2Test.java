@@ -138,7 +138,7 @@ class Ocfs2Test extends MountContract {
     assertThat(perform(Operation.MONITOR).reason()).contains("did not respond");
     int asked = machine.asked.size();
     assertThat(perform(Operation.MONITOR).reason())
-        .contains("still is not responding", " stat (D)", "unresponsive for");
+        .contains("is still not responding", " stat (D)", "unresponsive for");
     assertThat(machine.asked).hasSize(asked);
     machine.goOn();
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);

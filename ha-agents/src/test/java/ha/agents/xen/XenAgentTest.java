@@ -95,7 +95,7 @@ class XenAgentTest extends AgentContract {
 
     xen.here.clear();
     assertThat(within(Operation.MONITOR, Duration.ofSeconds(2)))
-        .isInstanceOfSatisfying(TimedOut.class, t -> assertThat(t.reason()).contains("reboots"));
+        .isInstanceOfSatisfying(TimedOut.class, t -> assertThat(t.reason()).contains("is rebooting"));
     watcher.destroyForcibly().waitFor();
     assertThat(perform(Operation.MONITOR)).isInstanceOf(NotRunning.class);
   }
@@ -164,7 +164,7 @@ class XenAgentTest extends AgentContract {
     xen.canDie = false;
     assertThat(within(Operation.STOP, Duration.ofSeconds(2)))
         .isInstanceOfSatisfying(
-            TimedOut.class, t -> assertThat(t.reason()).contains("dying", "is still there"));
+            TimedOut.class, t -> assertThat(t.reason()).contains("dying", "still exists"));
     assertFailed(within(Operation.MONITOR, Duration.ofSeconds(1)), "dying");
     xen.here.clear();
   }
@@ -250,7 +250,7 @@ class XenAgentTest extends AgentContract {
     started();
     AgentResult refused = within(Operation.MIGRATE_TO, Duration.ofMinutes(10));
 
-    assertFailed(refused, "untouched", "(it took: xl list -v on bob 0.", "this is an ssh error");
+    assertFailed(refused, "was not started, and the domain keeps running", "(it took: xl list -v on bob 0.", "this is an ssh error");
     assertThat(xen.asked).anyMatch(a -> a.matches("ssh .*ConnectTimeout=60 -- bob xl list.*"));
     within(Operation.MIGRATE_TO, Duration.ofSeconds(10));
     assertThat(xen.asked).anyMatch(a -> a.matches("ssh .*ConnectTimeout=5 -- bob xl list.*"));
@@ -289,7 +289,7 @@ class XenAgentTest extends AgentContract {
   void unreachableTargetLeavesTheSourceUntouched() throws Exception {
     started();
     xen.reachable = false;
-    assertFailed(perform(Operation.MIGRATE_TO), "untouched", "bob cannot be queried", "No route");
+    assertFailed(perform(Operation.MIGRATE_TO), "was not started, and the domain keeps running", "bob cannot be queried", "No route");
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
   }
 
@@ -339,7 +339,7 @@ class XenAgentTest extends AgentContract {
     xen.reachableAfterMigration = false;
     assertThat(perform(Operation.MIGRATE_TO))
         .isInstanceOfSatisfying(
-            Unknown.class, u -> assertThat(u.reason()).contains("nobody can tell"));
+            Unknown.class, u -> assertThat(u.reason()).contains("it is unknown whether"));
     assertThat(guest.marks).isEqualTo("---ss-");
     assertFailed(
         within(Operation.MONITOR, Duration.ofSeconds(1)), "'web--migratedaway'", "suspend");
@@ -363,7 +363,7 @@ class XenAgentTest extends AgentContract {
     xen.fate = Fate.HANGS_WITH_LEAVE_TO_RUN;
     assertThat(perform(Operation.MIGRATE_TO))
         .isInstanceOfSatisfying(
-            Unknown.class, u -> assertThat(u.reason()).contains("nobody can tell", "incoming"));
+            Unknown.class, u -> assertThat(u.reason()).contains("it is unknown whether", "incoming"));
     assertThat(guest.marks).isEqualTo("---ss-");
     assertThat(xen.there).hasSize(1);
   }

@@ -81,8 +81,8 @@ final class RequestDispatcherTest extends HandlerScene {
   @Test
   void aRollbackIsNotWarnedOfWhatItIsFor() {
     commit(new LedgerEntry.DefinitionsApplied(AT, YAML + "  db: {agent: dummy}\n", "anna@bob", ""));
-    assertThat(dryRunOfTheFirstAs("stale.yaml")).contains("takes back");
-    assertThat(dryRunOfTheFirstAs("revision 1")).doesNotContain("takes back");
+    assertThat(dryRunOfTheFirstAs("stale.yaml")).contains("reverts revision");
+    assertThat(dryRunOfTheFirstAs("revision 1")).doesNotContain("reverts revision");
   }
 
   private String dryRunOfTheFirstAs(String file) {

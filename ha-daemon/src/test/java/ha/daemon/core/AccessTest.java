@@ -50,7 +50,7 @@ final class AccessTest {
   private static final String OF_OPERATORS =
       "situation node-facts config console/close dry-run MigrateOrder StandbyOrder"
           + " MaintenanceOrder TargetRoleOrder RestartOrder CleanupOrder FenceOrder FenceTestOrder"
-          + " node-alerts/test";
+          + " CancelOrder node-alerts/test";
 
   private static final String OF_ADMINS =
       "node-lacks restart-daemon node-secrets key/renew key/accept fence-password fence-peer audit"
@@ -84,6 +84,7 @@ final class AccessTest {
         new Order.TicketOrder("t", Order.TicketOrder.State.GRANTED, Optional.empty(), ""),
         new Order.FenceOrder(node, FenceMode.REBOOT, ""),
         new Order.FenceTestOrder(node, ""),
+        new Order.CancelOrder("restart/" + resource, ""),
         new Order.ReplicaCurrentOrder(resource, node, ""),
         new Order.FenceClearOrder(node, ""),
         new Order.FenceConfirmOrder(node, ""),

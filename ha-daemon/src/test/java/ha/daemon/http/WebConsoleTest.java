@@ -270,6 +270,6 @@ final class WebConsoleTest extends ConsoleScene {
     HttpResponse<String> answer = loggedIn().send("GET", "/v1/status", "");
 
     assertThat(answer.statusCode()).isEqualTo(403);
-    assertThat(answer.body()).contains("ha-gone(unknown account) has none");
+    assertThat(answer.body()).contains("ha-gone(unknown account) has no role");
   }
 }
