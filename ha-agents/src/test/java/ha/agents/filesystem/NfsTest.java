@@ -121,7 +121,7 @@ class NfsTest extends MountContract {
     Map<String, String> patient = parameters("");
     patient.put("recovery-time", "1min");
     calls.with(patient);
-    assertThat(perform(Operation.MONITOR).reason()).contains("silent for");
+    assertThat(perform(Operation.MONITOR).reason()).contains("unresponsive for");
     machine.silent = false;
   }
 
