@@ -193,14 +193,14 @@ class Had:
             return {"error": "not exactly one survivor", "one_survived": False}
         gap = ping.gap(t0)
         off = power_off_at(lab, victim, t0)
-        confirmed = log.first(r"OFF: (ALREADY_OFF|OFF_CONFIRMED)|is the last man", t0)
+        confirmed = log.first(r"OFF: (ALREADY_OFF|OFF_CONFIRMED)|is the last man|last man standing", t0)
         began = self.start_began(log)
         self.settle(victim)
         return {
             "load1": load,
             "one_survived": True,
-            "lease_out": since(log.first(r"no authority: the lease ran out", t0), t0),
-            "detected": since(log.first(rf"{victim.name} is lost|Left term \d+: lost {victim.name}", t0), t0),
+            "lease_out": since(log.first(r"no authority: the lease (ran out|expired)", t0), t0),
+            "detected": since(log.first(rf"{victim.name} is lost|Left term \d+: lost (contact with )?{victim.name}", t0), t0),
             "fenced": since(confirmed, t0),
             "term_open": since(log.first(r"this node leads term", t0), t0),
             "off_to_start": since(began, confirmed),

@@ -256,6 +256,6 @@ class BackupTest extends CommandTest {
 
     assertThat(run().hactl("status").out())
         .contains("shown when the cluster has formed")
-        .doesNotContain("none defined", "no fence device");
+        .doesNotContain("none configured", "no fence device");
   }
 }

@@ -31,7 +31,7 @@ class FullDiskTest {
       disk.fill();
       long revision = cluster.applyWithPatience(leader, "written");
       cluster.await(leader, "the new resource runs", s -> runs(s, "written"));
-      assertThat(cluster.site().text(node.name())).contains("Cannot write to the disk");
+      assertThat(cluster.site().text(node.name())).contains("Cannot write to the state disk");
 
       disk.free();
       if (!node.daemonIsAlive()) {

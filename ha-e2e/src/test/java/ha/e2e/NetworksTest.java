@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 class NetworksTest {
   private static final NodeName BOB = new NodeName("bob");
   private static final String DEAF =
-      "bob's datagrams arrive, ours do not reach it: is UDP port 7805 open there?";
+      "bob is running but unreachable: packets from bob arrive, but packets to it do not";
 
   private static boolean hasProblem(ClusterStatus status, String text) {
     return status.problems().stream().anyMatch(p -> p.text().contains(text));
@@ -39,7 +39,7 @@ class NetworksTest {
       ClusterStatus status = networks.await("alice", "it is named", s -> hasProblem(s, DEAF));
       assertThat(status.problems()).noneMatch(p -> p.remedy().contains("--off"));
       assertThat(status.quorum().waiting().orElseThrow().wayOut())
-          .isEqualTo("let UDP port 7805 through on bob");
+          .isEqualTo("allow UDP port 7805 in the firewall of bob");
       for (Order order :
           List.of(
               new Order.LeadAloneOrder(List.of(BOB), "I think"),
@@ -49,7 +49,7 @@ class NetworksTest {
                 Reply.Failed.class,
                 failed -> assertThat(failed.error().kind()).isEqualTo(ApiError.Kind.REFUSED));
       }
-      networks.await("bob", "so it is there", s -> hasProblem(s, "7805 open on this node?"));
+      networks.await("bob", "so it is there", s -> hasProblem(s, "packets to alice arrive, but packets from it do not"));
 
       networks.firewall("bob", "");
       networks.await(
@@ -75,7 +75,7 @@ class NetworksTest {
       }
       networks.start();
 
-      String size = "packets of more than 1280 bytes get lost";
+      String size = "drops packets larger than 1280 bytes";
       networks.await(
           "alice",
           "all runs, and the links are named",

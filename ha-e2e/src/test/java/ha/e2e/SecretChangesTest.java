@@ -89,7 +89,7 @@ class SecretChangesTest {
 
     Tool.Result refused = cluster.hactl(asked, "key", "renew");
     assertThat(refused.exitCode()).isEqualTo(ExitCode.REFUSED);
-    assertThat(refused.said()).contains(witness.name() + " does not take part");
+    assertThat(refused.said()).contains(witness.name() + " is offline");
     Tool.Result renewed = cluster.hactl(asked, "key", "renew", "--without", witness.name());
     assertThat(renewed.exitCode()).as(renewed.said()).isEqualTo(ExitCode.OK);
 

@@ -107,7 +107,7 @@ class SecretsTest {
     Tool.Result done = cluster.hactl(asked, "report", "--output", file.toString());
     assertThat(done.exitCode()).as(done.said()).isZero();
     String text = Tool.run("tar", "xzOf", file.toString()).said();
-    assertThat(text).contains("Asked for in vain:\n  nothing", "daemon", "MEMBER in term");
+    assertThat(text).contains("Could not be collected:\n  nothing", "daemon", "MEMBER in term");
     for (String node : cluster.site().nodes()) {
       assertThat(Tool.run("tar", "tzf", file.toString()).said())
           .contains("nodes/" + node + "/black-box.txt", "nodes/" + node + "/log.txt");

@@ -25,7 +25,7 @@ class StrangersTest {
     KeyFile.create(site.root().resolve("wrong-key"));
     String before = without(cluster);
     try (Stranger stranger = Stranger.start(site, ABSENT, "wrong-key", "cluster.yaml")) {
-      String said = "are sealed with a key that this node does not have";
+      String said = "are encrypted with a key that this node does not have";
       await("the stranger says so", () -> stranger.log().contains(said));
       await("the cluster says so", () -> site.text("alice").contains(said));
       stillWithout(cluster, before);
@@ -61,7 +61,7 @@ class StrangersTest {
     try (Stranger stranger = Stranger.start(site, "bob", "key", "double.yaml")) {
       await(
           "the newcomer is up, or was refused",
-          () -> stranger.log().contains("had of node bob begins") || !stranger.daemon().isAlive());
+          () -> stranger.log().contains("had is starting on node bob") || !stranger.daemon().isAlive());
       TestCluster.letPass(Duration.ofSeconds(10));
       assertThat(stranger.log()).doesNotContain("this node follows").doesNotContain("leads term");
     }

@@ -186,7 +186,7 @@ class ThreeNodesTest {
         s ->
             s.problems().stream()
                 .anyMatch(p ->
-                    p.text().contains(victim + " could not be fenced")
+                    p.text().startsWith("fencing of " + victim + " with ")
                         && p.remedy().contains("hactl fence confirm " + victim)));
     TestCluster.letPass(A_WHILE);
     assertThat(cluster.starts()).isEqualTo(starts);

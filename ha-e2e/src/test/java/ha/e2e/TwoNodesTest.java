@@ -117,8 +117,8 @@ class TwoNodesTest {
     assertThat(done.said())
         .contains(
             target + " can be fenced by every other member",
-            target + " was switched off by " + target + "-bmc",
-            "read back, and told to switch on again");
+            target + " was powered off by " + target + "-bmc",
+            "confirmed off, and sent a power-on command");
     cluster.awaitWhole();
     assertThat(cluster.fencings(target)).isEqualTo(fencings + 1);
     assertThat(cluster.node(target).daemonPid()).isNotEqualTo(before);
@@ -157,7 +157,7 @@ class TwoNodesTest {
     for (TestNode node : cluster.nodes()) { // the other one may have met a file half written
       TestCluster.await(
           node.name() + " lets itself in",
-          () -> cluster.site().text(node.name()).contains("let in by [fabric]"));
+          () -> cluster.site().text(node.name()).contains("unfenced by [fabric]"));
     }
     cluster.applyWith(leader, "plain");
     cluster.awaitWhole();
@@ -181,7 +181,7 @@ class TwoNodesTest {
             s -> s.quorum().waiting().filter(w -> w.wayOut().contains("hactl")).isPresent());
     Waiting waiting = waits.quorum().waiting().orElseThrow();
     assertThat(waiting.nodes()).containsExactly(new NodeName(last.name()));
-    assertThat(waiting.wayOut()).contains("hactl quorum lead-alone --off " + last.name());
+    assertThat(waiting.wayOut()).contains("hactl quorum force --off " + last.name());
     assertThat(waits.quorum().held()).isFalse();
     ApiError error =
         TestCluster.refused(
@@ -191,7 +191,7 @@ class TwoNodesTest {
                 new ApplyRequest(
                     "x.yaml", cluster.site().definitions(""), false, Optional.empty(), "")));
     assertThat(error.kind()).isEqualTo(Kind.NO_QUORUM);
-    assertThat(error.remedy()).contains("hactl quorum lead-alone --off " + last.name());
+    assertThat(error.remedy()).contains("hactl quorum force --off " + last.name());
     assertThat(cluster.starts()).isEqualTo(starts);
 
     last.startDaemon();
@@ -296,7 +296,7 @@ class TwoNodesTest {
     assertThat(cluster.historyText(asked))
         .anySatisfy(line -> assertThat(line).contains("monitor of tough", "timed out and is retried"))
         .anySatisfy(
-            line -> assertThat(line).contains("stop of tough", "the stop by force succeeded"));
+            line -> assertThat(line).contains("stop of tough", "the forced stop succeeded"));
   }
 
   private static ResourceStatus tough(ClusterStatus status) {

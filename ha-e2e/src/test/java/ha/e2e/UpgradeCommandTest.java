@@ -42,6 +42,6 @@ class UpgradeCommandTest {
     for (TestNode node : cluster.nodes()) {
       assertThat(cluster.fencings(node.name())).isZero();
     }
-    assertThat(cluster.hactl(home, "upgrade").said()).contains("every node runs the version");
+    assertThat(cluster.hactl(home, "upgrade").said()).contains("every node runs the installed version");
   }
 }

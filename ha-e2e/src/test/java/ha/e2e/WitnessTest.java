@@ -52,7 +52,7 @@ class WitnessTest {
     TestCluster.await(
         "keys are known",
         () ->
-            cluster.site().text(stays).contains("node " + node.name() + " is heard with its key"));
+            cluster.site().text(stays).contains("node " + node.name() + " must use the key"));
     node.stopDaemon().join();
     Site.delete(state);
     node.startDaemon();
@@ -61,7 +61,7 @@ class WitnessTest {
     ClusterStatus there =
         cluster.await(stays, "status says so", s -> remedy(s, accept).isPresent());
     assertThat(lost(there, node.name())).isTrue();
-    assertThat(cluster.site().text(stays)).contains("says that it is " + node.name());
+    assertThat(cluster.site().text(stays)).contains("claims to be " + node.name());
     ClusterStatus here = cluster.await(node.name(), "here too", s -> remedy(s, accept).isPresent());
     String key = remedy(there, accept).orElseThrow();
     assertThat(remedy(here, accept)).contains(key);

@@ -309,7 +309,7 @@ final class RequestDispatcherTest extends HandlerScene {
             AT, ALICE, bad.attribute(), Optional.of(bad.value()), "agent"));
 
     assertThat(status(leading()).problems())
-        .filteredOn(problem -> problem.text().startsWith("pdu would not fence bob now"))
+        .filteredOn(problem -> problem.text().startsWith("fence device pdu cannot fence bob"))
         .singleElement()
         .satisfies(
             problem -> assertThat(problem.nextAt()).contains(AT.plus(Duration.ofMinutes(1))));
@@ -326,7 +326,7 @@ final class RequestDispatcherTest extends HandlerScene {
             AT, ALICE, bad.attribute(), Optional.of(bad.value()), "agent"));
 
     assertThat(status(leading()).problems())
-        .filteredOn(problem -> problem.text().contains("now: no answer (asked by alice)"))
+        .filteredOn(problem -> problem.text().contains("bob: no answer (tried from alice)"))
         .singleElement()
         .satisfies(problem -> {
           assertThat(problem.severity()).isEqualTo(Problem.Severity.ERROR);
@@ -386,7 +386,7 @@ final class RequestDispatcherTest extends HandlerScene {
     var bob = status.nodes().get(1);
     assertThat(bob.standing()).isEqualTo(Standing.LOST);
     assertThat(bob.pending()).isPresent();
-    assertThat(status.problems().getFirst().text()).contains("bob could not be fenced: no answer");
+    assertThat(status.problems().getFirst().text()).contains("fencing of bob with pdu failed: no answer");
   }
 
   @Test

@@ -182,7 +182,7 @@ final class WitnessRightsTest {
     assertThat(bus.core(BOB).controller().isLeading()).isFalse();
     assertThat(bus.core(BOB).controller().record().overrides()).isEmpty();
     assertThat(asked(BOB, Endpoints.STATUS, "").body())
-        .contains("no node that may lead has vouched");
+        .contains("log entries that this node cannot authenticate");
   }
 
   @Test
