@@ -1,10 +1,10 @@
 package ha.api;
-import ha.model.message.Fix;
-import ha.model.ResourceId;
 
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.message.Fix;
 import ha.model.plan.Problem.Severity;
 import java.time.Instant;
 import java.util.List;
@@ -75,7 +75,24 @@ public record ClusterStatus(
       List<OverrideFact> overrides,
       List<StatusProblem> problems,
       Optional<DetectionStatus> detection) {
-    this(at, cluster, answeredBy, leader, term, quorum, revision, lastChange, maintenance, settled, nodes, witnesses, resources, overrides, problems, detection, List.of());
+    this(
+        at,
+        cluster,
+        answeredBy,
+        leader,
+        term,
+        quorum,
+        revision,
+        lastChange,
+        maintenance,
+        settled,
+        nodes,
+        witnesses,
+        resources,
+        overrides,
+        problems,
+        detection,
+        List.of());
   }
 
   /** Every resource of the tree, parents before children. */

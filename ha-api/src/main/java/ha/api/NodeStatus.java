@@ -1,10 +1,8 @@
 package ha.api;
-import java.util.TreeMap;
-import java.util.SortedMap;
-import ha.model.FixedMap;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.DeviceId;
+import ha.model.FixedMap;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -12,6 +10,8 @@ import ha.model.snapshot.Standing;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * One node.
@@ -67,7 +67,22 @@ public record NodeStatus(
       List<ResourceId> keeps,
       Optional<String> version,
       Optional<String> installed) {
-    this(name, standing, since, incarnation, detail, standby, maintenance, links, fenceDevices, pending, keeps, version, installed, new TreeMap<>(), Optional.empty());
+    this(
+        name,
+        standing,
+        since,
+        incarnation,
+        detail,
+        standby,
+        maintenance,
+        links,
+        fenceDevices,
+        pending,
+        keeps,
+        version,
+        installed,
+        new TreeMap<>(),
+        Optional.empty());
   }
 
   /**

@@ -1,10 +1,10 @@
 package ha.api;
-import ha.model.message.Coded;
 
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.message.Code;
+import ha.model.message.Coded;
 import ha.model.message.Fix;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
@@ -53,7 +53,20 @@ public record StatusProblem(
       String next,
       Optional<Instant> nextAt,
       String remedy) {
-    this(severity, resource, node, text, since, next, nextAt, remedy, Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty());
+    this(
+        severity,
+        resource,
+        node,
+        text,
+        since,
+        next,
+        nextAt,
+        remedy,
+        Optional.empty(),
+        new TreeMap<>(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   public static StatusProblem of(
@@ -99,14 +112,53 @@ public record StatusProblem(
 
   /** The same problem when another one keeps the cluster from taking its next step. */
   public StatusProblem stalled() {
-    return new StatusProblem(severity, resource, node, text, since, "", Optional.empty(), remedy, code, fields, fixes, subject, Optional.of(true));
+    return new StatusProblem(
+        severity,
+        resource,
+        node,
+        text,
+        since,
+        "",
+        Optional.empty(),
+        remedy,
+        code,
+        fields,
+        fixes,
+        subject,
+        Optional.of(true));
   }
 
   public StatusProblem withTimes(Optional<Instant> start, Optional<Instant> nextAction) {
-    return new StatusProblem(severity, resource, node, text, start, next, nextAction, remedy, code, fields, fixes, subject, needsAction);
+    return new StatusProblem(
+        severity,
+        resource,
+        node,
+        text,
+        start,
+        next,
+        nextAction,
+        remedy,
+        code,
+        fields,
+        fixes,
+        subject,
+        needsAction);
   }
 
   public StatusProblem withFixes(List<Fix> others) {
-    return new StatusProblem(severity, resource, node, text, since, next, nextAt, Fix.text(others), code, fields, others, subject, needsAction);
+    return new StatusProblem(
+        severity,
+        resource,
+        node,
+        text,
+        since,
+        next,
+        nextAt,
+        Fix.text(others),
+        code,
+        fields,
+        others,
+        subject,
+        needsAction);
   }
 }

@@ -25,12 +25,23 @@ final class SampleOutage {
     var kind = new NodeCannotBeFenced(alice, "no heartbeat for 1s", true, FenceObstacle.NO_DEVICE);
     var since = Optional.of(s.at().minusSeconds(20));
     return new ClusterStatus(
-        s.at(), s.cluster(), s.answeredBy(), s.leader(), s.term(), s.quorum(), s.revision(), s.lastChange(), false, false,
+        s.at(),
+        s.cluster(),
+        s.answeredBy(),
+        s.leader(),
+        s.term(),
+        s.quorum(),
+        s.revision(),
+        s.lastChange(),
+        false,
+        false,
         List.of(
             node(s.nodes().get(0), Standing.LOST, Map.of()),
             node(s.nodes().get(1), Standing.MEMBER, Map.of("connectivity", "2", "rack", "4")),
             node(s.nodes().get(2), Standing.FENCED, Map.of())),
-        s.witnesses(), s.resources().subList(0, 1), s.overrides(),
+        s.witnesses(),
+        s.resources().subList(0, 1),
+        s.overrides(),
         List.of(StatusProblem.of(Severity.ERROR, alice, kind)),
         s.detection(),
         List.of(
@@ -40,7 +51,20 @@ final class SampleOutage {
 
   private static NodeStatus node(NodeStatus n, Standing standing, Map<String, String> attributes) {
     return new NodeStatus(
-        n.name(), standing, n.since(), n.incarnation(), "", false, false, List.of(), n.fenceDevices(), Optional.empty(), List.of(), n.version(), n.installed(),
-        new TreeMap<>(attributes), Optional.of(standing == Standing.FENCED));
+        n.name(),
+        standing,
+        n.since(),
+        n.incarnation(),
+        "",
+        false,
+        false,
+        List.of(),
+        n.fenceDevices(),
+        Optional.empty(),
+        List.of(),
+        n.version(),
+        n.installed(),
+        new TreeMap<>(attributes),
+        Optional.of(standing == Standing.FENCED));
   }
 }

@@ -101,7 +101,8 @@ class StatusGoldenTest {
 
   @Test
   void servicesThatAreDownComeFirst() throws IOException {
-    golden("services-down", SampleOutage.status(), ExitCode.OK, how -> how.width(140), "-o", "wide");
+    golden(
+        "services-down", SampleOutage.status(), ExitCode.OK, how -> how.width(140), "-o", "wide");
   }
 
   @Test

@@ -22,7 +22,9 @@ class StatusIdentityTest extends CommandTest {
     assertThat(run.out().lines().findFirst().orElseThrow()).contains("✔ healthy");
     assertThat(run.out())
         .doesNotContain("✔ fencing")
-        .contains("not verified to control the right server; to verify, run: hactl fence test alice --power-cycle");
+        .contains(
+            "not verified to control the right server; to verify, run: hactl fence test alice"
+                + " --power-cycle");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
   }
 

@@ -25,7 +25,10 @@ final class DetectionLines {
               .formatted(Durations.text(detection.least()), Durations.text(detection.most()));
       String why = detection.cause().map(cause -> told(cause, now)).orElse(detection.reason());
       String time = Durations.text(detection.inForce());
-      lines.add(Line.of(Tone.FAINT, "failure detection timeout " + time + (chosen ? bounds : "") + ": " + why));
+      lines.add(
+          Line.of(
+              Tone.FAINT,
+              "failure detection timeout " + time + (chosen ? bounds : "") + ": " + why));
     }
     detection.proposal().ifPresent(proposal -> lines.add(proposed(proposal, now)));
     return lines;

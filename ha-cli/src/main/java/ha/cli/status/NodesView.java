@@ -80,7 +80,9 @@ record NodesView(ClusterStatus status, boolean wide) {
               : Line.of(Tone.GOOD, "●");
       case JOINING, LEAVING -> Line.of(Tone.WARNING, "◐");
       case LEFT, FENCED, UNSEEN ->
-          node.keeps().isEmpty() && !isBooting(node) ? Line.of(Tone.FAINT, "○") : Line.of(Tone.WARNING, "◐");
+          node.keeps().isEmpty() && !isBooting(node)
+              ? Line.of(Tone.FAINT, "○")
+              : Line.of(Tone.WARNING, "◐");
       case LOST -> Line.of(Tone.BAD, "✖");
     };
   }

@@ -1,8 +1,8 @@
 package ha.cli.status;
-import ha.api.ResourceStatus.Failure;
 
 import ha.api.ClusterStatus;
 import ha.api.ResourceStatus;
+import ha.api.ResourceStatus.Failure;
 import ha.api.ResourceStatus.InFlight;
 import ha.api.ResourceStatus.Instance;
 import ha.api.ResourceStatus.Kind;
@@ -167,7 +167,10 @@ final class ResourcesView {
   private Line notes(ResourceStatus resource) {
     List<Line> notes = new ArrayList<>();
     if (!resource.blocked().isEmpty()) {
-      notes.add(Line.of(Tone.BAD, hasError(resource) ? "blocked, see above" : "blocked: " + resource.blocked()));
+      notes.add(
+          Line.of(
+              Tone.BAD,
+              hasError(resource) ? "blocked, see above" : "blocked: " + resource.blocked()));
     }
     if (!resource.managed()) {
       notes.add(Line.of(Tone.WARNING, "unmanaged"));
@@ -193,7 +196,10 @@ final class ResourcesView {
   private boolean hasError(ResourceStatus resource) {
     return status.errors().stream()
         .flatMap(problem -> problem.resource().stream())
-        .anyMatch(id -> StatusLookup.resource(status, id).filter(r -> r.id().equals(resource.id())).isPresent());
+        .anyMatch(id ->
+            StatusLookup.resource(status, id)
+                .filter(r -> r.id().equals(resource.id()))
+                .isPresent());
   }
 
   // ---- instances -----------------------------------------------------------------------------

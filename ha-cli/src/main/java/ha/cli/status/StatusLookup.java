@@ -1,11 +1,11 @@
 package ha.cli.status;
-import ha.api.ClusterStatus.Waiting;
-import ha.api.StatusProblem;
 
 import ha.api.ClusterStatus;
+import ha.api.ClusterStatus.Waiting;
 import ha.api.ResourceStatus;
 import ha.api.ResourceStatus.Instance;
 import ha.api.ResourceStatus.State;
+import ha.api.StatusProblem;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.util.List;
@@ -94,12 +94,11 @@ public final class StatusLookup {
         about(status.resources(), node),
         status.overrides(),
         status.problems().stream()
-            .filter(p -> p.node().isEmpty() || p.node().equals(Optional.of(node)) || isWait(status, p))
+            .filter(
+                p -> p.node().isEmpty() || p.node().equals(Optional.of(node)) || isWait(status, p))
             .toList(),
         status.detection(),
-        status.down().stream()
-            .filter(down -> down.node().map(node::equals).orElse(true))
-            .toList());
+        status.down().stream().filter(down -> down.node().map(node::equals).orElse(true)).toList());
   }
 
   /** The missing quorum concerns every node, whichever one is waited for. */

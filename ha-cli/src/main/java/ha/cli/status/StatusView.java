@@ -1,16 +1,16 @@
 package ha.cli.status;
-import java.time.Duration;
-import ha.cli.text.Table;
-import ha.api.ClusterStatus.DownService;
 
 import ha.api.ClusterStatus;
+import ha.api.ClusterStatus.DownService;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
+import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
 import ha.model.Phrases;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +62,10 @@ public final class StatusView {
     page.heading("Services down");
     Table table = new Table(Table.KEEP, Table.KEEP, 1, Table.KEEP);
     for (DownService down : shown.down()) {
-      String age = down.since().map(since -> " for " + Times.rough(Duration.between(since, status.at()))).orElse("");
+      String age =
+          down.since()
+              .map(since -> " for " + Times.rough(Duration.between(since, status.at())))
+              .orElse("");
       table.row(
           Line.of(Tone.BAD, "✖ ").plus(Tone.STRONG, down.service().value()),
           Line.of(Tone.BAD, "down" + age),
@@ -79,7 +82,8 @@ public final class StatusView {
     Line rest = Line.of(" ".repeat(start.width()));
     List<Line> facts = new ArrayList<>();
     if (!status.down().isEmpty()) {
-      facts.add(Line.of(Tone.BAD, "✖ " + Phrases.counted(status.down().size(), "service") + " down"));
+      facts.add(
+          Line.of(Tone.BAD, "✖ " + Phrases.counted(status.down().size(), "service") + " down"));
     }
     facts.add(summary());
     if (status.maintenance() && summary().spans().getFirst().tone() == Tone.BAD) {
@@ -134,7 +138,9 @@ public final class StatusView {
     if (warnings > 0) {
       return Line.of(Tone.WARNING, "▲ " + Phrases.counted(warnings, "warning"));
     }
-    return status.settled() && status.down().isEmpty() ? Line.of(Tone.GOOD, "✔ healthy") : Line.of(Tone.WARNING, "◐ working");
+    return status.settled() && status.down().isEmpty()
+        ? Line.of(Tone.GOOD, "✔ healthy")
+        : Line.of(Tone.WARNING, "◐ working");
   }
 
   private static Line quorum(QuorumStatus quorum) {

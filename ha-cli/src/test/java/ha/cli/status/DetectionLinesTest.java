@@ -34,7 +34,8 @@ final class DetectionLinesTest {
   void oneThatWasChosenSaysWhichSilenceWhereAndWhen() {
     assertThat(lines(LONGER, Optional.of(PAUSE), Optional.empty()))
         .containsExactly(
-            "failure detection timeout 3500ms (1s to 3500ms): bob was paused and sent no heartbeat for 2.2 s, 3 h ago");
+            "failure detection timeout 3500ms (1s to 3500ms): bob was paused and sent no heartbeat"
+                + " for 2.2 s, 3 h ago");
   }
 
   @Test
@@ -44,7 +45,8 @@ final class DetectionLinesTest {
     assertThat(lines(SECOND, Optional.empty(), Optional.of(proposal)))
         .containsExactly(
             "failure detection timeout 1s: as the definitions say",
-            "bob was paused and sent no heartbeat for 2.2 s, 3 h ago; to tolerate this, set 'detection: 3500ms'"
-                + " in the cluster section (a failover may then start only after 3500ms)");
+            "bob was paused and sent no heartbeat for 2.2 s, 3 h ago; to tolerate this, set"
+                + " 'detection: 3500ms' in the cluster section (a failover may then start only"
+                + " after 3500ms)");
   }
 }

@@ -1,31 +1,31 @@
 package ha.daemon.core;
-import ha.daemon.api.view.QuorumProblems.ElectionInProgress;
-import ha.daemon.api.view.QuorumProblems.StateDiskFailed;
-import ha.daemon.api.view.QuorumProblems.FencingNotPossible;
-import ha.daemon.api.view.QuorumProblems.FencingFailed;
-import ha.daemon.api.view.QuorumProblems.FencingPeer;
-import ha.daemon.api.view.QuorumProblems.PeerMayBeRunning;
-import ha.daemon.api.view.QuorumProblems.WaitingForPeer;
-import ha.daemon.api.view.QuorumProblems.WaitingForAllNodes;
-import ha.daemon.api.view.QuorumProblems.NoMajority;
-import ha.daemon.api.view.QuorumProblems;
-import ha.membership.agreement.AgreementEvent;
-import ha.membership.agreement.WaitReason;
-import ha.model.plan.Problem.Severity;
-import ha.model.message.ProblemKind;
-import ha.model.message.Fix;
-import ha.model.Phrases;
-import ha.api.StatusProblem;
 
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.ClusterStatus.Waiting;
+import ha.api.StatusProblem;
 import ha.daemon.api.view.ApiView.Program;
 import ha.daemon.api.view.LinkDiagnosis;
+import ha.daemon.api.view.QuorumProblems;
+import ha.daemon.api.view.QuorumProblems.ElectionInProgress;
+import ha.daemon.api.view.QuorumProblems.FencingFailed;
+import ha.daemon.api.view.QuorumProblems.FencingNotPossible;
+import ha.daemon.api.view.QuorumProblems.FencingPeer;
+import ha.daemon.api.view.QuorumProblems.NoMajority;
+import ha.daemon.api.view.QuorumProblems.PeerMayBeRunning;
+import ha.daemon.api.view.QuorumProblems.StateDiskFailed;
+import ha.daemon.api.view.QuorumProblems.WaitingForAllNodes;
+import ha.daemon.api.view.QuorumProblems.WaitingForPeer;
+import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.AgreementView;
 import ha.membership.agreement.AgreementView.PeerView;
+import ha.membership.agreement.WaitReason;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ledger.ClusterRecord;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
+import ha.model.plan.Problem.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -132,7 +132,10 @@ final class QuorumText {
       AgreementView view, List<NodeName> missing, Duration age, LinkDiagnosis diagnosis) {
     NodeName first = missing.getFirst();
     String port =
-        diagnosis.port(first).map(number -> " and check that UDP port " + number + " is open").orElse("");
+        diagnosis
+            .port(first)
+            .map(number -> " and check that UDP port " + number + " is open")
+            .orElse("");
     if (view.electorate().voters().size() != 2) {
       List<String> names = missing.stream().map(node -> named(view, node)).toList();
       return List.of(Fix.advice("start " + Phrases.any(names) + port));

@@ -47,7 +47,8 @@ class MessagesTest {
   @EnumSource
   void messagesMatchTheGoldenFile(Topic topic) throws IOException {
     StringBuilder text = new StringBuilder();
-    messages(topic).forEach((message, details) -> text.append(message).append('\n').append(details));
+    messages(topic)
+        .forEach((message, details) -> text.append(message).append('\n').append(details));
     Path file = FOLDER.resolve(topic.name().toLowerCase(Locale.ROOT) + ".txt");
     if (Boolean.getBoolean("rewrite")) {
       Files.createDirectories(FOLDER);

@@ -1,5 +1,4 @@
 package ha.daemon.core;
-import ha.api.StatusProblem;
 
 import ha.api.ApiError;
 import ha.api.ApplyRequest;
@@ -12,6 +11,7 @@ import ha.api.NodeStatus.LinkStatus;
 import ha.api.NodeStatus.OneWay;
 import ha.api.Order;
 import ha.api.OrderRequest;
+import ha.api.StatusProblem;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
 import ha.daemon.controller.event.CoreEvent;
@@ -23,7 +23,6 @@ import ha.model.Role;
 import ha.model.json.Json;
 import ha.model.plan.Answer;
 import ha.model.plan.Answer.Cause;
-import ha.model.plan.Answer.Remedy;
 import ha.model.plan.Answer.Verdict;
 import ha.policy.Scheduler;
 import java.time.Duration;
@@ -305,11 +304,15 @@ final class TroubledClusters {
   private void take(Cause cause) {
     said.putIfAbsent(
         cause.text(),
-        cause.remedies().stream().map(r -> MessagesTest.line("do", r.text())).collect(Collectors.joining()));
+        cause.remedies().stream()
+            .map(r -> MessagesTest.line("do", r.text()))
+            .collect(Collectors.joining()));
   }
 
   private void refused(ApiReply reply) {
     ApiError error = Json.read(reply.body(), ApiError.class);
-    said.putIfAbsent(error.message() + error.code().map(code -> " [" + code + "]").orElse(""), MessagesTest.line("do", error.remedy()));
+    said.putIfAbsent(
+        error.message() + error.code().map(code -> " [" + code + "]").orElse(""),
+        MessagesTest.line("do", error.remedy()));
   }
 }

@@ -1,13 +1,4 @@
 package ha.daemon.core;
-import ha.daemon.controller.event.ControllerEvent.FenceProgress;
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.state.FenceCheckResult;
-import ha.daemon.api.view.QuorumProblems.FencingFailed;
-import ha.daemon.api.view.QuorumProblems.FencingPeer;
-import ha.daemon.api.view.QuorumProblems;
-import ha.api.ClusterStatus.DownService;
-import ha.model.DeviceId;
-import java.util.Map;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +9,9 @@ import ha.api.Explanation;
 import ha.api.NodeStatus;
 import ha.api.Order;
 import ha.api.OrderRequest;
+import ha.daemon.api.view.QuorumProblems.FencingFailed;
+import ha.daemon.controller.event.ControllerEvent.FenceProgress;
+import ha.daemon.controller.event.CoreEvent;
 import ha.membership.ledger.Durable;
 import ha.membership.ledger.LogEntry;
 import ha.model.Incarnation;
@@ -30,6 +24,7 @@ import ha.policy.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,11 +138,13 @@ final class TwoNodesAdviceTest {
     for (var link :
         List.of(
             TroubledClusters.link(NodeStatus.LinkState.DOWN, NodeStatus.OneWay.ONLY_FROM_IT),
-            TroubledClusters.link(NodeStatus.LinkState.UP, Optional.empty(), Optional.empty(), Optional.empty()))) {
+            TroubledClusters.link(
+                NodeStatus.LinkState.UP, Optional.empty(), Optional.empty(), Optional.empty()))) {
       bus.step(ALICE, TroubledClusters.links(link));
       assertThat(status(bus).errors())
           .singleElement()
-          .satisfies(p -> assertThat(p.fixes()).isNotEmpty().allMatch(fix -> fix.command().isEmpty()));
+          .satisfies(
+              p -> assertThat(p.fixes()).isNotEmpty().allMatch(fix -> fix.command().isEmpty()));
     }
   }
 
@@ -158,7 +155,8 @@ final class TwoNodesAdviceTest {
     bus.step(BOB, new CoreEvent.AttributeSet("#installed", Optional.of("9")));
     bus.pass(Duration.ofSeconds(1));
 
-    assertThat(status(bus).node(BOB).orElseThrow().attributes()).containsExactly(Map.entry("connectivity", "2"));
+    assertThat(status(bus).node(BOB).orElseThrow().attributes())
+        .containsExactly(Map.entry("connectivity", "2"));
   }
 
   @Test

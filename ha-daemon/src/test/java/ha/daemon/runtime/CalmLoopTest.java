@@ -1,6 +1,4 @@
 package ha.daemon.runtime;
-import ha.daemon.runtime.loop.LoopTest;
-import ha.daemon.runtime.loop.Loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -8,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.core.NodeCore;
+import ha.daemon.runtime.loop.Loop;
+import ha.daemon.runtime.loop.LoopTest;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.PeerMessage;

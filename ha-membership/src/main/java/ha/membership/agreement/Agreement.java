@@ -1,6 +1,4 @@
 package ha.membership.agreement;
-import java.util.function.UnaryOperator;
-import ha.model.ledger.LedgerEntry;
 
 import ha.membership.ledger.Durable;
 import ha.membership.ledger.MembershipRecord;
@@ -10,6 +8,7 @@ import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.json.JsonText;
+import ha.model.ledger.LedgerEntry;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * One node's part in the consensus on the leader, the members and the replicated log. It is a
@@ -222,7 +222,8 @@ public final class Agreement {
     if (leaderTerm == null || !leaderTerm.open() || !state.role.authority(state.now)) {
       String leader = state.role.leader().map(node -> "; the leader is " + node).orElse("");
       state.out.add(
-          new AgreementEffect.AppendFailed(append.token(), false, "this node is not the leader" + leader));
+          new AgreementEffect.AppendFailed(
+              append.token(), false, "this node is not the leader" + leader));
       return;
     }
     if (append.entries().isEmpty()) {

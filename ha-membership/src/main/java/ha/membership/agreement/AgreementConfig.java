@@ -1,9 +1,9 @@
 package ha.membership.agreement;
-import ha.model.Phrases;
 
 import ha.membership.ledger.Electorate;
 import ha.membership.ledger.ElectorateReader;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.definition.ClusterSettings;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -29,7 +29,10 @@ public record AgreementConfig(
     unsafe = Collections.unmodifiableSet(new TreeSet<>(unsafe));
     if (!seed.nodes().containsKey(self)) {
       throw new IllegalArgumentException(
-          "node " + self + " is not one of the configured nodes: " + Phrases.list(seed.nodes().keySet()));
+          "node "
+              + self
+              + " is not one of the configured nodes: "
+              + Phrases.list(seed.nodes().keySet()));
     }
   }
 

@@ -1,5 +1,4 @@
 package ha.membership.agreement;
-import java.util.function.UnaryOperator;
 
 import ha.membership.ledger.Durable;
 import ha.membership.ledger.Electorate;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** What the parts of one agreement share: the moment, the effects so far, and each other. */

@@ -70,8 +70,8 @@ final class Authority {
   /** Why this node may not act, for the log. */
   String waitsFor() {
     return transition()
-        .orElseGet(() ->
-            state.role.why() + state.election.waits().map(w -> "; " + w.text()).orElse(""));
+        .orElseGet(
+            () -> state.role.why() + state.election.waits().map(w -> "; " + w.text()).orElse(""));
   }
 
   /** Why this node may not act. */

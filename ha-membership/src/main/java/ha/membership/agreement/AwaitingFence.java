@@ -1,9 +1,9 @@
 package ha.membership.agreement;
-import ha.model.Phrases;
 
 import ha.membership.ledger.Electorate;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.Term;
 import java.time.Duration;
 import java.util.Optional;
@@ -41,7 +41,9 @@ final class AwaitingFence {
     rest.remove(state.self);
     if (state.electorates().stream().allMatch(e -> e.hasQuorum(rest, n -> mayBeLast(e, n)))) {
       since = state.now;
-      state.say("This node must be fenced. It stops sending heartbeats so that the other nodes fence it: " + reason);
+      state.say(
+          "This node must be fenced. It stops sending heartbeats so that the other nodes fence it: "
+              + reason);
       state.role.leave("waiting to be fenced by the other nodes: " + reason);
     } else if (!saidIn.equals(leaderTerm.term())) {
       saidIn = leaderTerm.term();

@@ -50,7 +50,10 @@ public record Build(String version, int needs, int knows) {
   /** From this format on a webhook may have a format, a template and headers. */
   public static final int WEBHOOK_FORMATS = 5;
 
-  /** From this format on the configuration may use newer key names, and a short detection without a lease. */
+  /**
+   * From this format on the configuration may use newer key names, and a short detection without a
+   * lease.
+   */
   public static final int NEW_KEY_NAMES = 5;
 
   /** From this format on a lease that is not configured follows the detection. */

@@ -109,7 +109,8 @@ final class CatchUp {
     }
     answer.snapshot().ifPresent(this::take);
     if (answer.snapshot().isEmpty() && !state.journal.put(answer.after(), answer.entries())) {
-      return Optional.of("the replicated log of " + source + " does not match the log of this node");
+      return Optional.of(
+          "the replicated log of " + source + " does not match the log of this node");
     }
     if (!isDone()) {
       boolean partial = answer.snapshot().isEmpty() && !answer.entries().isEmpty();

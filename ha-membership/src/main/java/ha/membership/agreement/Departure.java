@@ -63,7 +63,11 @@ final class Departure {
     if (recorded && last) {
       leave(true, "this was the last node online");
     } else if (state.past(since, state.settings.detection().multipliedBy(PATIENCE))) {
-      leave(recorded, recorded ? "the shutdown was recorded but not acknowledged" : "no leader was available to record the shutdown");
+      leave(
+          recorded,
+          recorded
+              ? "the shutdown was recorded but not acknowledged"
+              : "no leader was available to record the shutdown");
     }
   }
 

@@ -9,11 +9,13 @@ import java.util.Optional;
 
 /**
  * Queries the power state of a member that has missed heartbeats for a quarter of the failure
- * detection timeout. If the member is off for another quarter, it is declared lost immediately. This
- * only saves time: leases must still expire, and the fence still powers the node off and verifies it.
+ * detection timeout. If the member is off for another quarter, it is declared lost immediately.
+ * This only saves time: leases must still expire, and the fence still powers the node off and
+ * verifies it.
  *
- * <p>A BMC allows few sessions, and the fence may soon need one. So only one node sends queries, for
- * one member at a time. It stops when the member is lost anyway, and pauses before the next query.
+ * <p>A BMC allows few sessions, and the fence may soon need one. So only one node sends queries,
+ * for one member at a time. It stops when the member is lost anyway, and pauses before the next
+ * query.
  */
 final class EarlyReading {
   private static final Duration AGAIN = Duration.ofMinutes(1);

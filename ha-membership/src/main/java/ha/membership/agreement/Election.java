@@ -263,7 +263,8 @@ final class Election {
       }
       Optional<NodeName> leader = state.others().stream().filter(state.peers::leads).findFirst();
       if (leader.isPresent()) {
-        return Optional.of(leader.get() + " is the leader, but does not receive this node's heartbeats yet");
+        return Optional.of(
+            leader.get() + " is the leader, but does not receive this node's heartbeats yet");
       }
       int rank = isNominated() ? 0 : rank();
       MonoTime from = state.role.freeSince().max(desiredSince);

@@ -35,7 +35,8 @@ final class Formats {
     Build mine = own();
     Build theirs = of(node);
     if (theirs.outdates(theirs)) {
-      return Optional.of(tooOld(node, theirs) + ", but its stored state has format " + theirs.needs());
+      return Optional.of(
+          tooOld(node, theirs) + ", but its stored state has format " + theirs.needs());
     }
     if (mine.outdates(theirs)) {
       return Optional.of(tooOld(node, theirs) + worksIn(state.self, mine));
@@ -68,7 +69,8 @@ final class Formats {
     String now = incompatibility.orElse("");
     if (!now.equals(before)) {
       said.put(node, now);
-      incompatibility.ifPresent(why -> state.say("Cannot form a cluster with " + node + ": " + why + "."));
+      incompatibility.ifPresent(
+          why -> state.say("Cannot form a cluster with " + node + ": " + why + "."));
     }
     return incompatibility.isEmpty();
   }

@@ -1,15 +1,15 @@
 package ha.membership.agreement;
-import ha.model.NodeName;
 
 import ha.membership.ledger.LastMan;
 import ha.model.MonoTime;
+import ha.model.NodeName;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
  * Verifies a last-man record that was found at startup. The record may come from a restored disk
- * snapshot while the peer runs all resources. It is therefore used only after the peer's power state
- * was queried, and never while the peer is powered on.
+ * snapshot while the peer runs all resources. It is therefore used only after the peer's power
+ * state was queried, and never while the peer is powered on.
  */
 final class LastManCheck {
   private static final Duration RETRY = Duration.ofSeconds(1);

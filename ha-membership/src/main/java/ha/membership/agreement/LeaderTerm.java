@@ -257,8 +257,7 @@ final class LeaderTerm {
   /** This node cannot go on, or a member is gone, turned away or silent. */
   private Optional<String> reasonToDrop() {
     if (!state.fit() && !(open() && state.departure.leaving() && state.disk.able())) {
-      return Optional.of(
-          "this node cannot be a member: " + state.whyUnfit());
+      return Optional.of("this node cannot be a member: " + state.whyUnfit());
     }
     if (!state.configured(state.self)) {
       return Optional.of("this node was removed from the configuration");
@@ -468,8 +467,7 @@ final class LeaderTerm {
       case FETCHING ->
           "fetching newer log entries" + (catchUp == null ? "" : " from " + catchUp.source());
       case WAITING -> "waiting for the leases of the missing nodes to expire";
-      case BEGINNING ->
-          "replicating the log to " + Phrases.all(replication.behind(beginning));
+      case BEGINNING -> "replicating the log to " + Phrases.all(replication.behind(beginning));
       case CLEARING -> "recording on disk that this node is no longer alone";
       case OPEN -> "open";
     };

@@ -1,10 +1,10 @@
 package ha.membership.agreement;
-import ha.model.Phrases;
 
 import ha.membership.ledger.Meta.NodeLife;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.Term;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;

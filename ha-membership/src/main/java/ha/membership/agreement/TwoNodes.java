@@ -335,7 +335,8 @@ final class TwoNodes {
     }
     Term atLeast =
         companions.contains(node) ? Term.NONE : state.meta.promised().orderedAt(state.wall);
-    String how = order == null ? known.how() : known.how() + "; quorum was forced: " + order.reason();
+    String how =
+        order == null ? known.how() : known.how() + "; quorum was forced: " + order.reason();
     LastMan last =
         new LastMan(
             state.wall, node, life, known.left(), known.device(), known.author(), how, atLeast);

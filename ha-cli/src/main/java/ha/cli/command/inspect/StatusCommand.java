@@ -1,5 +1,4 @@
 package ha.cli.command.inspect;
-import ha.cli.command.support.SimilarNames;
 
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
@@ -10,6 +9,7 @@ import ha.api.Reply;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
+import ha.cli.command.support.SimilarNames;
 import ha.cli.status.StatusLookup;
 import ha.cli.status.StatusView;
 import ha.cli.text.Line;
@@ -43,7 +43,10 @@ public final class StatusCommand implements Callable<Integer> {
           .description("Show only this node and its resources and problems.")
           .build();
   private final OptionSpec problems =
-      OptionSpec.builder("--problems").type(boolean.class).description("Show only the services that are down and the problems.").build();
+      OptionSpec.builder("--problems")
+          .type(boolean.class)
+          .description("Show only the services that are down and the problems.")
+          .build();
 
   public StatusCommand(Context context) {
     this.context = context;
@@ -55,7 +58,8 @@ public final class StatusCommand implements Callable<Integer> {
     spec.usageMessage()
         .description(
             "Show the cluster status: services that are down, problems, nodes and resources.",
-            "Exits with 4 if there is no quorum. With --problems, exits with 3 if there are problems.");
+            "Exits with 4 if there is no quorum. With --problems, exits with 3 if there are"
+                + " problems.");
     return spec.addOption(watch).addOption(node).addOption(problems);
   }
 

@@ -1,10 +1,10 @@
 package ha.daemon.api.status;
-import ha.daemon.api.view.QuorumProblems;
 
 import ha.api.ClusterStatus.DownService;
 import ha.api.StatusProblem;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.CurrentState;
+import ha.daemon.api.view.QuorumProblems;
 import ha.model.outage.Outage;
 import ha.model.plan.Problem.Severity;
 import java.util.ArrayList;
@@ -17,7 +17,9 @@ import java.util.stream.Collectors;
 record DownServices(ApiView situation, List<StatusProblem> problems) {
   List<DownService> all() {
     List<StatusProblem> blockers =
-        problems.stream().filter(p -> p.severity() == Severity.ERROR && p.requiresAction()).toList();
+        problems.stream()
+            .filter(p -> p.severity() == Severity.ERROR && p.requiresAction())
+            .toList();
     Set<String> blocked = resources(blockers);
     // One failed device blocks nothing while another fencing level may work.
     List<StatusProblem> general =

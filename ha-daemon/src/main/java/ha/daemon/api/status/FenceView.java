@@ -1,23 +1,20 @@
 package ha.daemon.api.status;
-import ha.daemon.api.status.DeviceProblems.FenceDeviceFailed;
-import ha.daemon.api.view.QuorumProblems;
-import ha.model.message.Fix;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.FenceChecks;
-import ha.api.FenceHistory;
 import ha.api.FenceIdentity;
 import ha.api.NodeStatus.CheckState;
 import ha.api.NodeStatus.FenceDeviceStatus;
 import ha.api.StatusProblem;
+import ha.daemon.api.status.DeviceProblems.FenceDeviceFailed;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.QuorumProblems;
 import ha.daemon.controller.state.FenceCheckResult;
 import ha.fencing.FenceTopology;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
-import ha.model.ledger.ClusterRecord;
-import ha.model.ledger.ClusterRecord.FenceFact;
+import ha.model.message.Fix;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.Problem.Severity;
 import ha.model.snapshot.Standing;
@@ -28,7 +25,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Reports the fence devices of each node and the results of their checks. */
 public record FenceView(ApiView situation, Definitions definitions) {

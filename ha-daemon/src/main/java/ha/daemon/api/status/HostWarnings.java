@@ -1,20 +1,19 @@
 package ha.daemon.api.status;
-import ha.daemon.api.status.NodeProblems.OtherHostProblem;
-import ha.daemon.api.status.NodeProblems.NotEnabledAtBoot;
-import ha.daemon.api.status.NodeProblems.FileDescriptorsLow;
-import ha.daemon.api.status.NodeProblems.StateDiskProblem;
-import ha.model.message.ProblemKind;
-import ha.model.message.Fix;
-import java.util.Arrays;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.StatusProblem;
+import ha.daemon.api.status.NodeProblems.FileDescriptorsLow;
+import ha.daemon.api.status.NodeProblems.NotEnabledAtBoot;
+import ha.daemon.api.status.NodeProblems.OtherHostProblem;
+import ha.daemon.api.status.NodeProblems.StateDiskProblem;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.controller.state.HostProblem;
 import ha.model.NodeName;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /** Turns the {@link HostProblem}s that nodes report into warnings of the status. */
 final class HostWarnings {
@@ -26,7 +25,8 @@ final class HostWarnings {
       for (var attribute : report.getValue().attributes().entrySet()) {
         if (HostProblem.isAttribute(attribute.getKey())) {
           HostProblem.read(attribute.getValue())
-              .ifPresent(problem -> found.add(warning(report.getKey(), attribute.getKey(), problem)));
+              .ifPresent(
+                  problem -> found.add(warning(report.getKey(), attribute.getKey(), problem)));
         }
       }
     }

@@ -1,19 +1,17 @@
 package ha.daemon.api.status;
-import ha.daemon.api.status.ServiceProblems.FailoverNodeUnsuitable;
-import ha.daemon.api.status.ServiceProblems.ResourceNotPromoted;
-import ha.daemon.api.status.ServiceProblems.ResourceDegraded;
-import ha.daemon.api.status.NodeProblems.OfflineState;
-import ha.daemon.api.status.NodeProblems.NodeOffline;
-import ha.daemon.api.status.NodeProblems.NodeNeverJoined;
-import ha.daemon.api.status.DeviceProblems.WatchdogTimeoutTooShort;
-import ha.model.message.ProblemKind;
-import ha.daemon.api.view.InstanceStates;
-import ha.daemon.api.view.ForbiddenNodes;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.ResourceStatus.State;
 import ha.api.StatusProblem;
-import ha.model.Durations;
+import ha.daemon.api.status.DeviceProblems.WatchdogTimeoutTooShort;
+import ha.daemon.api.status.NodeProblems.NodeNeverJoined;
+import ha.daemon.api.status.NodeProblems.NodeOffline;
+import ha.daemon.api.status.NodeProblems.OfflineState;
+import ha.daemon.api.status.ServiceProblems.FailoverNodeUnsuitable;
+import ha.daemon.api.status.ServiceProblems.ResourceDegraded;
+import ha.daemon.api.status.ServiceProblems.ResourceNotPromoted;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.ForbiddenNodes;
+import ha.daemon.api.view.InstanceStates;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
@@ -24,6 +22,7 @@ import ha.model.definition.ResourceDefinition;
 import ha.model.history.OperationOutcome;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.OwedPower;
+import ha.model.message.ProblemKind;
 import ha.model.plan.Decision;
 import ha.model.plan.Problem.Severity;
 import ha.model.snapshot.CannotRun;
@@ -218,7 +217,8 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
     if (!situation.isBooting(node)) {
       return OfflineState.FENCED;
     }
-    boolean overdue = situation.record().node(node).since().plus(MAX_BOOT_TIME).isBefore(situation.at());
+    boolean overdue =
+        situation.record().node(node).since().plus(MAX_BOOT_TIME).isBefore(situation.at());
     return overdue ? OfflineState.OVERDUE : OfflineState.BOOTING;
   }
 }

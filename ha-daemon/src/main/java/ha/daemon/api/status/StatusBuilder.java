@@ -1,57 +1,55 @@
 package ha.daemon.api.status;
-import ha.model.definition.ClusterSettings;
-import ha.membership.agreement.Build;
-import ha.model.ledger.LedgerEntry.NodeLost;
-import ha.daemon.api.view.CurrentState;
-import ha.daemon.api.view.QuorumProblems.ElectionInProgress;
-import ha.daemon.api.view.QuorumProblems.FencingFailed;
-import ha.daemon.api.view.QuorumProblems.FencingPeer;
-import ha.daemon.api.status.NodeProblems.VersionIncompatible;
-import ha.daemon.api.status.NodeProblems.WaitingForStartup;
-import ha.daemon.api.status.ServiceProblems.ActionDeferred;
-import ha.model.plan.FencingProblems.NodeMustBeFenced;
-import ha.api.ClusterStatus.DownService;
-import ha.api.ClusterStatus.QuorumStatus;
-import ha.api.ClusterStatus.Waiting;
-import ha.model.message.Fix;
-import java.util.stream.Stream;
-import java.util.Collections;
-import java.util.TreeMap;
-import ha.daemon.api.view.LinkDiagnosis;
-import ha.daemon.api.view.ApiView;
-import ha.daemon.controller.state.LeaderView;
 
 import ha.api.ClusterStatus;
+import ha.api.ClusterStatus.DownService;
 import ha.api.ClusterStatus.LastChange;
+import ha.api.ClusterStatus.QuorumStatus;
+import ha.api.ClusterStatus.Waiting;
 import ha.api.DetectionStatus;
 import ha.api.NodeStatus;
 import ha.api.NodeStatus.Pending;
 import ha.api.StatusProblem;
+import ha.daemon.api.status.NodeProblems.VersionIncompatible;
+import ha.daemon.api.status.NodeProblems.WaitingForStartup;
+import ha.daemon.api.status.ServiceProblems.ActionDeferred;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.ApiView.Program;
+import ha.daemon.api.view.CurrentState;
+import ha.daemon.api.view.QuorumProblems.ElectionInProgress;
+import ha.daemon.api.view.QuorumProblems.FencingFailed;
+import ha.daemon.api.view.QuorumProblems.FencingPeer;
+import ha.daemon.controller.plan.EffectiveConfig;
 import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.DeferredAction;
-import ha.daemon.controller.plan.EffectiveConfig;
+import ha.daemon.controller.state.LeaderView;
+import ha.membership.agreement.Build;
 import ha.model.NodeName;
-import ha.model.Phrases;
 import ha.model.definition.AttributeSet;
+import ha.model.definition.ClusterSettings;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.detection.Detection;
 import ha.model.detection.Experience;
 import ha.model.detection.TimesInForce;
 import ha.model.ledger.ClusterRecord.FenceFact;
+import ha.model.ledger.LedgerEntry.NodeLost;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.Revision;
+import ha.model.message.Fix;
+import ha.model.plan.FencingProblems.NodeMustBeFenced;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.Problem.Severity;
 import ha.model.snapshot.Standing;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Builds the status that {@code hactl status} shows. */
 public record StatusBuilder(ApiView situation) {
@@ -141,7 +139,8 @@ public record StatusBuilder(ApiView situation) {
   /** A node is lost since its last heartbeat, also if no leader could record the loss yet. */
   private Optional<Instant> since(NodeName name, NodeFact fact, Standing standing) {
     if (standing == Standing.LOST) {
-      Optional<Instant> lost = CurrentState.of(situation).loss(name, fact.incarnation()).map(NodeLost::began);
+      Optional<Instant> lost =
+          CurrentState.of(situation).loss(name, fact.incarnation()).map(NodeLost::began);
       if (lost.isPresent() || fact.standing() == Standing.MEMBER) {
         return lost.or(() -> situation.quorum().waiting().map(Waiting::since));
       }
@@ -226,11 +225,14 @@ public record StatusBuilder(ApiView situation) {
     situation.diagnosis().problems().stream()
         .filter(problem -> noQuorum.filter(shown -> isSame(shown, problem)).isEmpty())
         .forEach(all::add);
-    situation.programs().forEach((node, program) ->
-        program
-            .incompatibility()
-            .map(why -> StatusProblem.of(Severity.ERROR, node, new VersionIncompatible(node, why)))
-            .ifPresent(all::add));
+    situation
+        .programs()
+        .forEach((node, program) ->
+            program
+                .incompatibility()
+                .map(why ->
+                    StatusProblem.of(Severity.ERROR, node, new VersionIncompatible(node, why)))
+                .ifPresent(all::add));
     all.replaceAll(this::withSafeFixes);
     all.sort(Comparator.comparing(StatusProblem::severity).reversed());
     return all;
@@ -259,7 +261,8 @@ public record StatusBuilder(ApiView situation) {
         .node()
         .filter(_ -> problem.is(FencingPeer.class) || problem.is(FencingFailed.class))
         .flatMap(this::failingDevices)
-        .map(failed -> failed.withTimes(problem.since(), Optional.empty()).withFixes(problem.fixes()))
+        .map(failed ->
+            failed.withTimes(problem.since(), Optional.empty()).withFixes(problem.fixes()))
         .or(() -> Optional.of(problem));
   }
 

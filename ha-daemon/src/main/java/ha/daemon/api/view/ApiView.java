@@ -1,30 +1,29 @@
 package ha.daemon.api.view;
-import ha.model.event.NodeEvents.NodePoweredOn;
-import ha.model.event.NodeEvents;
-import ha.model.ledger.LedgerEntry;
-import ha.api.ClusterStatus.Waiting;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.daemon.controller.state.LeaderView;
 
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus.QuorumStatus;
+import ha.api.ClusterStatus.Waiting;
 import ha.api.MetricFacts;
 import ha.api.NodeStatus.LinkStatus;
 import ha.api.Refusal;
-import ha.api.StatusProblem;
-import ha.daemon.controller.state.DaemonAbsence;
-import ha.daemon.controller.state.NodeReport;
+import ha.api.RequestError;
 import ha.daemon.controller.plan.PlanInputs;
+import ha.daemon.controller.state.DaemonAbsence;
+import ha.daemon.controller.state.LeaderView;
+import ha.daemon.controller.state.NodeReport;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames;
+import ha.model.event.NodeEvents;
+import ha.model.event.NodeEvents.NodePoweredOn;
 import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.Revision;
+import ha.model.message.Fix;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.Standing;
@@ -82,7 +81,21 @@ public record ApiView(
       SortedMap<NodeName, Program> programs,
       int format,
       MetricFacts.Counts counts) {
-    this(at, self, record, definitions, term, leader, leading, own, quorum, links, programs, format, counts, List.of());
+    this(
+        at,
+        self,
+        record,
+        definitions,
+        term,
+        leader,
+        leading,
+        own,
+        quorum,
+        links,
+        programs,
+        format,
+        counts,
+        List.of());
   }
 
   /**
@@ -124,7 +137,8 @@ public record ApiView(
     return standing(name) == Standing.FENCED
         && record.history().reversed().stream()
             .filter(event -> event.node().equals(Optional.of(name)))
-            .filter(event -> event.is(NodePoweredOn.class) || event.is(NodeEvents.FenceConfirmed.class))
+            .filter(
+                event -> event.is(NodePoweredOn.class) || event.is(NodeEvents.FenceConfirmed.class))
             .findFirst()
             .filter(event -> event.is(NodePoweredOn.class))
             .isPresent();

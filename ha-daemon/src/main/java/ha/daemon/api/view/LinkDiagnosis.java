@@ -1,16 +1,4 @@
 package ha.daemon.api.view;
-import ha.daemon.api.view.LinkProblems.NodeImpersonated;
-import ha.daemon.api.view.LinkProblems.NodeKeyMissing;
-import ha.daemon.api.view.LinkProblems.NodeKeyMismatch;
-import ha.daemon.api.view.LinkProblems.OwnKeyRejected;
-import ha.daemon.api.view.LinkProblems.DuplicateNode;
-import ha.daemon.api.view.LinkProblems.LinkPacketLoss;
-import ha.daemon.api.view.LinkProblems.LinkMtuTooSmall;
-import ha.daemon.api.view.LinkProblems.LinkOneWay;
-import ha.daemon.api.view.LinkProblems.LinkDown;
-import ha.daemon.api.view.LinkProblems.NodeUnreachableOneWay;
-import ha.model.message.ProblemKind;
-import ha.model.message.Fix;
 
 import ha.api.NodeStatus.KeyOwner;
 import ha.api.NodeStatus.LinkState;
@@ -18,10 +6,20 @@ import ha.api.NodeStatus.LinkStatus;
 import ha.api.NodeStatus.OneWay;
 import ha.api.NodeStatus.OtherKey;
 import ha.api.StatusProblem;
-import ha.membership.links.Links;
-import ha.model.Durations;
+import ha.daemon.api.view.LinkProblems.DuplicateNode;
+import ha.daemon.api.view.LinkProblems.LinkDown;
+import ha.daemon.api.view.LinkProblems.LinkMtuTooSmall;
+import ha.daemon.api.view.LinkProblems.LinkOneWay;
+import ha.daemon.api.view.LinkProblems.LinkPacketLoss;
+import ha.daemon.api.view.LinkProblems.NodeImpersonated;
+import ha.daemon.api.view.LinkProblems.NodeKeyMismatch;
+import ha.daemon.api.view.LinkProblems.NodeKeyMissing;
+import ha.daemon.api.view.LinkProblems.NodeUnreachableOneWay;
+import ha.daemon.api.view.LinkProblems.OwnKeyRejected;
 import ha.model.FixedMap;
 import ha.model.NodeName;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
 import ha.model.plan.Answer;
 import ha.model.plan.Answer.Cause;
 import ha.model.plan.Answer.Place;
@@ -32,7 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Interprets the state of this node's links: which links are faulty, and which nodes run although
@@ -173,7 +170,8 @@ public record LinkDiagnosis(SortedMap<NodeName, List<LinkStatus>> links) {
         .flatMap(List::stream)
         .flatMap(link -> link.duplicate().stream())
         .distinct()
-        .forEach(node -> found.add(StatusProblem.of(Severity.ERROR, node, new DuplicateNode(node))));
+        .forEach(
+            node -> found.add(StatusProblem.of(Severity.ERROR, node, new DuplicateNode(node))));
     links.forEach((node, all) -> {
       Optional<ProblemKind> ofNode =
           otherKey(node).map(key -> problem(node, key)).or(() -> obstacle(node));

@@ -1,11 +1,11 @@
 package ha.daemon.api.view;
-import ha.daemon.controller.state.LeaderView;
 
 import ha.api.PlanSummary;
 import ha.api.PlanSummary.Downtime;
 import ha.api.PlanSummary.Step;
 import ha.daemon.controller.plan.Decider;
 import ha.daemon.controller.plan.PlanInputs;
+import ha.daemon.controller.state.LeaderView;
 import ha.model.Durations;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;

@@ -1,10 +1,10 @@
 package ha.daemon.api.view;
-import ha.model.plan.FencingProblems;
 
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.message.Fix;
 import ha.model.message.ProblemKind;
+import ha.model.plan.FencingProblems;
 import java.util.List;
 
 /**

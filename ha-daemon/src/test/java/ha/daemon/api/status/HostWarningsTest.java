@@ -1,9 +1,9 @@
 package ha.daemon.api.status;
-import ha.daemon.api.HandlerScene;
-import ha.daemon.api.view.ApiView;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.api.HandlerScene;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.controller.state.HostProblem;
 import ha.daemon.controller.state.NodeReport;
 import java.util.List;

@@ -1,11 +1,11 @@
 package ha.daemon.api.status;
-import ha.daemon.api.HandlerScene;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.FenceIdentity.Proof;
 import ha.api.Order;
 import ha.api.StatusProblem;
+import ha.daemon.api.HandlerScene;
 import ha.daemon.blackbox.FormerEnd;
 import ha.daemon.blackbox.Note;
 import ha.daemon.controller.state.FenceCheckResult;
@@ -97,7 +97,8 @@ final class IdentityViewTest extends HandlerScene {
 
     inForce =
         read(TWO.replace("nodes:\n", "nodes:\n  carol: {links: [127.0.0.3], kind: witness}\n"));
-    assertThat(new StatusBuilder(leading()).problems()).noneMatch(problem -> problem.text().contains("fence-delay"));
+    assertThat(new StatusBuilder(leading()).problems())
+        .noneMatch(problem -> problem.text().contains("fence-delay"));
   }
 
   @Test
@@ -107,7 +108,9 @@ final class IdentityViewTest extends HandlerScene {
     assertThat(new YamlReader().read("test", yaml).findings().toString())
         .contains("warning", "'bob-bmc' has no systems-uri");
     inForce = read(yaml);
-    assertThat(new StatusBuilder(leading()).problems()).singleElement().matches(p -> p.text().contains("systems-uri"));
+    assertThat(new StatusBuilder(leading()).problems())
+        .singleElement()
+        .matches(p -> p.text().contains("systems-uri"));
 
     share(LevelEvidence.NEW.tested());
     assertThat(new StatusBuilder(leading()).problems()).isEmpty();
@@ -143,7 +146,10 @@ final class IdentityViewTest extends HandlerScene {
     assertThat(new StatusBuilder(leading()).problems())
         .extracting(StatusProblem::remedy)
         .anyMatch(remedy -> remedy.contains("hactl fence password bob-bmc --without bob; or"));
-    assertThat(new FenceView(alone(), inForce.orElseThrow()).passwordFix(BOB).map(fix -> fix.command()))
+    assertThat(
+            new FenceView(alone(), inForce.orElseThrow())
+                .passwordFix(BOB)
+                .map(fix -> fix.command()))
         .contains(List.of("hactl", "fence", "password", "bob-bmc"));
   }
 

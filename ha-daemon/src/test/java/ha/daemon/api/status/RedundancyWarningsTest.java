@@ -1,12 +1,12 @@
 package ha.daemon.api.status;
-import ha.daemon.api.HandlerScene;
-import ha.daemon.api.Ended;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.StatusProblem;
+import ha.daemon.api.Ended;
+import ha.daemon.api.HandlerScene;
 import ha.model.Incarnation;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
@@ -73,8 +73,7 @@ final class RedundancyWarningsTest extends HandlerScene {
           new LedgerEntry.OperationFailed(
               AT, WEB, ALICE, "monitor", Duration.ofSeconds(10), 7, "port 80 is taken", false));
     }
-    assertThat(problems())
-        .contains("web keeps failing on alice (3 times): port 80 is taken");
+    assertThat(problems()).contains("web keeps failing on alice (3 times): port 80 is taken");
   }
 
   @Test
@@ -91,6 +90,7 @@ final class RedundancyWarningsTest extends HandlerScene {
   @Test
   void nodeThatWasAddedIsAwaited() {
     commit(new LedgerEntry.NodeLeft(AT, CAROL, Incarnation.UNKNOWN));
-    assertThat(problems()).anyMatch(text -> text.startsWith("carol is in the configuration but has never joined"));
+    assertThat(problems())
+        .anyMatch(text -> text.startsWith("carol is in the configuration but has never joined"));
   }
 }

@@ -1,5 +1,4 @@
 package ha.daemon.api.view;
-import ha.daemon.api.HandlerScene;
 
 import static org.assertj.core.api.Assertions.as;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +13,7 @@ import ha.api.NodeStatus.LinkStatus;
 import ha.api.NodeStatus.OneWay;
 import ha.api.Order;
 import ha.api.StatusProblem;
+import ha.daemon.api.HandlerScene;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ledger.LedgerEntry;
@@ -88,7 +88,8 @@ class LinkDiagnosisTest extends HandlerScene {
   void aNodeThatIsOnIsNotCalledOff() {
     commit(
         new LedgerEntry.FenceConfirmed(AT, CAROL, new Incarnation(1), "pdu", "cluster", "fenced"));
-    assertThat(problems(seen(leading()))).anyMatch(p -> p.text().startsWith("carol was fenced and is powered off"));
+    assertThat(problems(seen(leading())))
+        .anyMatch(p -> p.text().startsWith("carol was fenced and is powered off"));
     links.put(CAROL, List.of(link(0, OneWay.ONLY_FROM_IT)));
     assertThat(problems(seen(leading())))
         .noneMatch(p -> p.text().startsWith("carol was fenced and is powered off"))
@@ -109,7 +110,8 @@ class LinkDiagnosisTest extends HandlerScene {
     links.put(CAROL, List.of(link(0, OneWay.ONLY_FROM_IT)));
 
     assertThat(whatHelpsCarol())
-        .containsExactly("allow UDP port 7805 in the firewall of carol (" + DEAF.formatted(CAROL) + ")");
+        .containsExactly(
+            "allow UDP port 7805 in the firewall of carol (" + DEAF.formatted(CAROL) + ")");
   }
 
   private List<String> whatHelpsCarol() {
@@ -136,7 +138,11 @@ class LinkDiagnosisTest extends HandlerScene {
   void aLinkInOneDirectionIsAProblemOfTheLink() {
     links.put(BOB, List.of(link(0), link(1, OneWay.ONLY_FROM_IT)));
     assertThat(problems(seen(leading())))
-        .anyMatch(p -> p.text().equals("link 1 to bob (10.0.1.2) is down: packets from bob arrive, but packets to it do not"));
+        .anyMatch(p ->
+            p.text()
+                .equals(
+                    "link 1 to bob (10.0.1.2) is down: packets from bob arrive, but packets to it"
+                        + " do not"));
     assertThat(new LinkDiagnosis(links).oneWay(BOB)).isEmpty();
   }
 
@@ -187,9 +193,7 @@ class LinkDiagnosisTest extends HandlerScene {
                 Optional.empty(),
                 Optional.empty())));
     assertThat(problems(seen(leading())))
-        .anyMatch(p ->
-            p.text()
-                .equals(
-                    "link 1 to bob (10.0.1.2) drops packets larger than 1280 bytes"));
+        .anyMatch(
+            p -> p.text().equals("link 1 to bob (10.0.1.2) drops packets larger than 1280 bytes"));
   }
 }

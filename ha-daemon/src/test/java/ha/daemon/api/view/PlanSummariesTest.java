@@ -1,10 +1,10 @@
 package ha.daemon.api.view;
-import ha.model.plan.PlacementProblems;
-import ha.daemon.api.HandlerScene;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.api.HandlerScene;
 import ha.model.NodeName;
+import ha.model.plan.PlacementProblems;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.PlannedAction.FenceMode;
@@ -28,7 +28,11 @@ final class PlanSummariesTest extends HandlerScene {
   }
 
   private static Problem problem(String text) {
-    return new Problem(Severity.ERROR, Optional.empty(), Optional.empty(), new PlacementProblems.OrderingCycle(List.of(text)));
+    return new Problem(
+        Severity.ERROR,
+        Optional.empty(),
+        Optional.empty(),
+        new PlacementProblems.OrderingCycle(List.of(text)));
   }
 
   @Test
@@ -37,6 +41,8 @@ final class PlanSummariesTest extends HandlerScene {
 
     assertThat(PlanSummaries.of(fencing(BOB, "web"), leading()).risks()).isEmpty();
     assertThat(PlanSummaries.of(fencing(CAROL, "web", "db"), leading()).risks())
-        .containsExactly("carol is powered off, which interrupts the resources that run there", "ordering constraints form a cycle: db");
+        .containsExactly(
+            "carol is powered off, which interrupts the resources that run there",
+            "ordering constraints form a cycle: db");
   }
 }
