@@ -68,6 +68,7 @@ public final class NodeCore {
   private final DetectionReview detectionReview = new DetectionReview();
   private final RecordWatch recordWatch;
   private final LinkWatch linkWatch;
+  private final LossWatch losses = new LossWatch();
   private final MetricCounters counters;
   private final MonoTime began;
   private final Optional<LedgerOnDisk> onDisk;
@@ -117,6 +118,7 @@ public final class NodeCore {
     controller.startsWith(all);
     this.agreement =
         new Agreement(config, incarnation, durable, () -> JsonText.of(controller.report()), now);
+    agreement.annotateWith(losses::annotate);
     this.ledgerUpkeep = new LedgerUpkeep(seed, controller.record());
   }
 
@@ -232,7 +234,7 @@ public final class NodeCore {
     switch (effect) {
       case AgreementEffect.Outward e -> out.add(new CoreEffect.OfAgreement(e));
       case AgreementEffect.FencePeer e ->
-          fencings.begin(e, peerFencing(), out).ifPresent(this::agreement);
+          fencings.begin(e, peerFencing(), out).ifPresentOrElse(this::agreement, () -> losses.fenceBegan(e.node(), wall));
       case AgreementEffect.RestorePeer e ->
           fencings.restore(e, peerFencing(), out).ifPresent(this::agreement);
       case AgreementEffect.CancelFence e -> fencings.cancel(e, controller.record(), out);
@@ -246,7 +248,10 @@ public final class NodeCore {
       case AgreementEffect.AppendDone e -> appended(e.token(), true, "");
       case AgreementEffect.AppendFailed e -> appended(e.token(), false, e.why());
       case AgreementEffect.SilencesEnded e -> detectionReview.ended(e.silences());
-      case AgreementEffect.PeerLost e -> say(e.node() + " is lost: " + e.how());
+      case AgreementEffect.PeerLost e -> {
+ say(e.node() + " is lost: " + e.how());
+ losses.lost(agreement.loss(e.node(), e.incarnation()));
+}
       case AgreementEffect.Left e -> out.add(new CoreEffect.Exit(e.recorded(), e.detail()));
     }
   }
@@ -277,6 +282,7 @@ public final class NodeCore {
 
   private void leading(AgreementEffect.Leading e) {
     fencings.callOff(out);
+    losses.clear();
     handler.feed().termBegan(e.term());
     out.add(new CoreEffect.TermBegan(e.term(), true));
     noted(Note.Kind.MEMBER, "leads term " + e.term() + " of " + e.members().keySet());
@@ -284,6 +290,7 @@ public final class NodeCore {
 
   private void following(AgreementEffect.Following e) {
     endLeadership();
+    losses.clear();
     out.add(new CoreEffect.TermBegan(e.term(), false));
     noted(Note.Kind.MEMBER, "in term " + e.term() + ", led by " + e.leader());
   }
@@ -324,10 +331,9 @@ public final class NodeCore {
 
   private void fenceProgressed(CoreEvent.FenceProgressed e) {
     fencings.powerEnded(e).ifPresent(this::controller);
-    fencings
-        .target(e.request())
-        .flatMap(node -> completed.note(node, e))
-        .ifPresent(this::controller);
+    var target = fencings.target(e.request());
+    target.ifPresent(fenced -> losses.fenceProgressed(fenced.node(), e.progress(), wall));
+    target.flatMap(fenced -> completed.note(fenced, e)).ifPresent(this::controller);
     Set<NodeName> targets = fencings.targetsOfLeader();
     Optional<AgreementEvent> news = fencings.progressed(e, out);
     if (Fencings.isOfLeader(e.request())) {
@@ -466,6 +472,8 @@ public final class NodeCore {
   public ApiView situation() {
     Optional<LedgerOnDisk> held =
         onDisk.filter(_ -> !controller.isLeading() && controller.record().revision().isEmpty());
+    var quorum = QuorumText.of(
+            agreement.view(), suspendedSince, now.since(began), new LinkDiagnosis(links));
     return new ApiView(
         wall,
         self,
@@ -475,11 +483,11 @@ public final class NodeCore {
         controller.leader(),
         controller.leaderView(moment()),
         controller.report(),
-        QuorumText.of(
-            agreement.view(), suspendedSince, now.since(began), new LinkDiagnosis(links)),
+        quorum,
         links,
         QuorumText.programs(agreement.view()),
         agreement.format(),
-        counters.counts());
+        counters.counts(),
+        losses.unrecorded(quorum, controller.record()));
   }
 }

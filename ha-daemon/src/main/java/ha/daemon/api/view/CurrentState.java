@@ -46,6 +46,9 @@ public final class CurrentState {
       return record;
     }
     Position position = record.position();
+    for (LedgerEntry entry : view.unrecorded()) {
+      record = record.apply(position, entry);
+    }
     for (LedgerEntry entry : neverHeard(view, record)) {
       record = record.apply(position, entry);
     }

@@ -10,10 +10,6 @@ import ha.model.plan.PlannedAction;
  * @param why a clause for people
  */
 public record DeferredAction(PlannedAction.Operation action, String why, Fix fix) {
-  /** The fix as text. */
-  public String remedy() {
-    return fix.text();
-  }
 
   /** One line for people. */
   @Override
