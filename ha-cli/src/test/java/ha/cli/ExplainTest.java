@@ -1,6 +1,4 @@
 package ha.cli;
-import ha.model.message.CodeCatalog;
-import ha.model.message.Code;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +8,8 @@ import ha.api.Explanation;
 import ha.api.SituationAnswer;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
+import ha.model.message.Code;
+import ha.model.message.CodeCatalog;
 import ha.model.plan.Answer.Assessment;
 import ha.model.plan.Answer.Place;
 import ha.model.plan.Answer.Verdict;
@@ -162,7 +162,8 @@ class ExplainTest {
 
   @Test
   void codeExcludesTheOtherArguments() {
-    assertThat(run(directory, "explain web --code resource-blocked").code()).isEqualTo(ExitCode.USAGE);
+    assertThat(run(directory, "explain web --code resource-blocked").code())
+        .isEqualTo(ExitCode.USAGE);
     assertThat(run(directory, "explain --on bob --code resource-blocked").err())
         .contains("--code cannot be combined");
   }

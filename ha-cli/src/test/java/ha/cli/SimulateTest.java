@@ -154,7 +154,9 @@ class SimulateTest {
             .toString();
 
     assertThat(simulate("-f", file).out().replaceAll("\\s+", " "))
-        .contains("assumed: no resource is running yet; this site has the tickets site; store can be promoted")
+        .contains(
+            "assumed: no resource is running yet; this site has the tickets site; store can be"
+                + " promoted")
         .contains("agents set connectivity=1")
         .contains("unknown attributes, assumed to be unset: rack");
     assertThat(simulate("-f", file).out())

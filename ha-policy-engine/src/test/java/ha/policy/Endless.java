@@ -1,6 +1,6 @@
 package ha.policy;
-import ha.model.plan.PlacementProblems.OrderingCycle;
 
+import ha.model.plan.PlacementProblems.OrderingCycle;
 import ha.model.plan.Plan;
 import ha.model.plan.Problem;
 import java.util.ArrayDeque;

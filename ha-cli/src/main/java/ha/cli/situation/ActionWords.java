@@ -14,7 +14,12 @@ final class ActionWords {
     return switch (action) {
       case PlannedAction.Operation op -> operation(op);
       case PlannedAction.CancelRecurring c ->
-          "cancel " + c.operation() + " of " + c.resource() + " every " + Times.precise(c.interval());
+          "cancel "
+              + c.operation()
+              + " of "
+              + c.resource()
+              + " every "
+              + Times.precise(c.interval());
       case PlannedAction.Fence f ->
           switch (f.mode()) {
             case REBOOT -> "fence: off, then on";
@@ -38,7 +43,9 @@ final class ActionWords {
       case "migrate_to" ->
           "migrate " + resource + op.migrationTarget().map(n -> " to " + n).orElse("");
       case "migrate_from" ->
-          "complete the migration of " + resource + op.migrationSource().map(n -> " from " + n).orElse("");
+          "complete the migration of "
+              + resource
+              + op.migrationSource().map(n -> " from " + n).orElse("");
       default -> op.operation() + " " + resource;
     };
   }

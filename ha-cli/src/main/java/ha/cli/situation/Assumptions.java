@@ -101,7 +101,9 @@ final class Assumptions {
     unset.removeAll(ahead.assumed().keySet());
     if (facts.origin() == Origin.DEFINITIONS && !unset.isEmpty()) {
       sentences.add(
-          "unknown attributes, assumed to be unset: " + String.join(", ", unset) + " (set them with --attribute)");
+          "unknown attributes, assumed to be unset: "
+              + String.join(", ", unset)
+              + " (set them with --attribute)");
     }
     return sentences;
   }

@@ -88,7 +88,8 @@ final class CibBatch {
       throw new IllegalStateException("a plan could not be printed", e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new CommandFailure(Kind.INTERNAL, SimulationError.SIMULATION_INTERRUPTED, "the simulation was interrupted");
+      throw new CommandFailure(
+          Kind.INTERNAL, SimulationError.SIMULATION_INTERRUPTED, "the simulation was interrupted");
     }
   }
 

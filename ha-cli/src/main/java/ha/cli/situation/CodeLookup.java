@@ -1,11 +1,11 @@
 package ha.cli.situation;
-import ha.cli.text.Tone;
-import ha.cli.text.Page;
-import ha.cli.text.Line;
-import ha.cli.CommandFailure;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.cli.CommandFailure;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.cli.text.Tone;
 import ha.model.Nearest;
 import ha.model.Phrases;
 import ha.model.message.Code;

@@ -33,8 +33,8 @@ final class DotText {
     }
     graph
         .circles()
-        .forEach(
-            a -> out.append("  // in an ordering cycle: ").append(ActionWords.what(a)).append("\n"));
+        .forEach(a ->
+            out.append("  // in an ordering cycle: ").append(ActionWords.what(a)).append("\n"));
     byNode.forEach(this::frame);
     for (int i = 0; i < graph.actions().size(); i++) {
       for (int before : graph.before(i)) {

@@ -1,13 +1,11 @@
 package ha.cli.situation;
-import ha.api.RequestError;
-import ha.model.message.CodeCatalog;
-import ha.api.ApiError;
-import ha.model.message.Fix;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.Endpoints;
 import ha.api.Explanation;
 import ha.api.Queries;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -18,6 +16,8 @@ import ha.cli.text.Tone;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
+import ha.model.message.CodeCatalog;
+import ha.model.message.Fix;
 import ha.model.plan.Answer;
 import ha.policy.explanation.Explainer;
 import ha.policy.whatif.Injection;
@@ -111,7 +111,8 @@ public final class ExplainCommand implements Callable<Integer> {
     } else if (subject != null || wanted == null) {
       throw SituationOptions.wrong("specify either RESOURCE|NODE or --code CODE", "");
     } else if (on.getValue() != null || !source.isLive() || !injections.parsed().isEmpty()) {
-      throw SituationOptions.wrong("--code cannot be combined with options for a resource or node", "");
+      throw SituationOptions.wrong(
+          "--code cannot be combined with options for a resource or node", "");
     } else {
       describe(CodeLookup.find(wanted));
     }

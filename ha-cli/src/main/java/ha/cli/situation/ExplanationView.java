@@ -48,7 +48,8 @@ record ExplanationView(Explanation explanation, ZoneId zone, boolean everything)
     }
     if (explanation.revision() > 0) {
       String made =
-          "as of " + Times.moment(explanation.at(), zone)
+          "as of "
+              + Times.moment(explanation.at(), zone)
               + ", configuration revision "
               + explanation.revision();
       page.gap().remark(made);

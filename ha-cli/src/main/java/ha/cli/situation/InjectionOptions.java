@@ -33,8 +33,7 @@ final class InjectionOptions {
           "start", "stop", "monitor", "promote", "demote", "migrate_to", "migrate_from", "reload");
   private static final List<String> TICKET_STATES = List.of("granted", "revoked", "standby");
 
-  private final OptionSpec down =
-      several("--node-down", "NODE", "Simulate a crash of this node.");
+  private final OptionSpec down = several("--node-down", "NODE", "Simulate a crash of this node.");
   private final OptionSpec up = several("--node-up", "NODE", "Simulate that this node is online.");
   private final OptionSpec standby =
       several("--standby", "NODE", "Simulate that this node is on standby.");
@@ -51,7 +50,10 @@ final class InjectionOptions {
           .description("Simulate that the cluster has quorum, or does not.")
           .build();
   private final OptionSpec tickets =
-      several("--ticket", "TICKET=STATE", "Simulate the state of a ticket: granted, revoked or standby.");
+      several(
+          "--ticket",
+          "TICKET=STATE",
+          "Simulate the state of a ticket: granted, revoked or standby.");
 
   private final OptionSpec attributes =
       several(
@@ -115,7 +117,8 @@ final class InjectionOptions {
     return switch (text) {
       case "yes", "true" -> true;
       case "no", "false" -> false;
-      default -> throw SituationOptions.wrong("invalid value for --quorum: '" + text + "'", "yes or no");
+      default ->
+          throw SituationOptions.wrong("invalid value for --quorum: '" + text + "'", "yes or no");
     };
   }
 
@@ -151,7 +154,8 @@ final class InjectionOptions {
     Matcher parts = ATTRIBUTE.matcher(text);
     if (!parts.matches()) {
       throw SituationOptions.wrong(
-          "invalid value for --attribute: '" + text + "'", "NODE:NAME=VALUE, as in alice:connectivity=0");
+          "invalid value for --attribute: '" + text + "'",
+          "NODE:NAME=VALUE, as in alice:connectivity=0");
     }
     return new Injection.Attribute(
         node("--attribute", parts.group("node")), parts.group("name"), parts.group("value"));

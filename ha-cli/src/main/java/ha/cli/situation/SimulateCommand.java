@@ -1,12 +1,12 @@
 package ha.cli.situation;
-import ha.api.RequestError;
-import ha.api.ApiError;
-import ha.model.message.Fix;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
+import ha.model.message.Fix;
 import ha.policy.whatif.Injection;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,8 +32,8 @@ public final class SimulateCommand implements Callable<Integer> {
           .type(Path.class)
           .paramLabel("FILE")
           .description(
-              "Also save the configuration and state to a file for --snapshot, without the simulated"
-                  + " events and without secrets.")
+              "Also save the configuration and state to a file for --snapshot, without the"
+                  + " simulated events and without secrets.")
           .build();
 
   /** How a plan is shown. */
@@ -68,7 +68,8 @@ public final class SimulateCommand implements Callable<Integer> {
             "  hactl simulate --cib *.xml --format json",
             "  hactl simulate --save now.json; hactl simulate --snapshot now.json --standby bob",
             "  hactl simulate -f cluster.yaml --fail web:monitor@alice=1 --format svg > plan.svg",
-            "%nThe exit status is 1 if a file cannot be read. The other files are still processed.");
+            "%nThe exit status is 1 if a file cannot be read. The other files are still"
+                + " processed.");
     source.addTo(spec);
     spec.addOption(format).addOption(save);
     injections.addTo(spec);
@@ -106,7 +107,12 @@ public final class SimulateCommand implements Callable<Integer> {
       }
     } catch (IOException e) {
       throw new CommandFailure(
-          ApiError.of(Kind.INTERNAL, RequestError.FILE_NOT_WRITABLE, "cannot write the file: " + e, Fix.advice("specify a writable path")).at(file.toString(), ""));
+          ApiError.of(
+                  Kind.INTERNAL,
+                  RequestError.FILE_NOT_WRITABLE,
+                  "cannot write the file: " + e,
+                  Fix.advice("specify a writable path"))
+              .at(file.toString(), ""));
     }
   }
 

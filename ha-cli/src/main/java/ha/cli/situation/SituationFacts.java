@@ -1,14 +1,14 @@
 package ha.cli.situation;
-import ha.api.RequestError;
-import ha.api.ApiError;
-import ha.model.message.Fix;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterSituation;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.definition.Definitions;
+import ha.model.message.Fix;
 import ha.model.snapshot.Snapshot;
 import ha.policy.whatif.Injection;
 import ha.policy.whatif.UnknownName;
@@ -83,7 +83,13 @@ public record SituationFacts(
     WhatIf.Outcome imagined = WhatIf.apply(definitions, before, at, injections);
     if (!imagined.unknown().isEmpty()) {
       UnknownName unknown = imagined.unknown().getFirst();
-      throw new CommandFailure(ApiError.of(Kind.NOT_FOUND, RequestError.NO_SUCH_NAME, sentence(unknown), Fix.advice("correct the name")).at(name, ""));
+      throw new CommandFailure(
+          ApiError.of(
+                  Kind.NOT_FOUND,
+                  RequestError.NO_SUCH_NAME,
+                  sentence(unknown),
+                  Fix.advice("correct the name"))
+              .at(name, ""));
     }
     return imagined.snapshot();
   }

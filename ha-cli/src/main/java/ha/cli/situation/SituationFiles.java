@@ -1,7 +1,6 @@
 package ha.cli.situation;
-import ha.api.ApiError;
-import ha.model.message.Fix;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ApiJson;
 import ha.api.ClusterSituation;
@@ -10,13 +9,13 @@ import ha.cli.Context;
 import ha.cli.input.DefinitionsFile;
 import ha.cli.input.InputFile;
 import ha.cli.situation.SituationFacts.Origin;
-import ha.model.Shell;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
+import ha.model.message.Fix;
 import ha.model.snapshot.Snapshot;
-import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
+import ha.model.yaml.syntax.Finding;
 import ha.pacemaker.cib.Cib;
 import ha.pacemaker.cib.CibReader;
 import ha.pacemaker.cib.FileFormat;
@@ -90,7 +89,8 @@ final class SituationFiles {
           List.of());
     } catch (IllegalArgumentException e) {
       String message = String.valueOf(e.getMessage());
-      throw new CommandFailure(invalid(message, "specify a file with the output of cibadmin --query"));
+      throw new CommandFailure(
+          invalid(message, "specify a file with the output of cibadmin --query"));
     }
   }
 
@@ -118,14 +118,16 @@ final class SituationFiles {
 
   private static CommandFailure broken(String label, ReadResult read) {
     Finding first = read.error().orElseThrow();
-    Fix check = Fix.hactl("check", label).after(first.fix().isEmpty() ? "" : first.fix() + ", then run");
+    Fix check =
+        Fix.hactl("check", label).after(first.fix().isEmpty() ? "" : first.fix() + ", then run");
     return new CommandFailure(
         ApiError.of(Kind.INVALID, SimulationError.INVALID_SIMULATION_FILE, first.message(), check)
             .at(first.position().toString(), first.expected()));
   }
 
   private static ApiError invalid(String message, String advice) {
-    return ApiError.of(Kind.USAGE, SimulationError.INVALID_SIMULATION_FILE, message, Fix.advice(advice));
+    return ApiError.of(
+        Kind.USAGE, SimulationError.INVALID_SIMULATION_FILE, message, Fix.advice(advice));
   }
 
   /**
@@ -139,7 +141,9 @@ final class SituationFiles {
             .whole()
             .orElseThrow(() ->
                 new CommandFailure(
-                    invalid("the file contains a cluster state but no configuration", "add the config file with -f cluster.yaml")
+                    invalid(
+                            "the file contains a cluster state but no configuration",
+                            "add the config file with -f cluster.yaml")
                         .at(file.toString(), "a file from hactl simulate --save")));
     return SituationFacts.of(name(file), whole, date);
   }
@@ -160,7 +164,8 @@ final class SituationFiles {
       return new Saved(Json.read(json, Snapshot.class), Optional.empty());
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(
-          invalid(String.valueOf(e.getMessage()), "specify another file").at(file.toString(), SAVED));
+          invalid(String.valueOf(e.getMessage()), "specify another file")
+              .at(file.toString(), SAVED));
     }
   }
 }

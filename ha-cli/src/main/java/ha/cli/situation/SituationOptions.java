@@ -1,14 +1,14 @@
 package ha.cli.situation;
-import ha.api.RequestError;
-import ha.api.ApiError;
-import ha.model.message.Fix;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterSituation;
 import ha.api.Endpoints;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.Session;
+import ha.model.message.Fix;
 import ha.pacemaker.cib.CibDates;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -25,7 +25,8 @@ final class SituationOptions {
           .type(List.class)
           .auxiliaryTypes(Path.class)
           .paramLabel("FILE")
-          .description("Read Pacemaker CIB files: the output of cibadmin --query, or pe-input-*.bz2.")
+          .description(
+              "Read Pacemaker CIB files: the output of cibadmin --query, or pe-input-*.bz2.")
           .build();
   private final OptionSpec file =
       OptionSpec.builder("-f", "--file")
@@ -125,6 +126,8 @@ final class SituationOptions {
   }
 
   static CommandFailure wrong(String message, String expected) {
-    return new CommandFailure(ApiError.of(Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.advice("see --help")).at("", expected));
+    return new CommandFailure(
+        ApiError.of(Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.advice("see --help"))
+            .at("", expected));
   }
 }

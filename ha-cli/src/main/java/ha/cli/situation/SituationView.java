@@ -19,7 +19,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -60,9 +59,7 @@ record SituationView(SimulatedPlan situation, boolean everything) {
             .plus(Tone.FAINT, "  as of " + situation.facts().at().truncatedTo(ChronoUnit.SECONDS)));
     Table table = Table.of(2);
     nodes.forEach((standing, names) ->
-        table.row(
-            Line.of(tone(standing), word(standing)),
-            Line.of(String.join(", ", names))));
+        table.row(Line.of(tone(standing), word(standing)), Line.of(String.join(", ", names))));
     boolean quorate = situation.facts().snapshot().quorate();
     table.row(Line.of(quorate ? Tone.GOOD : Tone.BAD, quorate ? "quorum" : "no quorum"));
     table.onto(page, 2);
@@ -193,7 +190,9 @@ record SituationView(SimulatedPlan situation, boolean everything) {
     int watched = PlanStep.hidden(situation.plan(), everything);
     if (watched > 0) {
       page.remark(
-          "  and " + Phrases.counted(watched, "monitor") + " to schedule or cancel; -o wide lists them");
+          "  and "
+              + Phrases.counted(watched, "monitor")
+              + " to schedule or cancel; -o wide lists them");
     }
   }
 

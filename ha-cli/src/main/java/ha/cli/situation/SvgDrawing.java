@@ -54,8 +54,7 @@ final class SvgDrawing {
     PlanGraph graph = PlanGraph.of(situation.plan());
     if (graph.actions().size() > LARGEST) {
       return sentence(
-          graph.actions().size()
-              + " actions are too many to draw; use --format text or dot");
+          graph.actions().size() + " actions are too many to draw; use --format text or dot");
     }
     SvgDrawing drawing = new SvgDrawing(situation, graph);
     drawing.draw();

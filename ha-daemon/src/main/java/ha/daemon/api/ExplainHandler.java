@@ -1,8 +1,4 @@
 package ha.daemon.api;
-import ha.daemon.api.view.CurrentState;
-import ha.api.RequestError;
-import ha.model.message.Fix;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -12,14 +8,18 @@ import ha.api.ProgressPage;
 import ha.api.ProgressPage.ProgressEvent;
 import ha.api.Queries;
 import ha.api.Refusal;
-import ha.daemon.controller.state.DaemonAbsence;
+import ha.api.RequestError;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.CurrentState;
 import ha.daemon.controller.plan.Decider;
 import ha.daemon.controller.plan.PlanInputs;
+import ha.daemon.controller.state.DaemonAbsence;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.ledger.HistoryEvent;
+import ha.model.message.Fix;
 import ha.model.plan.Answer;
 import ha.model.plan.Answer.Assessment;
 import ha.model.plan.Answer.Cause;
@@ -88,7 +88,12 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
     }
     List<String> names = answers.stream().map(Answer::subject).toList();
     return new Explanation(
-        name, situation.at(), situation.revision(), answers, List.of(), lately(name, names, List.of()));
+        name,
+        situation.at(),
+        situation.revision(),
+        answers,
+        List.of(),
+        lately(name, names, List.of()));
   }
 
   /** The leader keeps a plan that it has carried out; that one tells of how things were before. */
@@ -151,7 +156,8 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
     if (!known.contains(name)) {
       String unknown = "there is no resource or node '" + name + "'";
       return new Refusal(
-          ApiError.of(Kind.NOT_FOUND, RequestError.NO_SUCH_NAME, unknown, Fix.hactl("status")).at("", Phrases.perhaps(name, known)));
+          ApiError.of(Kind.NOT_FOUND, RequestError.NO_SUCH_NAME, unknown, Fix.hactl("status"))
+              .at("", Phrases.perhaps(name, known)));
     }
     Set<NodeName> awaited = situation.leading().orElseThrow(situation::noLeader).waitingFor();
     return awaited.isEmpty()
@@ -163,7 +169,8 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
         : new Refusal(
             Kind.NOT_FOUND,
             ExplainError.NO_PLAN_YET,
-            "there is no plan yet: the cluster has just started and waits for " + Phrases.list(awaited),
+            "there is no plan yet: the cluster has just started and waits for "
+                + Phrases.list(awaited),
             Fix.hactl("status", "-w"));
   }
 

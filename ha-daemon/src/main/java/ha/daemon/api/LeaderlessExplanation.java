@@ -10,8 +10,8 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Role;
-import ha.model.definition.SourcePosition;
 import ha.model.definition.Definitions;
+import ha.model.definition.SourcePosition;
 import ha.model.outage.Elapsed;
 import ha.model.outage.Outage;
 import ha.model.outage.OutageLog;
@@ -90,7 +90,8 @@ final class LeaderlessExplanation {
     }
     causes.add(noLeader());
     if (othersMayLead && assessment == Assessment.WRONG) {
-      causes.add(Cause.of("the unreachable nodes may have quorum and run it; check hactl status there"));
+      causes.add(
+          Cause.of("the unreachable nodes may have quorum and run it; check hactl status there"));
     }
     return new Answer(service.value(), assessment, service + " " + state, causes, List.of());
   }
@@ -132,7 +133,8 @@ final class LeaderlessExplanation {
               case UNSEEN -> "has never joined this cluster";
               case MEMBER, JOINING, LEAVING -> "was online when the cluster last had a leader";
             };
-    return new Answer(node.value(), Assessment.WRONG, node + " " + state, List.of(noLeader()), List.of());
+    return new Answer(
+        node.value(), Assessment.WRONG, node + " " + state, List.of(noLeader()), List.of());
   }
 
   private Cause noLeader() {

@@ -1,10 +1,10 @@
 package ha.daemon.api;
-import ha.daemon.api.replica.PeerFencing;
-import ha.daemon.api.status.FenceView;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.FenceChecks;
 import ha.api.NodeStatus;
+import ha.daemon.api.replica.PeerFencing;
+import ha.daemon.api.status.FenceView;
+import ha.daemon.api.view.ApiView;
 import ha.membership.ledger.Electorate;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;

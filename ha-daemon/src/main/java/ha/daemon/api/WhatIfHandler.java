@@ -1,14 +1,13 @@
 package ha.daemon.api;
-import ha.api.RequestError;
-import ha.model.message.Fix;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
+import ha.api.RequestError;
 import ha.api.WhatIfAnswer;
 import ha.api.WhatIfAnswer.Fate;
 import ha.api.WhatIfAnswer.ResourceFate;
 import ha.api.WhatIfRequest;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.controller.plan.Decider;
 import ha.daemon.controller.plan.PlanInputs;
 import ha.membership.ledger.Electorate;
@@ -16,6 +15,7 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
+import ha.model.message.Fix;
 import ha.model.plan.Decision;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
@@ -60,7 +60,11 @@ final class WhatIfHandler {
   static WhatIfAnswer answer(WhatIfRequest request, ApiView s, Decider decider) throws Refusal {
     Definitions definitions = s.whileLeading();
     if (request.lost().isEmpty()) {
-      throw new Refusal(Kind.USAGE, RequestError.INVALID_ARGUMENT, "the field 'lost' is empty", Fix.advice("send {\"lost\": [\"NODE\"]}"));
+      throw new Refusal(
+          Kind.USAGE,
+          RequestError.INVALID_ARGUMENT,
+          "the field 'lost' is empty",
+          Fix.advice("send {\"lost\": [\"NODE\"]}"));
     }
     Electorate electorate = Electorate.of(definitions);
     for (NodeName node : request.lost()) {

@@ -1,16 +1,16 @@
 package ha.daemon.api;
-import ha.model.message.Code;
-import ha.api.StatusProblem;
-import ha.daemon.api.status.PlanProblems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import ha.api.Endpoints;
+import ha.api.StatusProblem;
+import ha.daemon.api.status.PlanProblems;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Removal;
+import ha.model.message.Code;
 import ha.policy.Scheduler;
 import java.time.Duration;
 import java.util.List;
@@ -51,6 +51,7 @@ final class FailureBansTest extends HandlerScene {
         .endsWith("hactl cleanup web");
     assertThat(explanation()).contains("required fencing the node", "hactl cleanup web --node bob");
   }
+
   @Test
   void combinedProblemHasCodeFieldsAndFix() {
     fencedBecauseOfWeb(ALICE);

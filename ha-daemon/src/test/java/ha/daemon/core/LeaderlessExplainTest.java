@@ -47,7 +47,9 @@ final class LeaderlessExplainTest {
   }
 
   private static String ask(Bus bus, String name) {
-    return bus.answers(bus.call(ALICE, Endpoints.EXPLAIN, "resource=" + name, "")).getFirst().body();
+    return bus.answers(bus.call(ALICE, Endpoints.EXPLAIN, "resource=" + name, ""))
+        .getFirst()
+        .body();
   }
 
   private static Answer explain(Bus bus, String name) {

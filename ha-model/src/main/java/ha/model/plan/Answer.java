@@ -1,10 +1,10 @@
 package ha.model.plan;
-import ha.model.message.Fix;
-import ha.model.NodeName;
-import java.util.Optional;
 
+import ha.model.NodeName;
 import ha.model.definition.SourcePosition;
+import ha.model.message.Fix;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Why something is as it is, for people: the most important first.
@@ -81,7 +81,11 @@ public record Answer(
    * @param ifDown the remedy is valid only if this node is really down
    */
   public record Remedy(
-      Kind kind, String text, SourcePosition position, Optional<Fix> fix, Optional<NodeName> ifDown) {
+      Kind kind,
+      String text,
+      SourcePosition position,
+      Optional<Fix> fix,
+      Optional<NodeName> ifDown) {
     /** The type of remedy. */
     public enum Kind {
       /** A command to be pasted. */

@@ -1,6 +1,6 @@
 package ha.model.plan;
-import com.fasterxml.jackson.annotation.JsonIgnore;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import ha.model.FixedMap;
@@ -59,8 +59,6 @@ public sealed interface PlannedAction {
       ownParameters = FixedMap.copyOf(ownParameters);
       environment = FixedMap.copyOf(environment);
     }
-
-    
 
     public OperationKey key() {
       return new OperationKey(resource, operation, interval);

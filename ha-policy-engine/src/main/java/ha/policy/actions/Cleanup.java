@@ -97,7 +97,15 @@ public final class Cleanup {
     } else if (!history.agent().equals(r.agent())) {
       Reason why =
           Reason.of(
-              "agent", "the agent of " + r + " on " + node + " changed from " + history.agent() + " to " + r.agent());
+              "agent",
+              "the agent of "
+                  + r
+                  + " on "
+                  + node
+                  + " changed from "
+                  + history.agent()
+                  + " to "
+                  + r.agent());
       Action stop = graph.action(r, "stop", node);
       if (stop != null && r.active.contains(node)) {
         stop.require(why);

@@ -1,13 +1,12 @@
 package ha.policy.actions;
-import ha.model.plan.FencingProblems.NodeCannotBeFenced;
+
 import ha.model.plan.FencingProblems.FenceObstacle;
 import ha.model.plan.FencingProblems.FencingPostponed;
+import ha.model.plan.FencingProblems.NodeCannotBeFenced;
 import ha.model.plan.FencingProblems.NodeMustBeFenced;
-
 import ha.model.plan.Meaning.Unavailable;
 import ha.model.plan.Meaning.Unavailable.Because;
 import ha.model.plan.PlannedAction.FenceMode;
-import ha.model.plan.Problem;
 import ha.model.plan.Reason;
 import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.Node;
@@ -16,7 +15,6 @@ import ha.policy.facts.Resource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Phase: nodes that must be off before others take over, and nodes that may leave. */
 public final class FenceActions {

@@ -1,10 +1,10 @@
 package ha.policy.actions;
-import ha.model.Phrases;
-import ha.model.plan.ResourceProblems.MultipleActive;
 
+import ha.model.Phrases;
 import ha.model.Role;
 import ha.model.plan.Meaning;
 import ha.model.plan.Reason;
+import ha.model.plan.ResourceProblems.MultipleActive;
 import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
@@ -67,8 +67,7 @@ public final class PrimitiveActions {
       need(Reason.of("migration", "the migration of " + r + " cannot continue"));
     }
     if (r.countsAsActive().size() > 1 && !migrating) {
-      expected =
-          r.multipleActive == MultipleActive.STOP_UNEXPECTED && r.active.contains(chosen);
+      expected = r.multipleActive == MultipleActive.STOP_UNEXPECTED && r.active.contains(chosen);
       need(Reason.of("multiple-active", r.label() + " is active on " + Phrases.list(r.active)));
     }
     if (current != null && chosen != null && next.isActive() && !r.active.contains(chosen)) {
@@ -179,7 +178,9 @@ public final class PrimitiveActions {
     Runnability.check(graph, start);
     if (required) {
       start.require(
-          r.active.isEmpty() ? Reason.of("placement", chosen + " is the best node for " + r.base()) : why);
+          r.active.isEmpty()
+              ? Reason.of("placement", chosen + " is the best node for " + r.base())
+              : why);
     }
     if (!r.managed) {
       leave(start, r.role.isActive());

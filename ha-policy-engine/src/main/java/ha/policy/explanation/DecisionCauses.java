@@ -8,7 +8,6 @@ import ha.model.definition.SourcePosition;
 import ha.model.plan.Answer.Cause;
 import ha.model.plan.Answer.Remedy;
 import ha.model.plan.Decision;
-import ha.model.plan.Meaning.NoQuorum;
 import ha.model.plan.Meaning.Unavailable;
 import ha.model.plan.Meaning.Unavailable.Because;
 import ha.model.plan.Problem;
@@ -73,7 +72,10 @@ final class DecisionCauses {
     if (!problem.next().isEmpty()) {
       remedies.add(Remedy.wait(problem.next()));
     }
-    problem.fixes().stream().filter(fix -> !fix.isHactl("explain")).map(Remedy::of).forEach(remedies::add);
+    problem.fixes().stream()
+        .filter(fix -> !fix.isHactl("explain"))
+        .map(Remedy::of)
+        .forEach(remedies::add);
     return new Cause(problem.text(), SourcePosition.NONE, remedies);
   }
 
@@ -95,15 +97,17 @@ final class DecisionCauses {
               Cause.at(
                   reason.position(),
                   reason.text() + ", but must run on only one node",
-                  Remedy.wait("the cluster stops it and recovers it as its multiple-active option specifies")));
+                  Remedy.wait(
+                      "the cluster stops it and recovers it as its multiple-active option"
+                          + " specifies")));
       case "no-fence-device" ->
           Optional.of(
               Cause.of(
                   "no resource is started or stopped: " + reason.text(),
                   Remedy.edit(
                       SourcePosition.NONE,
-                      "add a fence device for each node under 'fence-devices', or set 'fencing: false'"
-                          + " under 'cluster' if the nodes share no data")));
+                      "add a fence device for each node under 'fence-devices', or set 'fencing:"
+                          + " false' under 'cluster' if the nodes share no data")));
       case "stop-all-resources" -> Optional.of(stopAll());
       case "failed", "failure", "on-fail" -> Optional.of(failed(reason, d));
       case "move" -> Optional.of(move(reason, d));
@@ -213,9 +217,7 @@ final class DecisionCauses {
     List<Remedy> remedies =
         reason.rule().equals("failed")
             ? List.of()
-            : List.of(
-                FailureAnswers.findCause(d.base()),
-                Remedy.hactl("cleanup", d.base()));
+            : List.of(FailureAnswers.findCause(d.base()), Remedy.hactl("cleanup", d.base()));
     return new Cause(reason.text() + how, reason.position(), remedies);
   }
 
@@ -244,13 +246,18 @@ final class DecisionCauses {
             .option(d.base(), OptionNames.Resource.MAINTENANCE)
             .filter(o -> o.value().equals("true"));
     if (own.isPresent()) {
-      return ofResource("it is in maintenance: the cluster does not start, stop or monitor it", own.get(), "maintenance: true");
+      return ofResource(
+          "it is in maintenance: the cluster does not start, stop or monitor it",
+          own.get(),
+          "maintenance: true");
     }
     return known
         .option(d.base(), OptionNames.Resource.MANAGED)
         .map(managed ->
             ofResource(
-                "it is unmanaged: the cluster does not start or stop it", managed, "managed: false"))
+                "it is unmanaged: the cluster does not start or stop it",
+                managed,
+                "managed: false"))
         .orElseGet(() -> Cause.at(reason.position(), reason.text()));
   }
 

@@ -1,5 +1,4 @@
 package ha.policy.explanation;
-import ha.model.message.Fix;
 
 import ha.model.Durations;
 import ha.model.NodeName;
@@ -8,6 +7,7 @@ import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.definition.OptionNames;
 import ha.model.history.OperationOutcome;
+import ha.model.message.Fix;
 import ha.model.plan.Answer.Cause;
 import ha.model.plan.Answer.Remedy;
 import ha.model.plan.Reason;
@@ -44,7 +44,8 @@ final class FailureAnswers {
       text =
           "its "
               + fenced.get().operation()
-              + " failed there and required fencing the node, so it is banned there until a cleanup";
+              + " failed there and required fencing the node, so it is banned there until a"
+              + " cleanup";
     } else if (counts.stream().anyMatch(FailureCount::isCrashLoop) && !forGood) {
       text =
           "it failed there repeatedly shortly after its start (default limit; migration-threshold"
@@ -116,7 +117,9 @@ final class FailureAnswers {
     String how =
         !op.exitReason().isEmpty()
             ? "failed with '" + op.exitReason() + "'"
-            : op.status() == Status.TIMED_OUT ? "timed out" : "failed with exit code " + op.exitCode();
+            : op.status() == Status.TIMED_OUT
+                ? "timed out"
+                : "failed with exit code " + op.exitCode();
     return op.operation() + " " + how;
   }
 

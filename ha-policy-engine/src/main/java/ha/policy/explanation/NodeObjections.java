@@ -1,14 +1,13 @@
 package ha.policy.explanation;
-import ha.model.message.Fix;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
-import ha.model.Shell;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Preference;
 import ha.model.definition.Rule;
 import ha.model.ledger.OperatorOverride.Move;
+import ha.model.message.Fix;
 import ha.model.plan.Answer.Cause;
 import ha.model.plan.Answer.Remedy;
 import ha.model.plan.Decision;
@@ -66,7 +65,8 @@ final class NodeObjections {
           plain(
               reason,
               "the node is unhealthy",
-              Remedy.of(Fix.hactl("history", node).after("check the health attributes of " + node)));
+              Remedy.of(
+                  Fix.hactl("history", node).after("check the health attributes of " + node)));
       case "discovery" ->
           plain(
               reason,
@@ -98,8 +98,8 @@ final class NodeObjections {
           reason,
           "its replica there is outdated; another replica has newer data",
           Remedy.wait(
-              "the ban ends when the replica is in sync (see hactl drbd status); if the other replica"
-                  + " is permanently lost, hactl drbd resolve discards its newer data"));
+              "the ban ends when the replica is in sync (see hactl drbd status); if the other"
+                  + " replica is permanently lost, hactl drbd resolve discards its newer data"));
     }
     if (!(found instanceof Constraint.Location location)) {
       return plain(reason, reason.text());
@@ -171,7 +171,11 @@ final class NodeObjections {
             : "change " + name;
     return known.transientAttribute(node, name).isPresent()
         ? Remedy.act(
-            "the attribute " + name + " is set by an agent on " + node + "; check why it has this value")
+            "the attribute "
+                + name
+                + " is set by an agent on "
+                + node
+                + "; check why it has this value")
         : Remedy.edit(known.position(node), change + " in the attributes of " + node);
   }
 
@@ -185,7 +189,9 @@ final class NodeObjections {
             + copied
             + (elsewhere ? ", and none runs there" : ", and none is running")
             + cited(reason),
-        elsewhere ? Remedy.hactl("explain", copied, "--on", node) : Remedy.hactl("explain", copied));
+        elsewhere
+            ? Remedy.hactl("explain", copied, "--on", node)
+            : Remedy.hactl("explain", copied));
   }
 
   private Cause colocation(Reason reason, ResourceId resource, NodeName node) {
@@ -231,8 +237,7 @@ final class NodeObjections {
             reason,
             "it must not run" + where,
             move,
-            Remedy.edit(
-                reason.position(), "give the constraint a score to make it a preference"));
+            Remedy.edit(reason.position(), "give the constraint a score to make it a preference"));
   }
 
   private Cause elsewhere(Reason reason, ResourceId other, NodeName node) {
@@ -241,7 +246,11 @@ final class NodeObjections {
     return plain(
         reason,
         (must ? "it must run" : "it prefers to run")
-            + " with " + other + ", which is" + where + cited(reason),
+            + " with "
+            + other
+            + ", which is"
+            + where
+            + cited(reason),
         moving(other, node));
   }
 
@@ -316,7 +325,9 @@ final class NodeObjections {
       if (veto.isPresent()) {
         Cause why = cause(veto.get(), d.base(), node);
         return new Cause(
-            start + dependent + ", which cannot run there: " + why.text(), why.position(), why.remedies());
+            start + dependent + ", which cannot run there: " + why.text(),
+            why.position(),
+            why.remedies());
       }
     }
     boolean pulls = PlanFacts.score(reason).value() > 0;

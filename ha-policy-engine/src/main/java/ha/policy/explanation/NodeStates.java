@@ -1,17 +1,17 @@
 package ha.policy.explanation;
-import java.util.stream.Stream;
-import ha.model.plan.Problem;
-import ha.model.plan.FencingProblems.NodeCannotBeFenced;
-import ha.model.plan.FencingProblems;
-import ha.model.message.Fix;
 
 import ha.model.NodeName;
 import ha.model.definition.OptionNames;
 import ha.model.definition.SourcePosition;
+import ha.model.message.Fix;
 import ha.model.plan.Answer.Cause;
 import ha.model.plan.Answer.Remedy;
+import ha.model.plan.FencingProblems;
+import ha.model.plan.FencingProblems.NodeCannotBeFenced;
 import ha.model.plan.Meaning.Unavailable;
 import ha.model.plan.Meaning.Unavailable.Because;
+import ha.model.plan.Problem;
+import java.util.stream.Stream;
 
 /** Why a node as such takes nothing, and what would change that. */
 final class NodeStates {
@@ -43,10 +43,11 @@ final class NodeStates {
           Cause.of(
               "the node was fenced and has not rejoined",
               Remedy.act(
-                  "if "
-                      + node
-                      + " is off, power it on; if it is on, run 'systemctl start had' there and open"
-                      + " the cluster's UDP port").onlyIfDown(node));
+                      "if "
+                          + node
+                          + " is off, power it on; if it is on, run 'systemctl start had' there and"
+                          + " open the cluster's UDP port")
+                  .onlyIfDown(node));
       case UNSEEN -> Cause.of("the node has never joined this cluster", start);
       case JOINING ->
           Cause.of(
@@ -66,7 +67,11 @@ final class NodeStates {
           Remedy.hactl("cleanup", "--node", node));
     }
     return because == Because.MAINTENANCE
-        ? switched(node, MAINTENANCE, "the node is in maintenance", Remedy.hactl("maintenance", "off", node))
+        ? switched(
+            node,
+            MAINTENANCE,
+            "the node is in maintenance",
+            Remedy.hactl("maintenance", "off", node))
         : switched(node, STANDBY, "the node is on standby", Remedy.hactl("unstandby", node));
   }
 
@@ -90,7 +95,8 @@ final class NodeStates {
     if (underWay) {
       return Cause.of(
           off,
-          Remedy.wait("the cluster fences the node and confirms that it is off; see hactl fence history"));
+          Remedy.wait(
+              "the cluster fences the node and confirms that it is off; see hactl fence history"));
     }
     NodeName node = recorded.node();
     return Cause.of(

@@ -1,5 +1,4 @@
 package ha.policy.explanation;
-import ha.model.message.Fix;
 
 import ha.model.NodeName;
 import ha.model.Phrases;
@@ -7,6 +6,7 @@ import ha.model.Score;
 import ha.model.definition.OptionNames;
 import ha.model.definition.SourcePosition;
 import ha.model.ledger.OperatorOverride.Move;
+import ha.model.message.Fix;
 import ha.model.plan.Answer.Cause;
 import ha.model.plan.Answer.Place;
 import ha.model.plan.Answer.Remedy;
@@ -116,7 +116,8 @@ final class PlaceAnswers {
     if (reason.filter(r -> r.meaning() instanceof NoPromotionScore).isPresent()) {
       return Cause.of(
           "not promoted: its agent has not set a promotion score there",
-          Remedy.of(Fix.hactl("history", d.base()).after("check the state of the resource on " + node)));
+          Remedy.of(
+              Fix.hactl("history", d.base()).after("check the state of the resource on " + node)));
     }
     return Cause.at(
         reason.map(Reason::position).orElse(SourcePosition.NONE),

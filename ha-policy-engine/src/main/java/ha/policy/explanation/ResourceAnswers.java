@@ -148,7 +148,7 @@ final class ResourceAnswers {
     }
     List<Decision> changing =
         all.stream().filter(d -> nodes.isEmpty() || d.blocked() || isChanging(d)).toList();
-    
+
     boolean blocked = all.stream().anyMatch(Decision::blocked);
     String name = all.getFirst().base() + (top.equals(all.getFirst().base()) ? "" : " of " + top);
     boolean changes = changing.stream().anyMatch(ResourceAnswers::isChanging);

@@ -56,12 +56,15 @@ final class RuleWords {
       case Expression.Nested nested -> text(nested.rule());
       case Expression.Attribute attribute -> text(attribute);
       case Expression.DateRange range ->
-          "the time is " + range.start().map(s -> "after " + moment(s)).orElse("")
+          "the time is "
+              + range.start().map(s -> "after " + moment(s)).orElse("")
               + (range.start().isPresent() && range.end().isPresent() ? " and " : "")
               + range.end().map(e -> "before " + moment(e)).orElse("");
-      case Expression.DateDuration d -> "the time is in the period that starts at " + moment(d.start());
+      case Expression.DateDuration d ->
+          "the time is in the period that starts at " + moment(d.start());
       case Expression.DateSpec spec ->
-          "the time is " + moment(context.now())
+          "the time is "
+              + moment(context.now())
               + " ("
               + spec.fields().entrySet().stream()
                   .map(e -> e.getKey() + " " + e.getValue())

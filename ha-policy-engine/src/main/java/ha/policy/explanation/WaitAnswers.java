@@ -109,8 +109,7 @@ final class WaitAnswers {
       }
     }
     if (!asked.isEmpty()) {
-      words.addFirst(
-          "resources are probed on " + Phrases.all(asked));
+      words.addFirst("resources are probed on " + Phrases.all(asked));
     }
     return words.stream().distinct().toList();
   }

@@ -1,5 +1,4 @@
 package ha.policy.facts;
-import ha.model.message.ProblemKind;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -8,6 +7,7 @@ import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
+import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import ha.model.plan.Reason;
 import ha.model.snapshot.OperationRecord;

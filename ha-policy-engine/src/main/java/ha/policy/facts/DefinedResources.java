@@ -1,5 +1,4 @@
 package ha.policy.facts;
-import ha.model.plan.ResourceProblems.MultipleActive;
 
 import ha.model.Durations;
 import ha.model.ResourceId;
@@ -8,6 +7,7 @@ import ha.model.definition.AgentRef;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
 import ha.model.plan.Reason;
+import ha.model.plan.ResourceProblems.MultipleActive;
 import ha.policy.options.AttributeSets;
 import ha.policy.options.OptionValues;
 import ha.policy.options.RuleContext;

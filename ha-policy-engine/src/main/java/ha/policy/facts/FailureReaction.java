@@ -1,11 +1,11 @@
 package ha.policy.facts;
-import ha.model.plan.ResourceProblems.ResourceBlocked;
-import ha.model.plan.ResourceProblems.LiveMigrationFailed;
-import ha.model.plan.ResourceProblems.StandbyAfterFailure;
-import ha.model.plan.ResourceProblems;
 
 import ha.model.Role;
 import ha.model.plan.Reason;
+import ha.model.plan.ResourceProblems;
+import ha.model.plan.ResourceProblems.LiveMigrationFailed;
+import ha.model.plan.ResourceProblems.ResourceBlocked;
+import ha.model.plan.ResourceProblems.StandbyAfterFailure;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
 import java.util.Optional;
@@ -39,7 +39,8 @@ final class FailureReaction {
       }
       case BLOCK -> block(facts, r, node, reader);
       case STOP ->
-          r.setNextRole(Role.STOPPED, Reason.of("on-fail", what(r, node, reader) + ", and on-fail is stop"));
+          r.setNextRole(
+              Role.STOPPED, Reason.of("on-fail", what(r, node, reader) + ", and on-fail is stop"));
       case RESTART, RESET_REMOTE, RESTART_CONTAINER, MIGRATE, STANDBY, FENCE -> {}
     }
     common(facts, r, node, reader);
@@ -67,10 +68,14 @@ final class FailureReaction {
       case STANDBY -> {
         node.standby = true;
         node.standbyOnFail = true;
-        facts.warn(r, node, new StandbyAfterFailure(r.id, node.name, operation(reader), result(reader)));
+        facts.warn(
+            r, node, new StandbyAfterFailure(r.id, node.name, operation(reader), result(reader)));
       }
       case MIGRATE ->
-          r.scores.add(node.index, -Scores.INFINITY, Reason.of("on-fail", what + ", so it must move to another node"));
+          r.scores.add(
+              node.index,
+              -Scores.INFINITY,
+              Reason.of("on-fail", what + ", so it must move to another node"));
       case RESTART_CONTAINER ->
           r.container.ifPresent(container -> container.restartFor(r, node, what));
       case RESET_REMOTE -> resetRemote(facts, r, what);
@@ -91,7 +96,8 @@ final class FailureReaction {
 
   private static void rest(DecisionFacts facts, Resource r, String what) {
     if (RemoteFailures.reconnects(facts, r)) {
-      r.setNextRole(Role.STOPPED, Reason.of("reconnect", what + "; the connection is retried later"));
+      r.setNextRole(
+          Role.STOPPED, Reason.of("reconnect", what + "; the connection is retried later"));
     }
   }
 

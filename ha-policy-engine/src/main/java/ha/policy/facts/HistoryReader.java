@@ -1,13 +1,12 @@
 package ha.policy.facts;
-import java.util.Locale;
-import ha.model.NodeName;
-import ha.model.plan.ResourceProblems.ResourceMultipleActive;
-import ha.model.plan.FencingProblems.FencingNotConfigured;
-import ha.model.plan.ResourceProblems.MultipleActive;
 
+import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
+import ha.model.plan.FencingProblems.FencingNotConfigured;
 import ha.model.plan.Reason;
+import ha.model.plan.ResourceProblems.MultipleActive;
+import ha.model.plan.ResourceProblems.ResourceMultipleActive;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
 import ha.policy.options.OptionValues;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -173,7 +173,12 @@ public final class HistoryReader {
       if (limits && r.next.map(next -> target.compareTo(next.role()) < 0).orElse(true)) {
         r.setNextRole(
             target,
-            Reason.of("target-role", "the target-role of " + r.base() + " is " + target.name().toLowerCase(Locale.ROOT)));
+            Reason.of(
+                "target-role",
+                "the target-role of "
+                    + r.base()
+                    + " is "
+                    + target.name().toLowerCase(Locale.ROOT)));
       }
     });
     if (saved.compareTo(r.role) > 0) {

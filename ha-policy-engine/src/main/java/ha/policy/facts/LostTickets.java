@@ -1,10 +1,10 @@
 package ha.policy.facts;
-import ha.model.plan.ResourceProblems.ResourceFrozen;
 
 import ha.model.Role;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.LossPolicy;
 import ha.model.definition.Constraint.ResourceSet;
+import ha.model.plan.ResourceProblems.ResourceFrozen;
 import ha.model.snapshot.TicketState;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -232,12 +232,15 @@ final class OperationResults {
     if (reaction == OnFail.STOP) {
       r.setNextRole(
           Role.STOPPED,
-          Reason.of("on-fail", op.operation() + " of " + r + " on " + node + " failed, and on-fail is stop"));
+          Reason.of(
+              "on-fail",
+              op.operation() + " of " + r + " on " + node + " failed, and on-fail is stop"));
       r.orAnonymousClone()
           .scores
           .forbidAll(Reason.of("on-fail", r + " failed, and on-fail is stop"));
     }
-    String words = r + " cannot run: " + op.operation() + " on " + node + " failed with " + words(op);
+    String words =
+        r + " cannot run: " + op.operation() + " on " + node + " failed with " + words(op);
     if (op.operation().equals("start") && Retries.isDue(facts, r, node)) {
       return;
     }

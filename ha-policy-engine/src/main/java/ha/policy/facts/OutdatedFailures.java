@@ -87,7 +87,8 @@ public final class OutdatedFailures {
 
   /** That what failed is defined otherwise now. */
   public static Reason why(Resource r) {
-    return Reason.of("failures", "the configuration of " + r.base() + " has changed since it failed");
+    return Reason.of(
+        "failures", "the configuration of " + r.base() + " has changed since it failed");
   }
 
   /** Whether the node is no place for the resource as long as its history holds this. */

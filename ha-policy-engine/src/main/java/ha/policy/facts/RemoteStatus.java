@@ -15,7 +15,7 @@ public final class RemoteStatus {
       if (reached && node.unseen && facts.options.startupFencing() && facts.options.fencing()) {
         node.unclean = true;
         node.fenceReason = "it has not joined since the cluster started";
-      node.lost = false;
+        node.lost = false;
       }
     }
   }
@@ -59,7 +59,8 @@ public final class RemoteStatus {
       node.maintenance = true;
     }
     if (node.shutdown && !connection.isToStop()) {
-      connection.setNextRole(Role.STOPPED, Reason.of("leave", "node " + node + " is shutting down"));
+      connection.setNextRole(
+          Role.STOPPED, Reason.of("leave", "node " + node + " is shutting down"));
     }
   }
 
@@ -77,7 +78,7 @@ public final class RemoteStatus {
     if (node.unseen && !connection.failed) {
       node.unclean = false;
       node.fenceReason = null;
-    node.lost = false;
+      node.lost = false;
     }
   }
 }

@@ -1,5 +1,4 @@
 package ha.policy.facts;
-import ha.model.plan.ResourceProblems.MultipleActive;
 
 import ha.model.FixedMap;
 import ha.model.ResourceId;
@@ -9,6 +8,7 @@ import ha.model.definition.OperationDefinition;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.SourcePosition;
 import ha.model.plan.Reason;
+import ha.model.plan.ResourceProblems.MultipleActive;
 import ha.policy.options.AttributeSets;
 import ha.policy.options.RuleContext;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package ha.policy.ordering;
-import ha.model.plan.PlacementProblems.OrderingCycle;
 
+import ha.model.plan.PlacementProblems.OrderingCycle;
 import ha.model.plan.Reason;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Phase: no plan waits for itself. Actions that wait for each other in a circle would wait for

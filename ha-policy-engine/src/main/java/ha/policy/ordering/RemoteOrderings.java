@@ -122,7 +122,8 @@ public final class RemoteOrderings {
       default -> {
         boolean probe = action.operation.equals("monitor") && action.interval.isZero();
         if (probe && state == ConnectionState.FAILED) {
-          graph.facts.mustFence(node, "its connection is lost, and the state of its resources is unknown");
+          graph.facts.mustFence(
+              node, "its connection is lost, and the state of its resources is unknown");
         }
         if (action.interval.isZero()
             && state == ConnectionState.STOPPED

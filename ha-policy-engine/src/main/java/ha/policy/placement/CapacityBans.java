@@ -43,7 +43,8 @@ final class CapacityBans {
       }
     }
     Map<String, Long> needed = someFitsAll ? all : r.utilization;
-    String who = someFitsAll && together.size() > 1 ? r + " and its colocated resources" : r.toString();
+    String who =
+        someFitsAll && together.size() > 1 ? r + " and its colocated resources" : r.toString();
     for (Node node : places.facts.nodes) {
       if (places.allows(r, node) && !places.room(node).fits(needed)) {
         String text = "not enough capacity for " + who + ": " + places.room(node).shortfall(needed);

@@ -49,7 +49,12 @@ final class ClonePlacer {
       }
       if (placed >= clone.limits.all()) {
         Reason full =
-            Reason.of("clone-max", clone + " already has the maximum number of instances (" + clone.limits.all() + ")");
+            Reason.of(
+                "clone-max",
+                clone
+                    + " already has the maximum number of instances ("
+                    + clone.limits.all()
+                    + ")");
         places.facts.nodes.forEach(node -> places.banWhole(instance, node, full));
       }
       if (placeInstance(clone, instance, null, stuck) != null) {
@@ -128,7 +133,12 @@ final class ClonePlacer {
             >= clone.limits.perNode();
     return full
         ? new Sentence(
-            node + " already has the maximum number of instances of " + clone + " (" + clone.limits.perNode() + ")")
+            node
+                + " already has the maximum number of instances of "
+                + clone
+                + " ("
+                + clone.limits.perNode()
+                + ")")
         : null;
   }
 

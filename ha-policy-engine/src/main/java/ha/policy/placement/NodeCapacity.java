@@ -1,11 +1,11 @@
 package ha.policy.placement;
-import java.util.stream.Collectors;
-import ha.model.Sizes;
 
+import ha.model.Sizes;
 import ha.policy.facts.Node;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** What a node has been given so far, and what it has left of each capacity. */
 final class NodeCapacity {
@@ -44,7 +44,13 @@ final class NodeCapacity {
   String shortfall(Map<String, Long> needed) {
     return needed.entrySet().stream()
         .filter(e -> e.getValue() > left(e.getKey()))
-        .map(e -> e.getKey() + " " + Sizes.text(e.getValue()) + " needed, " + Sizes.text(left(e.getKey())) + " free")
+        .map(e ->
+            e.getKey()
+                + " "
+                + Sizes.text(e.getValue())
+                + " needed, "
+                + Sizes.text(left(e.getKey()))
+                + " free")
         .collect(Collectors.joining(" and "));
   }
 

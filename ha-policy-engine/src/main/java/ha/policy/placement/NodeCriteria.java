@@ -1,16 +1,13 @@
 package ha.policy.placement;
-import java.time.Instant;
-import java.time.Duration;
-import ha.model.plan.ResourceProblems.Retry;
-import ha.model.plan.ResourceProblems.FailureLimit;
-import ha.model.plan.ResourceProblems.ResourceBanned;
 
-import ha.model.Durations;
 import ha.model.Score;
 import ha.model.definition.Constraint.Discovery;
 import ha.model.definition.OptionNames;
 import ha.model.plan.Problem;
 import ha.model.plan.Reason;
+import ha.model.plan.ResourceProblems.FailureLimit;
+import ha.model.plan.ResourceProblems.ResourceBanned;
+import ha.model.plan.ResourceProblems.Retry;
 import ha.model.snapshot.CannotRun;
 import ha.model.snapshot.NodeState.FailureCount;
 import ha.policy.facts.FailCounts;
@@ -19,6 +16,8 @@ import ha.policy.facts.Resource;
 import ha.policy.facts.Retries;
 import ha.policy.facts.Scores;
 import ha.policy.options.OptionValues;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

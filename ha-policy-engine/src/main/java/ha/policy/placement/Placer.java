@@ -54,7 +54,9 @@ public final class Placer {
     if (place.next.isEmpty()) {
       place.setNextRole(
           node == null ? Role.STOPPED : r.startedRole(),
-          Reason.of("placement", node == null ? r.label() + " has no node" : r.base() + " is assigned to " + node));
+          Reason.of(
+              "placement",
+              node == null ? r.label() + " has no node" : r.base() + " is assigned to " + node));
     }
     boolean demoted =
         !places.facts.quorate
@@ -236,7 +238,9 @@ public final class Placer {
         || places.score(r, best) < 0
         || !(best.available() || best.kind == Node.Kind.GUEST)) {
       if (!places.of(r).becomes(Role.STOPPED)) {
-        places.of(r).setNextRole(Role.STOPPED, Reason.of("no-node", r.label() + " cannot run on any node"));
+        places
+            .of(r)
+            .setNextRole(Role.STOPPED, Reason.of("no-node", r.label() + " cannot run on any node"));
       }
       return;
     }

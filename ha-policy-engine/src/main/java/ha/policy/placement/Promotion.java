@@ -1,5 +1,4 @@
 package ha.policy.placement;
-import java.util.Locale;
 
 import ha.model.Role;
 import ha.model.Score;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -215,7 +215,12 @@ final class Promotion {
       Resource clone, Resource instance, Scores wanted, int promoted, int[] promotedOn) {
     if (promoted >= clone.limits.promoted()) {
       return Optional.of(
-          Reason.of("promoted-max", clone + " already has the maximum number of promoted instances (" + clone.limits.promoted() + ")"));
+          Reason.of(
+              "promoted-max",
+              clone
+                  + " already has the maximum number of promoted instances ("
+                  + clone.limits.promoted()
+                  + ")"));
     }
     Node node = places.placeOf(instance);
     boolean incomplete = instance.primitives().stream().anyMatch(p -> places.assigned(p) == null);
@@ -233,20 +238,24 @@ final class Promotion {
     if (places.of(instance).promotionPriority < 0) {
       return Optional.ofNullable(places.of(instance).promotionReason)
           .or(() ->
-              Optional.of(Reason.of("promotion", instance.label() + " has a negative promotion score")));
+              Optional.of(
+                  Reason.of("promotion", instance.label() + " has a negative promotion score")));
     }
     if (!node.available()) {
       return node.unavailability().map(meaning -> Reason.of("node", meaning));
     }
     Optional<Resource> container = node.container();
     if (container.isPresent() && places.assigned(container.get()) == null) {
-      return Optional.of(Reason.of("no-node", "the container of " + node + " cannot run on any node"));
+      return Optional.of(
+          Reason.of("no-node", "the container of " + node + " cannot run on any node"));
     }
     if (wanted.get(node.index) < 0) {
       return Optional.of(Reason.of("location", clone + " must not be promoted on " + node));
     }
     if (promotedOn[node.index] >= clone.limits.promotedPerNode()) {
-      return Optional.of(Reason.of("promoted-node-max", node + " already has the maximum number of promoted instances"));
+      return Optional.of(
+          Reason.of(
+              "promoted-node-max", node + " already has the maximum number of promoted instances"));
     }
     boolean frozen =
         !places.facts.quorate && places.facts.options.quorumPolicy() == QuorumPolicy.FREEZE;

@@ -89,7 +89,10 @@ public final class ShutdownLocks {
   private static void bind(Placements places, Resource r, Node node) {
     for (Node other : places.facts.nodes) {
       if (other.index != node.index) {
-        places.ban(r, other, Reason.of(RULE, r + " is locked to " + node + ", which was shut down cleanly"));
+        places.ban(
+            r,
+            other,
+            Reason.of(RULE, r + " is locked to " + node + ", which was shut down cleanly"));
       }
     }
   }

@@ -1,26 +1,23 @@
 package ha.policy.plan;
-import ha.model.plan.PlacementProblems.ResourceActionBlocked;
-import ha.model.plan.PlacementProblems.ResourceCannotStart;
-import ha.model.plan.PlacementProblems.NoEligibleNode;
-import ha.model.plan.PlacementProblems.Exclusion;
-import ha.model.plan.PlacementProblems.WaitsFor;
-import ha.model.plan.Meaning.Unavailable.Because;
-import ha.model.message.Fix;
 
 import ha.model.Role;
 import ha.model.Score;
+import ha.model.message.Fix;
 import ha.model.plan.Decision;
 import ha.model.plan.Meaning.Unavailable;
+import ha.model.plan.Meaning.Unavailable.Because;
 import ha.model.plan.NodeVerdict;
+import ha.model.plan.PlacementProblems.Exclusion;
+import ha.model.plan.PlacementProblems.NoEligibleNode;
+import ha.model.plan.PlacementProblems.ResourceActionBlocked;
+import ha.model.plan.PlacementProblems.ResourceCannotStart;
+import ha.model.plan.PlacementProblems.WaitsFor;
 import ha.model.plan.Reason;
 import ha.policy.actions.ActionGraph;
 import ha.policy.facts.Resource;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Reports a problem for each decision that is blocked or leaves a wanted resource stopped. */
 final class DecisionProblems {
@@ -51,13 +48,17 @@ final class DecisionProblems {
       return;
     }
     if (graph.assigned(r) == null) {
-      List<Exclusion> exclusions = decision.nodes().stream().map(DecisionProblems::exclusion).toList();
+      List<Exclusion> exclusions =
+          decision.nodes().stream().map(DecisionProblems::exclusion).toList();
       WaitsFor waitsFor =
-          exclusions.stream().anyMatch(e -> isJoining(e.reason())) ? WaitsFor.JOINING : WaitsFor.NOTHING;
+          exclusions.stream().anyMatch(e -> isJoining(e.reason()))
+              ? WaitsFor.JOINING
+              : WaitsFor.NOTHING;
       graph.facts.warn(r, null, new NoEligibleNode(r.id, exclusions, waitsFor, fix(decision)));
     } else {
       String reason = decision.reasons().getFirst().text();
-      graph.facts.warn(r, null, new ResourceCannotStart(r.id, reason, waitsFor(decision), fix(decision)));
+      graph.facts.warn(
+          r, null, new ResourceCannotStart(r.id, reason, waitsFor(decision), fix(decision)));
     }
   }
 
@@ -105,7 +106,8 @@ final class DecisionProblems {
     return switch (ban.rule()) {
       case "failures", "failed-stop", "hard-error", "fatal-error", "on-fail" ->
           Optional.of(Fix.hactl("cleanup", decision.base()));
-      case "node" -> ban.meaning() instanceof Unavailable node ? endOverride(node) : Optional.empty();
+      case "node" ->
+          ban.meaning() instanceof Unavailable node ? endOverride(node) : Optional.empty();
       default -> Optional.empty();
     };
   }

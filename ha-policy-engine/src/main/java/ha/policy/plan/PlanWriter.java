@@ -109,8 +109,7 @@ public final class PlanWriter {
   }
 
   private PlannedAction action(Action a) {
-    Reason reason =
-        a.reason == null ? Reason.of("order", "other actions depend on it") : a.reason;
+    Reason reason = a.reason == null ? Reason.of("order", "other actions depend on it") : a.reason;
     return switch (a.kind) {
       case OPERATION -> a.pseudo ? milestone(a, reason) : operation(a, reason);
       case MILESTONE -> milestone(a, reason);

@@ -124,10 +124,8 @@ final class JoinedPlans {
             || (then.kind() == Decision.Kind.REMAIN_STOPPED && earlier.from().isPresent());
     Decision.Kind kind = earlier.from().isPresent() ? then.kind() : fromNowhere(then.kind());
     List<Reason> reasons =
-        earlier.reasons().stream()
-            .filter(r -> !(r.meaning() instanceof NoPromotionScore))
-            
-            .toList();
+        earlier.reasons().stream().filter(r -> !(r.meaning() instanceof NoPromotionScore)).toList();
+
     return new Decision(
         then.resource(),
         then.base(),
@@ -139,8 +137,6 @@ final class JoinedPlans {
         same ? reasons : then.reasons(),
         earlier.to().equals(then.to()) ? earlier.nodes() : then.nodes());
   }
-
-  
 
   /** What becomes of something that ran nowhere before both plans. */
   private static Decision.Kind fromNowhere(Decision.Kind kind) {

@@ -105,8 +105,7 @@ class ExplainerTest {
         why(scenario, Map.of()).about("web", Optional.of(new NodeName("alice"))).getFirst();
 
     Cause cause = web.places().getFirst().causes().getFirst();
-    assertThat(cause.text())
-        .isEqualTo("it failed there 2 times (migration-threshold is 2)");
+    assertThat(cause.text()).isEqualTo("it failed there 2 times (migration-threshold is 2)");
     assertThat(cause.remedies())
         .contains(Remedy.wait("the failures expire at 2026-06-01 13:00 UTC"));
   }

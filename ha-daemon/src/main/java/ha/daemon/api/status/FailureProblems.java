@@ -52,11 +52,14 @@ public interface FailureProblems {
     /** Such as {@code failed on alice, bob: port 80 is taken}. */
     default String failures() {
       Map<String, List<Ban>> alike = new LinkedHashMap<>();
-      nodes().forEach(ban -> alike.computeIfAbsent(ban.failedOn(List.of()), _ -> new ArrayList<>()).add(ban));
+      nodes()
+          .forEach(ban ->
+              alike.computeIfAbsent(ban.failedOn(List.of()), _ -> new ArrayList<>()).add(ban));
       return alike.values().stream()
           .map(bans ->
               bans.getFirst()
-                  .failedOn(bans.stream().map(ban -> ban.banned().node()).distinct().sorted().toList()))
+                  .failedOn(
+                      bans.stream().map(ban -> ban.banned().node()).distinct().sorted().toList()))
           .collect(Collectors.joining("; it "));
     }
 

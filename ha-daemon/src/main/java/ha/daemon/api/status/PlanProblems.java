@@ -69,7 +69,8 @@ public record PlanProblems(Plan plan, ClusterRecord record, Instant at) {
   private static StatusProblem keepsFailing(FailureFact f) {
     ResourceId base = new ResourceId(f.resource().base());
     ProblemKind kind = new ResourceKeepsFailing(base, f.node(), f.count(), reason(f));
-    return StatusProblem.of(Severity.WARNING, Optional.of(f.resource()), Optional.of(f.node()), kind)
+    return StatusProblem.of(
+            Severity.WARNING, Optional.of(f.resource()), Optional.of(f.node()), kind)
         .withTimes(Optional.of(f.last()), Optional.empty());
   }
 
@@ -90,7 +91,8 @@ public record PlanProblems(Plan plan, ClusterRecord record, Instant at) {
 
   private static boolean isQuoted(FailureFact failure, List<Problem> related) {
     return kinds(related, AfterFailure.class)
-        .anyMatch(p -> p.node().equals(failure.node()) && p.operation().equals(failure.operation()));
+        .anyMatch(
+            p -> p.node().equals(failure.node()) && p.operation().equals(failure.operation()));
   }
 
   private StatusProblem single(Problem p) {
@@ -134,7 +136,8 @@ public record PlanProblems(Plan plan, ClusterRecord record, Instant at) {
 
   private Optional<FailureFact> lastFailure(ResourceBanned ban) {
     return record.failures().stream()
-        .filter(f -> f.node().equals(ban.node()) && f.resource().base().equals(ban.resource().base()))
+        .filter(
+            f -> f.node().equals(ban.node()) && f.resource().base().equals(ban.resource().base()))
         .max(Comparator.comparing(FailureFact::last));
   }
 
