@@ -130,7 +130,10 @@ class EditingTest extends CommandTest {
 
   @Test
   void setKeepsTheSpellingThatTheFileUses() {
-    String yaml = HEAD + "resources: {fs: {agent: filesystem, with: {device: /dev/a, directory: /a, type: ext4, end-users: true}}}";
+    String yaml =
+        HEAD
+            + "resources: {fs: {agent: filesystem, with: {device: /dev/a, directory: /a, type:"
+            + " ext4, end-users: true}}}";
     configurationIs(yaml);
 
     assertThat(applied("set fs kill-processes=false")).isEqualTo(yaml.replace("true", "false"));

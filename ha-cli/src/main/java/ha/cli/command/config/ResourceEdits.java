@@ -1,11 +1,11 @@
 package ha.cli.command.config;
-import ha.model.definition.ParameterKeys;
-import ha.model.definition.AgentRef;
 
 import ha.api.ApiError.Kind;
 import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.command.support.SimilarNames;
+import ha.model.definition.AgentRef;
+import ha.model.definition.ParameterKeys;
 import ha.model.message.Fix;
 import ha.model.yaml.read.CloneReader;
 import ha.model.yaml.syntax.Yaml;
@@ -88,7 +88,8 @@ final class ResourceEdits {
   void unset(String name, String key) throws UnsafeEdit {
     Located resource = require(name);
     String parameter = spelling(resource, key);
-    Optional<Yaml> with = resource.value().get(WITH).filter(parameters -> parameters.has(parameter));
+    Optional<Yaml> with =
+        resource.value().get(WITH).filter(parameters -> parameters.has(parameter));
     Optional<List<String>> option = optionPath(resource, key);
     if (with.isPresent() == option.isPresent()) {
       String problem =
@@ -102,12 +103,18 @@ final class ResourceEdits {
           Fix.hactl("config", "edit"));
     }
     boolean lastParameter = with.filter(parameters -> parameters.entries().size() == 1).isPresent();
-    edit = edit.remove(option.orElse(lastParameter ? resource.at(WITH) : resource.at(WITH, parameter)));
+    edit =
+        edit.remove(
+            option.orElse(lastParameter ? resource.at(WITH) : resource.at(WITH, parameter)));
   }
 
   /** A parameter may have two spellings, but the file may contain only one of them. */
   private static String spelling(Located resource, String parameter) {
-    return resource.value().text("agent").flatMap(agent -> ParameterKeys.ofAgent(AgentRef.parse(agent)).find(parameter)).stream()
+    return resource
+        .value()
+        .text("agent")
+        .flatMap(agent -> ParameterKeys.ofAgent(AgentRef.parse(agent)).find(parameter))
+        .stream()
         .flatMap(key -> Stream.of(key.name(), key.releasedName()))
         .filter(name -> resource.value().get(WITH).filter(with -> with.has(name)).isPresent())
         .findFirst()

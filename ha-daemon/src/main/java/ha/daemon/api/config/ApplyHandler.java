@@ -23,6 +23,7 @@ import ha.model.ledger.Removal;
 import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.yaml.ReadResult;
+import ha.model.yaml.YamlReader;
 import ha.model.yaml.syntax.Finding;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +72,9 @@ public final class ApplyHandler {
     }
     ReadResult read = reader.apply(request.file(), request.yaml());
     List<Finding> findings = new ArrayList<>(read.findings());
+    if (s.format() < Build.NEW_KEY_NAMES) {
+      findings.addAll(YamlReader.errorsBeforeUpgrade(request.file(), request.yaml()));
+    }
     if (read.definitions().isPresent()) {
       Definitions next = read.definitions().get();
       requireHarmless(s, next);

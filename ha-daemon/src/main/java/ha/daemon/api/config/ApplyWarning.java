@@ -1,4 +1,5 @@
 package ha.daemon.api.config;
+
 import ha.model.message.Coded;
 
 /** The codes of the warnings that only a running cluster can give about a new configuration. */

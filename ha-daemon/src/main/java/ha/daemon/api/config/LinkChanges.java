@@ -50,7 +50,8 @@ public final class LinkChanges {
   }
 
   private static Finding warning(SourcePosition position, String message) {
-    return new Finding(ApplyWarning.RESTART_REQUIRED,
+    return new Finding(
+        ApplyWarning.RESTART_REQUIRED,
         Finding.Severity.WARNING,
         position,
         message + "; a node that restarts alone cannot reach the others",

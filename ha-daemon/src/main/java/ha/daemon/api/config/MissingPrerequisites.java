@@ -1,5 +1,4 @@
 package ha.daemon.api.config;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.NodeLacks;
 import ha.api.NodeLacks.Lack;
@@ -8,6 +7,7 @@ import ha.api.NodeNeeds.Need;
 import ha.api.PlanSummary;
 import ha.api.PlanSummary.Downtime;
 import ha.api.PlanSummary.Step;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.controller.plan.Decider;
 import ha.model.NodeName;
 import ha.model.Phrases;
@@ -65,7 +65,8 @@ public final class MissingPrerequisites {
             .collect(Collectors.toMap(Primitive::id, Primitive::position, (a, b) -> a));
     return found.entrySet().stream()
         .map(e ->
-            new Finding(ApplyWarning.PREREQUISITE_MISSING,
+            new Finding(
+                ApplyWarning.PREREQUISITE_MISSING,
                 Finding.Severity.WARNING,
                 positions.getOrDefault(e.getKey().resource(), SourcePosition.NONE),
                 sentence(e.getKey(), e.getValue()),

@@ -1,9 +1,9 @@
 package ha.daemon.api.config;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.ApplyAnswer;
 import ha.api.NodeNeeds;
 import ha.api.NodeNeeds.Need;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.plan.Decider;
 import ha.model.NodeName;
@@ -33,7 +33,9 @@ public final class OperatorDryRun {
   /** The same dry run, with a warning in place of each validation that is not allowed. */
   public static Considered restricted(Considered.Asking dryRun, ApiView s, Decider decider) {
     Map<NodeName, NodeNeeds> active =
-        s.definitions().map(now -> ResourcePrerequisites.of(now, s, decider)).orElseGet(TreeMap::new);
+        s.definitions()
+            .map(now -> ResourcePrerequisites.of(now, s, decider))
+            .orElseGet(TreeMap::new);
     SortedMap<NodeName, NodeNeeds> allowed = new TreeMap<>();
     Set<ResourceId> skipped = new TreeSet<>();
     dryRun
@@ -63,7 +65,8 @@ public final class OperatorDryRun {
   }
 
   private static Finding warning(Set<ResourceId> skipped) {
-    return new Finding(ApplyWarning.VALIDATION_SKIPPED,
+    return new Finding(
+        ApplyWarning.VALIDATION_SKIPPED,
         Finding.Severity.WARNING,
         SourcePosition.NONE,
         "new or changed resources were not validated on the nodes, because that requires the admin"

@@ -63,7 +63,8 @@ final class RevertedRevisions {
 
   private static Finding finding(Revision revision) {
     String reason = revision.reason().isEmpty() ? "" : " (" + revision.reason() + ")";
-    return new Finding(ApplyWarning.REVISION_REVERTED,
+    return new Finding(
+        ApplyWarning.REVISION_REVERTED,
         Finding.Severity.WARNING,
         SourcePosition.NONE,
         "this file reverts revision "

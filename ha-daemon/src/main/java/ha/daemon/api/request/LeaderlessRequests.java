@@ -116,12 +116,13 @@ public record LeaderlessRequests(ApiView situation, String author) {
   static void requireSilent(NodeName node, ApiView s) throws Refusal {
     Optional<String> why = s.diagnosis().oneWay(node);
     if (why.isPresent()) {
+      List<Fix> fixes = new ArrayList<>(s.diagnosis().fixes(node));
+      fixes.add(Fix.advice("power off " + node + " and repeat the command"));
       throw new Refusal(
           Kind.REFUSED,
           RequestError.NODE_NOT_OFF,
           node + " is not off: " + why.get(),
-          Fix.advice(s.diagnosis().wayOut(node)),
-          Fix.advice("power off " + node + " and repeat the command"));
+          fixes.toArray(Fix[]::new));
     }
   }
 

@@ -112,7 +112,8 @@ final class YamlSplicer {
   /** The number of spaces per level that the file uses. */
   private int indentation() {
     return root.items().stream()
-        .filter(section -> section.value().type() == YamlSpan.Type.MAPPING && !section.value().flow())
+        .filter(
+            section -> section.value().type() == YamlSpan.Type.MAPPING && !section.value().flow())
         .map(section -> section.value().items().getFirst().column() - section.column())
         .findFirst()
         .orElse(2);
