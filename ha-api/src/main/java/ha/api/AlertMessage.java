@@ -4,13 +4,14 @@ import ha.model.NodeName;
 import java.util.List;
 
 /**
- * What a webhook is posted, and what a mail is made of.
+ * The body of a webhook request, and the source of an email.
  *
- * @param text all of it for people, in lines; chat systems show a field of this name
- * @param subject the most serious of it in one line
- * @param sender the node that put it together
- * @param test somebody asked for it, and nothing has happened
+ * @param text the complete message for people, in several lines
+ * @param subject the services that are down and the most serious alert, in one line
+ * @param sender the node that created the message
+ * @param test whether it comes from {@code hactl alerts test}
  * @param alerts oldest first
+ * @param down the services that are down when the message is sent; empty from older daemons
  */
 public record AlertMessage(
     String text,
@@ -18,8 +19,14 @@ public record AlertMessage(
     String cluster,
     NodeName sender,
     boolean test,
-    List<Alert> alerts) {
+    List<Alert> alerts, List<ClusterStatus.DownService> down) {
   public AlertMessage {
     alerts = List.copyOf(alerts);
+    down = List.copyOf(down);
+  }
+
+  /** Whether an administrator must act on one of the alerts or services. */
+  public boolean requiresAction() {
+    return alerts.stream().anyMatch(Alert::requiresAction) || down.stream().anyMatch(ClusterStatus.DownService::needsAction);
   }
 }

@@ -1,4 +1,5 @@
 package ha.daemon.alert;
+import ha.model.json.Json;
 
 import ha.api.Alert;
 import ha.api.AlertMessage;
@@ -53,17 +54,17 @@ final class AlertAgent implements Transport {
       throws Undelivered, InterruptedException {
     try (ClusterNameTool tool = ClusterNameTool.in(Path.of(System.getProperty("java.io.tmpdir")))) {
       for (Alert alert : message.alerts()) {
-        SortedMap<String, String> variables = variables(alert, timeout);
+        SortedMap<String, String> variables = variables(message, alert, timeout);
         tool.offer(message.cluster(), variables);
         programs.run(agent.program(), List.of(agent.program()), variables, timeout);
       }
     }
   }
 
-  private SortedMap<String, String> variables(Alert alert, Duration timeout)
+  private SortedMap<String, String> variables(AlertMessage message, Alert alert, Duration timeout)
       throws Undelivered, InterruptedException {
     SortedMap<String, String> own = new TreeMap<>();
-    own.put("kind", kind(alert.kind()));
+    own.put("kind", kind(alert));
     own.put("version", Product.version());
     own.put("node_sequence", Long.toString(SEQUENCE.incrementAndGet()));
     own.put("timestamp", timestamp(alert.at(), timeout));
@@ -71,7 +72,12 @@ final class AlertAgent implements Transport {
     own.put(
         "timestamp_usec",
         String.format(Locale.ROOT, "%06d", alert.at().get(ChronoField.MICRO_OF_SECOND)));
-    own.put("desc", AlertText.headline(alert));
+    own.put("desc", AlertText.summary(alert, message.down()));
+    alert.code().ifPresent(code -> own.put("code", code.value()));
+    own.put("fields", Json.text(alert.fields()));
+    own.put("fixes", Json.text(alert.fixes()));
+    own.put("needs_action", Boolean.toString(alert.requiresAction()));
+    own.put("down", AlertText.names(message.down()));
     agent.recipient().ifPresent(recipient -> own.put("recipient", recipient));
     alert.node().ifPresent(node -> own.put("node", node.value()));
     alert.resource().ifPresent(resource -> own.put("rsc", resource.base()));
@@ -93,8 +99,9 @@ final class AlertAgent implements Transport {
     return variables;
   }
 
-  private static String kind(AlertKind kind) {
-    return Spelling.of(kind == AlertKind.FAILURE ? AlertKind.RESOURCE : kind);
+  /** Pacemaker reports a failed operation as a resource alert. It has no alert for an outage. */
+  private static String kind(Alert alert) {
+    return Spelling.of(alert.kind() == AlertKind.FAILURE && !alert.over() ? AlertKind.RESOURCE : alert.kind());
   }
 
   private SortedMap<String, String> parameters() throws Undelivered {

@@ -1,4 +1,5 @@
 package ha.daemon.alert;
+import ha.api.RequestError;
 
 import ha.api.AlertRelay;
 import ha.api.ApiError;
@@ -33,7 +34,7 @@ final class AlertPeers {
   /** For one delivery that somebody waits for: a call that is passed on is given up after 45 s. */
   static final Duration LONGEST = Duration.ofSeconds(40);
 
-  private static final ApiReply SILENT = ApiReply.failed(ApiError.Kind.TIMED_OUT, "no answer", "");
+  private static final ApiReply SILENT = ApiReply.failed(ApiError.Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "the node did not respond");
 
   private final NodeName self;
   private final Function<ApiCall, CompletableFuture<ApiReply>> api;
@@ -89,7 +90,7 @@ final class AlertPeers {
     try {
       return reply.read(Mailboxes.class);
     } catch (IllegalArgumentException e) {
-      LOG.warn("what {} knows of alerts cannot be read; some may be told twice", node);
+      LOG.warn("cannot read the alert queue of {}; some alerts may be sent twice", node);
       return Mailboxes.NONE;
     }
   }

@@ -1,4 +1,6 @@
 package ha.daemon.alert;
+import ha.model.message.Coded;
+import ha.model.definition.AlertKind;
 
 import ha.agents.command.MonoClock;
 import ha.api.Alert;
@@ -188,10 +190,10 @@ final class AlertSender {
         DeliveryOrder.Batch batch = next.get();
         Alert first = batch.alerts().getFirst();
         Optional<Undelivered> failure =
-            send(batch.brief() ? words.brief(first) : words.message(batch.alerts(), view));
+            send(batch.brief() ? words.brief(first, view) : words.message(batch.alerts(), view));
         if (failure.isEmpty()) {
           if (batch.brief()) {
-            LOG.warn("alert {} accepted only the short form of '{}'", name, first.text());
+            LOG.warn("alert recipient {} accepted only the short form of {}", name, AlertText.forLog(first));
           }
           order.accepted(batch, pending);
           accepted++;
@@ -242,6 +244,11 @@ final class AlertSender {
     @Override
     public void delivered(List<Alert> alerts) {
       settle(box -> box.delivered(alerts));
+      for (Alert alert : alerts) {
+        if (alert.kind() != AlertKind.RESOURCE && alert.kind() != AlertKind.ATTRIBUTE) {
+          LOG.info("alert recipient {}: delivered {}", name, AlertText.forLog(alert));
+        }
+      }
     }
 
     @Override
@@ -287,7 +294,7 @@ final class AlertSender {
     if (trouble.isEmpty() || ofTest) {
       Instant since = trouble.map(Trouble::since).orElseGet(context.wall()::instant);
       troubled(Optional.of(new Trouble(since, failure.why(), ofTest)));
-      LOG.warn("alert {} cannot be delivered: {}", name, failure.why());
+      LOG.warn("alerts to {} cannot be delivered: {} [{}]", name, failure.why(), Coded.of(AlertFailures.AlertRecipientFailing.class));
     }
   }
 
@@ -299,13 +306,13 @@ final class AlertSender {
       return Optional.of(e);
     } catch (RuntimeException e) {
       // The status has to show that this recipient gets nothing.
-      LOG.error("Bug: alert {} is not delivered", name, e);
-      return Optional.of(Undelivered.refused("the daemon failed on this; see its log"));
+      LOG.error("Bug: an alert to {} was not delivered", name, e);
+      return Optional.of(Undelivered.refused("internal error in the daemon; see its log"));
     }
     synchronized (this) {
       delivered = Optional.of(context.wall().instant());
       if (trouble.isPresent()) {
-        LOG.info("alert {} is delivered again", name);
+        LOG.info("alert delivery to {} works again", name);
         troubled(Optional.empty());
       }
     }

@@ -1,4 +1,5 @@
 package ha.daemon.alert;
+import ha.api.ClusterStatus.DownService;
 import ha.daemon.api.status.StatusBuilder;
 
 import ha.api.StatusProblem;
@@ -19,7 +20,8 @@ import java.util.Set;
  *
  * @param others nodes that can be asked
  * @param first no node that this one hears comes before it in the alphabet, witnesses last
- * @param problems of the status, if this node leads or nobody does
+ * @param problems those of the status; empty if another node is the leader
+ * @param down the services that are down; empty if another node is the leader
  */
 record AlertView(
     MonoTime now,
@@ -30,7 +32,8 @@ record AlertView(
     boolean settled,
     List<NodeName> others,
     boolean first,
-    List<StatusProblem> problems) {
+    List<StatusProblem> problems,
+    List<DownService> down) {
 
   static AlertView of(ApiView api, MonoTime now) {
     Set<NodeName> witnesses = api.definitions().map(Definitions::witnesses).orElse(Set.of());
@@ -41,6 +44,8 @@ record AlertView(
             .sorted(Comparator.comparing(witnesses::contains))
             .toList();
     boolean follows = api.leader().filter(node -> !node.equals(api.self())).isPresent();
+    StatusBuilder status = new StatusBuilder(api);
+    List<StatusProblem> problems = follows ? List.of() : status.problems();
     return new AlertView(
         now,
         api.at(),
@@ -50,23 +55,23 @@ record AlertView(
         api.isSettled(),
         heard.stream().filter(node -> !node.equals(api.self())).toList(),
         heard.getFirst().equals(api.self()),
-        follows ? List.of() : new StatusBuilder(api).problems());
+        problems, follows ? List.of() : status.down(problems));
   }
 
   /** Of a daemon that has left since. */
   AlertView later(MonoTime then, Instant wall) {
     return new AlertView(
-        then, wall, self, term, Optional.empty(), false, List.of(), true, List.of());
+        then, wall, self, term, Optional.empty(), false, List.of(), true, List.of(), List.of());
   }
 
   boolean leads() {
     return leader.equals(Optional.of(self));
   }
 
-  /** The same for a recipient, which need not be told that it cannot be told. */
+  /** The view for one recipient, without the problem that this recipient is unreachable. */
   AlertView by(String recipient) {
     List<StatusProblem> rest =
         problems.stream().filter(p -> !AlertFailures.isOf(recipient, p)).toList();
-    return new AlertView(now, at, self, term, leader, settled, others, first, rest);
+    return new AlertView(now, at, self, term, leader, settled, others, first, rest, down);
   }
 }

@@ -1,4 +1,6 @@
 package ha.daemon.alert;
+import ha.model.message.Fix;
+import ha.daemon.call.DaemonError;
 
 import ha.agents.command.CommandJournal;
 import ha.agents.command.CommandRunner;
@@ -47,8 +49,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * The alerts of one node: takes in what happens, and at each {@link #look} has it delivered. Any
- * thread may call, and has to wait; one calls {@link #look}.
+ * The alerts of one node. It queues alerts for events, and each call of {@link #look} checks the
+ * problems and starts deliveries. Thread-safe and blocking; only one thread calls {@link #look}.
  */
 public final class Alerting {
   private static final Duration CLOSING = Duration.ofSeconds(3);
@@ -195,12 +197,10 @@ public final class Alerting {
   }
 
   private void watch(String name, AlertSender sender, AlertView view) {
-    List<Alert> news =
-        sender
-            .watch()
-            .news(sender.definition(), view, store.shared().of(name).open(), () -> id(life));
+    ProblemWatch.Changes changes = sender.watch().changes(sender.definition(), view, store.shared().of(name).open(), () -> id(life));
     if (sends) {
-      news.forEach(alert ->
+      changes.adopted().forEach(alert -> store.changeShared(boxes -> boxes.with(name, box -> LegacyAlerts.stored(box, alert))));
+      changes.alerts().forEach(alert ->
           store.changeShared(
               boxes -> boxes.with(name, box -> DroppedAlerts.say(name, box, alert))));
     }
@@ -266,7 +266,7 @@ public final class Alerting {
         : sender
             .relayed(relay.message())
             .map(failure ->
-                ApiReply.failed(AlertPeers.errorKind(failure.fault()), failure.why(), ""))
+                ApiReply.failed(AlertPeers.errorKind(failure.fault()), DaemonError.ALERT_DELIVERY_FAILED, failure.why()))
             .orElseGet(() -> ApiReply.ok(new Here(self)));
   }
 
@@ -290,10 +290,9 @@ public final class Alerting {
   private ApiReply unknown(String name) {
     return ApiReply.failed(
         ApiError.Kind.NOT_FOUND,
-        "no alert '" + name + "' is defined",
-        Spelling.nearest(name, senders.keySet())
-            .map(meant -> "hactl alerts test " + meant)
-            .orElse("hactl alerts"));
+        DaemonError.NO_SUCH_RECIPIENT,
+        "no alert recipient '" + name + "' is configured",
+        Spelling.nearest(name, senders.keySet()).map(meant -> Fix.hactl("alerts", "test", meant)).orElse(Fix.hactl("alerts")));
   }
 
   private ApiReply shown(Collection<AlertSender> some) {

@@ -27,7 +27,7 @@ record ClusterNameTool(Optional<Path> directory) implements AutoCloseable {
       #!/bin/sh
       case "$*" in
         *cluster-name*) printf '%s\\n' "$HA_CLUSTER_NAME" ;;
-        *) echo "crm_attribute: an alert agent can ask for nothing but cluster-name" >&2; exit 105 ;;
+        *) echo "crm_attribute: an alert agent can query only cluster-name" >&2; exit 105 ;;
       esac
       """;
 
@@ -41,7 +41,7 @@ record ClusterNameTool(Optional<Path> directory) implements AutoCloseable {
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString(FOR_ALL));
       return new ClusterNameTool(made);
     } catch (IOException e) {
-      LOG.warn("an alert agent is run without {}: {}", NAME, e.toString());
+      LOG.warn("cannot provide {} to the alert agent: {}", NAME, e.toString());
       made.ifPresent(ClusterNameTool::remove);
       return new ClusterNameTool(Optional.empty());
     }
@@ -64,7 +64,7 @@ record ClusterNameTool(Optional<Path> directory) implements AutoCloseable {
       Files.deleteIfExists(directory.resolve(NAME));
       Files.deleteIfExists(directory);
     } catch (IOException e) {
-      LOG.warn("{} is left behind: {}", directory, e.toString());
+      LOG.warn("cannot remove {}: {}", directory, e.toString());
     }
   }
 }

@@ -1,4 +1,6 @@
 package ha.daemon.alert;
+import ha.model.plan.Problem.Severity;
+import ha.api.StatusProblem;
 
 import ha.api.Alert;
 import ha.api.Mailbox;
@@ -82,7 +84,7 @@ final class DroppedAlerts {
     return alert.at().plus(recipient.giveUp()).isBefore(now);
   }
 
-  /** Drops the alerts that are older than {@code give-up}. A notice stays until it is delivered. */
+  /** Drops the alerts that are older than {@code retry-for}. A notice stays until it is delivered. */
   void expire(Instant now) {
     Predicate<Alert> expired = alert -> !isNotice(alert) && isExpired(definition, alert, now);
     String why = "not delivered within " + Durations.text(definition.giveUp());
@@ -101,7 +103,7 @@ final class DroppedAlerts {
   }
 
   private static void log(String name, Alert alert, String why) {
-    LOG.warn("alert {}: dropped '{}' of {}: {}", name, AlertText.headline(alert), alert.at(), why);
+    LOG.warn("alert recipient {}: dropped {} from {}: {}", name, AlertText.forLog(alert), alert.at(), why);
   }
 
   /**
@@ -140,20 +142,9 @@ final class DroppedAlerts {
   }
 
   private Alert notice(AlertKind kind, long total, AlertView view, Alert.Serial id) {
-    return new Alert(
-        id,
-        kind,
-        NOTICE,
-        false,
-        view.at(),
-        view.at(),
-        Optional.empty(),
-        Optional.empty(),
-        "alerts for recipient %s were dropped (at least %s in total)"
-            .formatted(name, Phrases.counted(Math.clamp(total, 0, Integer.MAX_VALUE), "alert")),
-        "",
-        "read them on " + view.self() + ": journalctl -u had | grep dropped",
-        new TreeMap<>());
+    Severity severity = kind == AlertKind.ERROR ? Severity.ERROR : Severity.WARNING;
+    StatusProblem problem = StatusProblem.of(severity, new AlertEvents.AlertsDropped(name, total, view.self()));
+    return Alert.of(problem, id, NOTICE, view.at(), view.at());
   }
 
   private static boolean isNotice(Alert alert) {

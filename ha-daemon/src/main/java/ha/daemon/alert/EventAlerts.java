@@ -1,4 +1,11 @@
 package ha.daemon.alert;
+import ha.model.outage.Outage;
+import ha.model.event.ResourceEvents;
+import ha.model.event.NodeEvents;
+import ha.model.message.Fix;
+import ha.model.message.Described;
+import ha.model.message.Code;
+import ha.model.ledger.HistoryEvent;
 
 import ha.api.Alert;
 import ha.daemon.controller.event.CoreEffect;
@@ -22,10 +29,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The alerts that follow from an entry of the ledger, the same on every node, or from a result. */
+/** Creates the alerts for a log entry, identically on every node, or for an operation result. */
 final class EventAlerts {
-  /** More than one entry can make: one for each node. */
+  /** The range of alert numbers for one entry. Older daemons must arrive at the same numbers. */
   private static final int PER_ENTRY = 100;
+
+  /** Further outages that end with one entry share an alert, so they cannot flood a recipient. */
+  private static final int MAX_OUTAGES = 5;
 
   private final CoreEffect.TellEntry told;
   private final List<Alert> alerts = new ArrayList<>();
@@ -44,6 +54,7 @@ final class EventAlerts {
       case LedgerEntry.AttributeChanged e -> found.changed(e);
       case LedgerEntry _ -> {}
     }
+    found.endedOutages();
     return found.alerts;
   }
 
@@ -64,28 +75,9 @@ final class EventAlerts {
         .executionTime()
         .ifPresent(took -> details.put("exec_time", Long.toString(took.toMillis())));
     String name = result.resource().base();
-    String text =
-        "%s of %s on %s: %s%s"
-            .formatted(
-                result.operation(),
-                name,
-                node,
-                details.get("desc"),
-                result.exitReason().isEmpty() ? "" : "; " + result.exitReason());
-    return Optional.of(
-        new Alert(
-            id,
-            AlertKind.RESOURCE,
-            "resource " + name,
-            false,
-            at,
-            at,
-            Optional.of(node),
-            Optional.of(result.resource()),
-            text,
-            "",
-            "",
-            details));
+    Described event = new AlertEvents.OperationCompleted(result.resource(), node, result.operation(), details.getOrDefault("desc", ""), result.exitReason());
+    return Optional.of(new Alert(id, AlertKind.RESOURCE, "resource " + name, false, at, at, Optional.of(node), Optional.of(result.resource()),
+        event.text(), details, Optional.of(event.code()), event.fields()));
   }
 
   private void standing(NodeName node, NodeFact now) {
@@ -93,41 +85,20 @@ final class EventAlerts {
     boolean wasMember = was.standing() == Standing.MEMBER;
     if (now.standing() == Standing.MEMBER) {
       if (!wasMember || !was.incarnation().equals(now.incarnation())) {
-        String text =
-            node + " is a member" + (was.incarnation().equals(Incarnation.UNKNOWN) ? "" : " again");
         Instant since = wasMember || was.standing() == Standing.UNSEEN ? now.since() : was.since();
-        alerts.add(
-            new Alert(
-                id(),
-                AlertKind.NODE,
-                "node " + node,
-                true,
-                told.entry().at(),
-                since,
-                Optional.of(node),
-                Optional.empty(),
-                text,
-                "",
-                "",
-                state(node, "member")));
+        Described joined = new NodeEvents.NodeJoined(node);
+        alerts.add(new Alert(id(), AlertKind.NODE, "node " + node, true, told.entry().at(), since, Optional.of(node), Optional.empty(),
+            joined.text(), state(node, "member"), Optional.of(joined.code()), joined.fields()));
       }
     } else if (wasMember && now.standing() == Standing.LEFT) {
-      add(
-          AlertKind.NODE,
-          node,
-          history() + " (planned: its daemon was stopped, for example for an upgrade)",
-          "it takes part again once its daemon runs",
-          "",
-          state(node, "lost"));
+      Event left = Event.of(new NodeEvents.NodeLeft(node));
+      Event planned = new Event(left.text() + " (planned: its daemon was stopped, for example for an upgrade)", left.code(), left.fields());
+      alerts.add(alert(AlertKind.NODE, node, planned, state(node, "lost")).withAdvice("the node rejoins when its daemon starts", List.of(), false));
     } else if (wasMember) {
-      boolean off = now.standing() == Standing.FENCED;
-      add(
-          AlertKind.NODE,
-          node,
-          off ? node + " is no member any more" : history(),
-          off ? "" : "what ran there is taken over once it is known to be off",
-          "once it is back: hactl why-rebooted " + node,
-          state(node, "lost"));
+      Event lost = recorded(NodeEvents.NodeLost.class, node).orElse(Event.of(new AlertEvents.MembershipEnded(node)));
+      alerts.add(alert(AlertKind.NODE, node, lost, state(node, "lost")).withAdvice(
+          now.standing() == Standing.FENCED ? "" : "its resources fail over as soon as it is confirmed off",
+          List.of(Fix.hactl("why-rebooted", node).after("when the node is online again, run")), false));
     }
   }
 
@@ -138,30 +109,23 @@ final class EventAlerts {
   }
 
   private void fenced(NodeName node) {
-    add(
-        AlertKind.FENCING,
-        node,
-        history(),
-        "what ran there is started where it may run; hactl status shows where",
-        "",
-        fencing(node, true));
+    Event event = recorded(NodeEvents.FenceConfirmed.class, node).orElseGet(this::latest);
+    alerts.add(alert(AlertKind.FENCING, node, event, fencing(node, true, event))
+        .withAdvice("its resources start on other nodes where possible", List.of(), false));
   }
 
-  /** Only the first attempt: that it goes on failing is a problem of the status. */
+  /** Only the first attempt. If fencing keeps failing, that is a problem of the status. */
   private void notFenced(NodeName node) {
     if (told.after().fences().getLast().attempts() == 1) {
-      add(
-          AlertKind.FENCING,
-          node,
-          history(),
-          "is tried again; until then nothing that ran there is taken over",
-          "hactl status",
-          fencing(node, false));
+      Event event = recorded(NodeEvents.FenceFailed.class, node).orElseGet(this::latest);
+      alerts.add(alert(AlertKind.FENCING, node, event, fencing(node, false, event)).withAdvice(
+          "fencing is retried, but no resource fails over until " + node + " is confirmed off",
+          List.of(Fix.hactl("status").after("check the node and its fence device, then run")), true));
     }
   }
 
-  private SortedMap<String, String> fencing(NodeName node, boolean off) {
-    String desc = "Operation fence of %s: %s (%s)".formatted(node, off ? "OK" : "error", history());
+  private static SortedMap<String, String> fencing(NodeName node, boolean off, Event event) {
+    String desc = "Operation fence of %s: %s (%s)".formatted(node, off ? "OK" : "error", event.text());
     return new TreeMap<>(Map.of("task", "st_notify_fence", "rc", off ? "0" : "1", "desc", desc));
   }
 
@@ -170,20 +134,29 @@ final class EventAlerts {
     OperationKey key = new OperationKey(e.resource(), e.operation(), e.interval());
     // The ledger does not say how it ended or what was expected; an agent must see that it failed.
     int code = e.exitCode() > 0 ? e.exitCode() : OcfExitCode.GENERIC_ERROR;
-    alerts.add(
-        new Alert(
-            id(),
-            AlertKind.FAILURE,
-            "resource " + name,
-            false,
-            e.at(),
-            e.at(),
-            Optional.of(e.node()),
-            Optional.of(e.resource()),
-            history(),
-            "recovers it as the definitions say",
-            "hactl explain " + name,
-            OperationVariables.of(key, OperationRecord.Status.DONE, code, OcfExitCode.OK)));
+    Event event = recorded(ResourceEvents.OperationFailed.class, e.node()).orElseGet(this::latest);
+    alerts.add(new Alert(id(), AlertKind.FAILURE, "resource " + name, false, e.at(), e.at(), Optional.of(e.node()), Optional.of(e.resource()),
+            event.text(), OperationVariables.of(key, OperationRecord.Status.DONE, code, OcfExitCode.OK), event.code(), event.fields())
+        .withAdvice("the cluster applies the failure policy of the resource", List.of(Fix.hactl("explain", name)), false));
+  }
+
+  /** These have the kind {@code failure}, because older recipients know no other that fits. */
+  private void endedOutages() {
+    List<Outage> before = told.before().outages().ended();
+    List<Outage> after = told.after().outages().ended();
+    int known = before.isEmpty() ? 0 : after.lastIndexOf(before.getLast()) + 1;
+    List<Outage> ended = after.stream().skip(known).filter(outage -> !outage.cause().isPlanned()).toList();
+    Instant at = told.entry().at();
+    for (Outage outage : ended.subList(0, Math.min(MAX_OUTAGES, ended.size()))) {
+      Described event = ResourceEvents.OutageEnded.of(outage);
+      alerts.add(new Alert(id(), AlertKind.FAILURE, "outage " + outage.service(), true, at, outage.began(), outage.resumedOn(), Optional.of(outage.service()),
+          event.text() + "; cause: " + outage.why(), new TreeMap<>(), Optional.of(event.code()), event.fields()));
+    }
+    if (ended.size() > MAX_OUTAGES) {
+      Described event = new AlertEvents.MoreOutagesEnded(ended.stream().skip(MAX_OUTAGES).map(Outage::service).toList());
+      alerts.add(new Alert(id(), AlertKind.FAILURE, "outages", true, at, at, Optional.empty(), Optional.empty(), event.text(), new TreeMap<>(),
+          Optional.of(event.code()), event.fields()).withAdvice("", List.of(Fix.hactl("outages")), false));
+    }
   }
 
   private void changed(LedgerEntry.AttributeChanged e) {
@@ -193,17 +166,21 @@ final class EventAlerts {
       return; // What daemons tell each other.
     }
     String name = LastingAttributes.plain(Map.of(e.attribute(), "")).firstKey();
-    add(
-        AlertKind.ATTRIBUTE,
-        e.node(),
-        name + " of " + e.node() + e.value().map(value -> " is " + value).orElse(" is removed"),
-        "",
-        "",
-        new TreeMap<>(Map.of("attribute_name", name, "attribute_value", e.value().orElse(""))));
+    alerts.add(alert(AlertKind.ATTRIBUTE, e.node(), Event.of(new AlertEvents.AttributeChanged(e.node(), name, e.value())),
+        new TreeMap<>(Map.of("attribute_name", name, "attribute_value", e.value().orElse("")))));
   }
 
-  private String history() {
-    return told.after().history().getLast().text();
+  /** The event of that kind that this entry added to the history. */
+  private Optional<Event> recorded(Class<? extends Described> kind, NodeName node) {
+    return told.after().history().reversed().stream()
+        .takeWhile(event -> event.position().equals(told.after().position()))
+        .filter(event -> event.is(kind) && event.node().equals(Optional.of(node)))
+        .findFirst()
+        .map(Event::of);
+  }
+
+  private Event latest() {
+    return Event.of(told.after().history().getLast());
   }
 
   private Alert.Serial id() {
@@ -212,27 +189,18 @@ final class EventAlerts {
         "term " + position.term(), position.index() * PER_ENTRY + alerts.size());
   }
 
-  private void add(
-      AlertKind kind,
-      NodeName node,
-      String text,
-      String next,
-      String remedy,
-      SortedMap<String, String> details) {
+  private Alert alert(AlertKind kind, NodeName node, Event event, SortedMap<String, String> details) {
     Instant at = told.entry().at();
-    alerts.add(
-        new Alert(
-            id(),
-            kind,
-            Spelling.of(kind) + " " + node,
-            false,
-            at,
-            at,
-            Optional.of(node),
-            Optional.empty(),
-            text,
-            next,
-            remedy,
-            details));
+    return new Alert(id(), kind, Spelling.of(kind) + " " + node, false, at, at, Optional.of(node), Optional.empty(), event.text(), details, event.code(), event.fields());
+  }
+
+  private record Event(String text, Optional<Code> code, SortedMap<String, String> fields) {
+    static Event of(Described event) {
+      return new Event(event.text(), Optional.of(event.code()), event.fields());
+    }
+
+    static Event of(HistoryEvent event) {
+      return new Event(event.text(), event.code(), event.fields());
+    }
   }
 }

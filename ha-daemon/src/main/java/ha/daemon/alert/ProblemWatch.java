@@ -1,4 +1,10 @@
 package ha.daemon.alert;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.message.Code;
+import java.util.stream.Collectors;
+import java.util.Collection;
+import java.util.Set;
 
 import ha.api.Alert;
 import ha.api.Mailbox;
@@ -19,100 +25,115 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Which problems of the status one recipient is to be told, and which are over. What comes and goes
- * within {@link AlertDefinition#after} is neither. One thread.
+ * Decides which problems of the status one recipient is notified of, and which are resolved. A
+ * change counts only once it has lasted for {@link AlertDefinition#after}. Used by one thread.
  */
 final class ProblemWatch {
   private static final Duration REMINDER = Duration.ofDays(1);
 
-  /** While something is tried again its problem is not shown, and is not over either. */
+  /** The status hides a problem while the cluster retries, but it is not resolved then. */
   private static final Duration WHILE_AT_WORK = Duration.ofMinutes(2);
 
-  /** What is wrong comes first in a sentence; causes and counts, which change, follow. */
-  private static final Pattern CAUSES = Pattern.compile("[:;,] ");
-
+  /** By the identity of the problem. */
   private final Map<String, MonoTime> appeared = new HashMap<>();
+
+  /** By the key of the open alert. */
   private final Map<String, MonoTime> vanished = new HashMap<>();
 
-  /** Somebody else watches from now on. */
+  /**
+   * @param alerts to be delivered
+   * @param adopted open alerts of an older version with the code of their problem; only stored
+   */
+  record Changes(List<Alert> alerts, List<Alert> adopted) {}
+
+  /** Another node watches from now on. */
   void forget() {
     appeared.clear();
     vanished.clear();
   }
 
   /**
-   * What is to be said now.
+   * The changes that are due now.
    *
-   * @param open what was told and is not over
+   * @param open the alerts of problems that were reported and are not resolved
    */
-  List<Alert> news(
-      AlertDefinition recipient, AlertView view, List<Alert> open, Supplier<Alert.Serial> ids) {
+  Changes changes(AlertDefinition recipient, AlertView view, List<Alert> open, Supplier<Alert.Serial> ids) {
     Map<String, StatusProblem> present = new LinkedHashMap<>();
-    view.problems().forEach(problem -> present.putIfAbsent(about(problem), problem));
-    Map<String, Alert> told = new LinkedHashMap<>();
-    open.forEach(alert -> told.put(alert.about(), alert));
+    view.problems().forEach(problem -> present.putIfAbsent(identity(problem), problem));
     appeared.keySet().retainAll(present.keySet());
-    vanished
-        .keySet()
-        .removeIf(about -> present.containsKey(about) || !told.containsKey(about) || !view.leads());
-
-    List<Alert> news = new ArrayList<>();
-    // Who does not lead knows too little to call anything over.
-    for (Alert alert : view.leads() ? open : List.<Alert>of()) {
-      if (!present.containsKey(alert.about())) {
-        Duration gone = view.now().since(vanished.computeIfAbsent(alert.about(), _ -> view.now()));
-        if (gone.compareTo(recipient.after()) >= 0
-            && (view.settled() || gone.compareTo(WHILE_AT_WORK) >= 0)) {
-          news.add(alert.ended(ids.get(), view.at()));
-        }
-      }
-    }
+    Map<String, Alert> reported = reported(present, open, view.leads());
+    List<Alert> alerts = resolved(recipient, view, without(open, reported.values()), ids);
+    List<Alert> adopted = new ArrayList<>();
     int room = Mailbox.MOST - open.size();
     for (Map.Entry<String, StatusProblem> entry : present.entrySet()) {
       StatusProblem problem = entry.getValue();
-      Optional<Alert> last = Optional.ofNullable(told.get(entry.getKey()));
       Duration lasts = view.now().since(appeared.computeIfAbsent(entry.getKey(), _ -> view.now()));
-      boolean due =
-          lasts.compareTo(recipient.after()) >= 0 && recipient.kinds().contains(kind(problem));
-      if (due && (last.isPresent() ? isNews(problem, last.get(), view.at()) : room-- > 0)) {
-        Instant since = last.map(Alert::since).or(problem::since).orElse(view.at().minus(lasts));
-        news.add(alert(problem, ids.get(), view.at(), since));
+      if (lasts.compareTo(recipient.after()) < 0 || !recipient.kinds().contains(Alert.kindOf(problem))) {
+        continue;
+      }
+      Alert last = reported.get(entry.getKey());
+      if (last == null) {
+        if (room-- > 0) {
+          Instant since = problem.since().orElse(view.at().minus(lasts));
+          alerts.add(Alert.of(problem, ids.get(), entry.getKey(), view.at(), since));
+        }
+      } else if (isDueAgain(problem, last, view.at())) {
+        alerts.add(Alert.of(problem, ids.get(), last.about(), view.at(), last.since()));
+      } else if (last.code().isEmpty() && last.kind() == Alert.kindOf(problem)) {
+        // The key stays, because recipients and older daemons know the alert by it.
+        adopted.add(Alert.of(problem, last.id(), last.about(), last.at(), last.since()));
       }
     }
-    return news;
+    return new Changes(alerts, adopted);
   }
 
-  private static boolean isNews(StatusProblem problem, Alert last, Instant at) {
-    boolean worse = kind(problem) == AlertKind.ERROR && last.kind() == AlertKind.WARNING;
-    return worse || last.at().plus(REMINDER).isBefore(at);
+  /** The open alert of each present problem that has one, by the identity of the problem. */
+  private static Map<String, Alert> reported(Map<String, StatusProblem> present, List<Alert> open, boolean leads) {
+    Map<String, Alert> reported = new HashMap<>();
+    open.forEach(alert -> reported.putIfAbsent(identity(alert), alert));
+    reported.keySet().retainAll(present.keySet());
+    List<StatusProblem> unreported =
+        present.values().stream().filter(problem -> !reported.containsKey(identity(problem))).toList();
+    LegacyAlerts.match(unreported, without(open, reported.values()), leads)
+        .forEach((problem, alert) -> reported.put(identity(problem), alert));
+    return reported;
   }
 
-  private static String about(StatusProblem problem) {
-    return CAUSES.split(problem.text(), 2)[0]
-        + problem.resource().map(resource -> " / " + resource.base()).orElse("")
-        + problem.node().map(node -> " / " + node).orElse("");
+  private static List<Alert> without(List<Alert> all, Collection<Alert> some) {
+    Set<String> keys = some.stream().map(Alert::about).collect(Collectors.toSet());
+    return all.stream().filter(alert -> !keys.contains(alert.about())).toList();
   }
 
-  private static AlertKind kind(StatusProblem problem) {
-    return switch (problem.severity()) {
-      case ERROR -> AlertKind.ERROR;
-      case WARNING -> AlertKind.WARNING;
-    };
+  private List<Alert> resolved(AlertDefinition recipient, AlertView view, List<Alert> orphans, Supplier<Alert.Serial> ids) {
+    // Only the leader knows enough to declare a problem resolved.
+    List<Alert> candidates = view.leads() ? orphans : List.of();
+    vanished.keySet().retainAll(candidates.stream().map(Alert::about).collect(Collectors.toSet()));
+    List<Alert> resolved = new ArrayList<>();
+    for (Alert alert : candidates) {
+      Duration gone = view.now().since(vanished.computeIfAbsent(alert.about(), _ -> view.now()));
+      if (gone.compareTo(recipient.after()) >= 0 && (view.settled() || gone.compareTo(WHILE_AT_WORK) >= 0)) {
+        resolved.add(alert.ended(ids.get(), view.at()));
+      }
+    }
+    return resolved;
   }
 
-  private static Alert alert(StatusProblem problem, Alert.Serial id, Instant at, Instant since) {
-    return new Alert(
-        id,
-        kind(problem),
-        about(problem),
-        false,
-        at,
-        since,
-        problem.node(),
-        problem.resource(),
-        problem.text(),
-        problem.next(),
-        problem.remedy(),
-        new TreeMap<>());
+  private static boolean isDueAgain(StatusProblem problem, Alert last, Instant at) {
+    boolean worse = Alert.kindOf(problem) == AlertKind.ERROR && last.kind() == AlertKind.WARNING;
+    boolean nowNeedsAction = problem.requiresAction() && last.needsAction().equals(Optional.of(false));
+    return worse || nowNeedsAction || last.at().plus(REMINDER).isBefore(at);
+  }
+
+  private static String identity(StatusProblem problem) {
+    return identity(problem.code(), problem.resource(), problem.node(), problem.subject());
+  }
+
+  /** An older daemon that passes an alert on removes its code, but keeps its key. */
+  private static String identity(Alert alert) {
+    return alert.code().isEmpty() ? alert.about() : identity(alert.code(), alert.resource(), alert.node(), alert.subject());
+  }
+
+  private static String identity(Optional<Code> code, Optional<ResourceId> resource, Optional<NodeName> node, Optional<String> subject) {
+    return String.join("/", code.map(Code::value).orElse(""), resource.map(ResourceId::base).orElse(""), node.map(NodeName::value).orElse(""), subject.orElse(""));
   }
 }

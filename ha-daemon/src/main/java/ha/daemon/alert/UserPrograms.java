@@ -32,7 +32,7 @@ record UserPrograms(String user, Commands commands) {
       String name, List<String> arguments, SortedMap<String, String> variables, Duration timeout)
       throws Undelivered, InterruptedException {
     if (Tools.find(name).isEmpty()) {
-      throw Undelivered.unreached(name + " is not there, or cannot be executed");
+      throw Undelivered.unreached(name + " does not exist or is not executable");
     }
     RunAs other = new RunAs(user, Optional.empty());
     boolean root = isRoot();
@@ -52,13 +52,13 @@ record UserPrograms(String user, Commands commands) {
           throw Undelivered.refused(
               name
                   + (root ? ", run as " + user + "," : "")
-                  + " ended with "
+                  + " exited with code "
                   + e.code()
                   + Tools.said(masked(e.output(), variables)));
       case CommandOutcome.Signalled e ->
-          throw Undelivered.refused(name + " was ended by signal " + e.signal());
+          throw Undelivered.refused(name + " was killed by signal " + e.signal());
       case CommandOutcome.Expired _ ->
-          throw Undelivered.unreached(name + " was not done after " + Durations.text(timeout));
+          throw Undelivered.unreached(name + " timed out after " + Durations.text(timeout));
       case CommandOutcome.NotStarted e -> throw Undelivered.unreached(e.reason());
     };
   }
@@ -67,7 +67,7 @@ record UserPrograms(String user, Commands commands) {
     try {
       return FileOwner.processUser() == 0;
     } catch (IOException e) {
-      throw Undelivered.unreached("it is not known whose process this is: " + e.getMessage());
+      throw Undelivered.unreached("cannot determine the user of the daemon: " + e.getMessage());
     }
   }
 

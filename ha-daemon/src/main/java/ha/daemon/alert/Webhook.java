@@ -71,7 +71,7 @@ final class Webhook implements Transport {
         + webhook
             .url()
             .map(url -> "at " + host(url))
-            .orElseGet(() -> "in " + webhook.urlFile().orElseThrow())
+            .orElseGet(() -> "with the URL in " + webhook.urlFile().orElseThrow())
         + webhook.format().map(format -> " (" + Spelling.of(format) + ")").orElse(formatHint);
   }
 
@@ -106,7 +106,7 @@ final class Webhook implements Transport {
       new Post(WebhookRequest.of(webhook, url, token, message), timeout).run();
     } catch (MalformedURLException | IllegalArgumentException e) {
       throw Undelivered.unreached(
-          "the URL or the token for " + host(url) + " is not valid in HTTP");
+          "the URL or the token for " + host(url) + " contains characters that HTTP does not allow");
     }
   }
 
@@ -118,7 +118,7 @@ final class Webhook implements Transport {
     return Optional.of(Transport.secret(file).strip())
         .filter(AlertDefinition.ByWebhook::isUrl)
         .orElseThrow(
-            () -> Undelivered.unreached(file + " holds no URL of HTTP, or one with a login"));
+            () -> Undelivered.unreached(file + " must contain an HTTP or HTTPS URL without a user name or password"));
   }
 
   private record Response(int status, Duration retryAfter) {}
@@ -151,16 +151,16 @@ final class Webhook implements Transport {
       try {
         response = await(connection());
       } catch (SocketTimeoutException | TimeoutException e) {
-        throw Undelivered.unreached(target + " did not answer within " + Durations.text(timeout));
+        throw Undelivered.unreached(target + " did not respond within " + Durations.text(timeout));
       } catch (UnknownHostException e) {
         String name = proxy.map(via -> "proxy " + via).orElse(target);
-        throw Undelivered.unreached("the name of " + name + " is not known");
+        throw Undelivered.unreached("cannot resolve the host name of " + name);
       } catch (IOException e) {
         // Some servers close the connection on a request that they dislike.
         throw connected ? Undelivered.refused(describe(e)) : Undelivered.unreached(describe(e));
       }
       if (response.status() / 100 != 2) {
-        String why = target + " answered with status " + response.status() + formatHint;
+        String why = target + " returned HTTP status " + response.status() + formatHint;
         throw switch (response.status()) {
           case 400, 413, 422 -> Undelivered.invalid(why);
           case 429, 503 -> Undelivered.busy(why, response.retryAfter());
@@ -174,17 +174,17 @@ final class Webhook implements Transport {
     private String describe(IOException e) {
       Matcher tunnel = TUNNEL_ERROR.matcher(String.valueOf(e.getMessage()));
       if (tunnel.find()) {
-        return target + ": the proxy answered with status " + tunnel.group(1);
+        return target + ": the proxy returned HTTP status " + tunnel.group(1);
       } else if (e.getCause() instanceof CertificateException) {
-        return "%s: %s (trusted CAs: %s; ca-file sets others)"
+        return "%s: %s (trusted CAs: %s; set ca-file to trust others)"
             .formatted(
                 target,
                 e.getMessage(),
-                trusted.map(Path::toString).orElse("those of Java, as the system has no bundle"));
+                trusted.map(Path::toString).orElse("Java's built-in list, because the system has no CA bundle"));
       } else if (e instanceof SocketException || e instanceof SSLException) {
         return target + ": " + e.getMessage();
       }
-      return target + " cannot be spoken with in HTTP: " + e.getClass().getSimpleName();
+      return target + " did not return a valid HTTP response: " + e.getClass().getSimpleName();
     }
 
     private HttpURLConnection connection() throws IOException, Undelivered {

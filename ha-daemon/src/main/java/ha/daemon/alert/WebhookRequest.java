@@ -1,4 +1,5 @@
 package ha.daemon.alert;
+import ha.model.message.Code;
 
 import ha.api.Alert;
 import ha.api.AlertMessage;
@@ -163,14 +164,14 @@ record WebhookRequest(String url, Map<String, String> headers, String body) {
     if (!isResolved(message)) {
       Map<String, Object> payload = new TreeMap<>();
       payload.put(
-          "summary", PAGERDUTY_SUMMARY.apply(message.cluster() + ": " + AlertText.headline(alert)));
+          "summary", PAGERDUTY_SUMMARY.apply(message.cluster() + ": " + AlertText.summary(alert, message.down())));
       payload.put("source", alert.node().map(NodeName::value).orElse(message.cluster()));
       payload.put("severity", Spelling.of(urgency(message)));
       payload.put("timestamp", time(alert));
       payload.put("group", message.cluster());
       payload.put("class", Spelling.of(alert.kind()));
       alert.resource().ifPresent(resource -> payload.put("component", resource.base()));
-      payload.put("custom_details", Map.of("text", message.text()));
+      payload.put("custom_details", Map.of("text", message.text(), "code", alert.code().map(Code::value).orElse(""), "needs_action", alert.requiresAction()));
       event.put("payload", payload);
     }
     return event;
@@ -214,6 +215,11 @@ record WebhookRequest(String url, Map<String, String> headers, String body) {
       case NODE -> alert.node().map(NodeName::value).orElse("");
       case RESOURCE -> alert.resource().map(ResourceId::base).orElse("");
       case TIME -> time(alert);
+      case DOWN -> AlertText.names(message.down());
+      case NEEDS_ACTION -> Boolean.toString(message.requiresAction());
+      case CODE -> alert.code().map(Code::value).orElse("");
+      case FIELDS -> Json.text(alert.fields());
+      case FIXES -> alert.remedy();
     };
   }
 

@@ -2,8 +2,9 @@ package ha.daemon.call;
 
 import ha.model.message.Coded;
 
-/** The codes of errors that concern keys, passwords, the web console or one daemon. */
+/** The codes of errors that concern keys, passwords, alerts, the web console or one daemon. */
 public enum DaemonError implements Coded {
+  ALERT_DELIVERY_FAILED,
   ALL_NODES_REQUIRED,
   CONSOLE_FOREIGN_REQUEST,
   CONSOLE_LOGIN_REQUIRED,
@@ -11,6 +12,7 @@ public enum DaemonError implements Coded {
   DAEMON_RESTART_FAILED,
   KEY_FILE_CONFLICT,
   KEY_ROTATION_INCOMPLETE,
+  NO_SUCH_RECIPIENT,
   NODE_FILE_ERROR,
   NODE_KEY_NOT_ACCEPTED,
   PASSWORD_CHANGE_UNSUPPORTED,

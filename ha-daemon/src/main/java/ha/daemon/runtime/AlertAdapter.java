@@ -1,4 +1,7 @@
 package ha.daemon.runtime;
+import ha.model.message.Fix;
+import ha.daemon.call.DaemonError;
+import ha.api.RequestError;
 import ha.daemon.runtime.loop.Loop;
 
 import ha.api.ApiError;
@@ -98,8 +101,8 @@ final class AlertAdapter implements AutoCloseable {
           ? ApiReply.ok(new NodeAlerts(config.node(), Instant.now(), false, List.of()))
           : ApiReply.failed(
               ApiError.Kind.NOT_FOUND,
-              "no alerts are defined",
-              "write them under 'alerts' in the definitions: docs/ALERTS.md");
+              DaemonError.NO_SUCH_RECIPIENT, "no alert recipients are configured",
+ Fix.hactl("config", "edit").after("to add one under 'alerts' (see docs/ALERTS.md), run"));
     }
     try {
       Alerting here = alerting.join();
@@ -107,7 +110,7 @@ final class AlertAdapter implements AutoCloseable {
       return here.answer(call);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return ApiReply.failed(ApiError.Kind.TIMED_OUT, "this daemon ends", "hactl status");
+      return ApiReply.failed(ApiError.Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "the daemon is shutting down", Fix.hactl("status"));
     }
   }
 
@@ -151,7 +154,7 @@ final class AlertAdapter implements AutoCloseable {
       }
       long count = missed.getAndSet(0);
       if (count > 0) {
-        LOG.warn("too much happened at once: of {} events no alert is made on this node", count);
+        LOG.warn("the event queue overflowed; this node created no alerts for {} events", count);
       }
       view.ifPresent(here::look);
     } catch (RuntimeException e) {

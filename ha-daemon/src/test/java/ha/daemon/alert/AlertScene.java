@@ -1,4 +1,5 @@
 package ha.daemon.alert;
+import ha.api.ClusterStatus.DownService;
 
 import ha.api.AlertMessage;
 import ha.api.Queries;
@@ -66,6 +67,7 @@ final class AlertScene implements AutoCloseable {
 
   Optional<NodeName> leader = Optional.of(ALICE);
   List<StatusProblem> problems = List.of();
+  List<DownService> down = List.of();
   boolean settled = true;
 
   private final Path directory;
@@ -197,7 +199,7 @@ final class AlertScene implements AutoCloseable {
                     settled,
                     others,
                     nodes.firstKey().equals(self),
-                    problems));
+                    problems, down));
         for (Thread thread = threads.poll(); thread != null; thread = threads.poll()) {
           thread.join();
         }

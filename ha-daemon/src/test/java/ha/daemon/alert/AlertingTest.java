@@ -1,4 +1,6 @@
 package ha.daemon.alert;
+import ha.model.message.ProblemKind;
+import ha.model.message.Fix;
 
 import static ha.daemon.alert.AlertScene.ALICE;
 import static ha.daemon.alert.AlertScene.BOB;
@@ -39,17 +41,20 @@ class AlertingTest {
     return new AlertScene(directory, "{mail: root}");
   }
 
+  /** A problem whose identity is its subject. */
+  public record Sample(String subject, String text, String next) implements ProblemKind {
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.hactl("explain", "web"));
+    }
+  }
+
   static List<StatusProblem> problem(Problem.Severity severity, String text) {
-    return List.of(
-        new StatusProblem(
-            severity,
-            Optional.empty(),
-            Optional.empty(),
-            text,
-            Optional.empty(),
-            "tries again",
-            Optional.empty(),
-            "hactl explain web"));
+    return problem(severity, text, text);
+  }
+
+  private static List<StatusProblem> problem(Problem.Severity severity, String subject, String text) {
+    return List.of(StatusProblem.of(severity, new Sample(subject, text, "tries again")));
   }
 
   @Test
@@ -71,14 +76,16 @@ class AlertingTest {
               """
               night: bob lost: silent for 1 s
                 at TIME
-                by itself: what ran there is taken over once it is known to be off
-                to do: once it is back: hactl why-rebooted bob
+                next: its resources fail over as soon as it is confirmed off
+                suggestion: when the node is online again, run: hactl why-rebooted bob
+                code: node-lost
 
               night: bob is off: read back (bob-bmc)
                 at TIME
-                by itself: what ran there is started where it may run; hactl status shows where
+                next: its resources start on other nodes where possible
+                code: fence-confirmed
 
-              Told by alice at TIME. Nothing is wrong now.\
+              Sent by alice at TIME. The cluster is healthy now.\
               """);
     }
   }
@@ -89,13 +96,13 @@ class AlertingTest {
       scene.problems = problem(Problem.Severity.ERROR, "db is blocked");
       scene.pass(5);
       for (int count = 1; count <= 30; count++) {
-        scene.problems = problem(Problem.Severity.WARNING, "web fails, " + count + " times");
+        scene.problems = problem(Problem.Severity.WARNING, "web", "web fails, " + count + " times");
         scene.pass(1);
       }
       scene.problems = List.of();
       scene.settled = false;
       scene.pass(60); // It is tried again.
-      scene.problems = problem(Problem.Severity.ERROR, "web fails, for good");
+      scene.problems = problem(Problem.Severity.ERROR, "web", "web has failed for good");
       scene.pass(20);
       scene.stop(ALICE);
       scene.leads(BOB);
@@ -110,10 +117,10 @@ class AlertingTest {
       assertThat(scene.told())
           .containsExactly(
               "WARNING: web fails, 11 times",
-              "ERROR: web fails, for good",
-              "OVER: web fails, for good");
+              "ERROR: web has failed for good",
+              "RESOLVED: web has failed for good");
       assertThat(scene.taken.getFirst().text())
-          .contains("by itself: tries again", "to do: hactl explain web", "since ");
+          .contains("next: tries again", "suggestion: hactl explain web", "code: sample", "since ");
     }
   }
 
@@ -156,7 +163,7 @@ class AlertingTest {
       scene.leads(CAROL);
       scene.problems = List.of();
       scene.pass(20);
-      assertThat(scene.told()).endsWith("OVER: a link is down", "OVER: no quorum");
+      assertThat(scene.told()).endsWith("RESOLVED: a link is down", "RESOLVED: no quorum");
     }
   }
 
@@ -179,7 +186,7 @@ class AlertingTest {
       scene.pass(30);
 
       assertThat(scene.told())
-          .containsExactly(FAILED, "ERROR: no quorum", FAILED, "OVER: no quorum");
+          .containsExactly(FAILED, "ERROR: no quorum", FAILED, "RESOLVED: no quorum");
     }
   }
 
@@ -213,10 +220,7 @@ class AlertingTest {
         at,
         Optional.empty(),
         Optional.empty(),
-        "number " + number,
-        "",
-        "",
-        new TreeMap<>(details));
+        "number " + number, new TreeMap<>(details), Optional.empty(), new TreeMap<>());
   }
 
   @Test
@@ -329,10 +333,7 @@ class AlertingTest {
               at,
               Optional.empty(),
               Optional.empty(),
-              "",
-              "",
-              "",
-              new TreeMap<>()));
+"", new TreeMap<>(), Optional.empty(), new TreeMap<>()));
     }
     Mailbox box = Mailbox.EMPTY.with(alerts);
 

@@ -184,7 +184,7 @@ class RejectedAlertsTest {
       scene.problems = List.of();
       scene.pass(20);
 
-      assertThat(scene.told()).endsWith("ERROR: web is down", "OVER: web is down");
+      assertThat(scene.told()).endsWith("ERROR: web is down", "RESOLVED: web is down");
     }
   }
 

@@ -51,7 +51,7 @@ class TransportTest {
   }
 
   private static AlertMessage plain() {
-    return new AlertMessage("a\n.\nb", "night", "night", AlertScene.ALICE, true, MESSAGE.alerts());
+    return new AlertMessage("a\n.\nb", "night", "night", AlertScene.ALICE, true, MESSAGE.alerts(), List.of());
   }
 
   private Transport agent(String script) throws IOException {
@@ -77,6 +77,11 @@ class TransportTest {
             "CRM_alert_kind=node",
             "CRM_alert_node=alice",
             "CRM_alert_desc=member",
+            "CRM_alert_code=alert-test-requested",
+            "CRM_alert_fields={\"author\":\"anna\",\"node\":\"alice\"}",
+            "CRM_alert_fixes=[]",
+            "CRM_alert_needs_action=false",
+            "CRM_alert_down=",
             "CRM_notify_node=alice",
             "CRM_notify_desc=member",
             "CRM_alert_timestamp=86400.000005",
@@ -108,10 +113,10 @@ class TransportTest {
   void anAgentThatFailsIsQuotedWithoutItsSecrets() throws IOException {
     Transport failing = agent("echo no such community $trap_community at $chat; exit 3");
     assertThatThrownBy(() -> failing.deliver(plain(), LONG))
-        .hasMessageEndingWith("ended with 3: no such community <masked> at <masked>");
+        .hasMessageEndingWith("exited with code 3: no such community <masked> at <masked>");
     Transport hanging = agent("sleep 60");
     assertThatThrownBy(() -> hanging.deliver(plain(), Duration.ofSeconds(1)))
-        .hasMessageEndingWith("was not done after 1s");
+        .hasMessageEndingWith("timed out after 1s");
   }
 
   @Test
@@ -130,7 +135,7 @@ class TransportTest {
     of(new AlertDefinition.ByMail(
             List.of("a@example.org", "root"), Optional.of("ha"), sendmail, USER))
         .deliver(
-            new AlertMessage("a\n.\nb", "nächte", "night", AlertScene.ALICE, true, List.of()),
+            new AlertMessage("a\n.\nb", "nächte", "night", AlertScene.ALICE, true, List.of(), List.of()),
             LONG);
 
     assertThat(Files.readString(Path.of(sendmail + ".out")))
@@ -173,11 +178,11 @@ class TransportTest {
       for (int refusal : List.of(302, 401, 500)) {
         status.set(refusal);
         assertThatThrownBy(() -> webhook.deliver(MESSAGE, LONG))
-            .hasMessage(host + " answered with status " + refusal);
+            .hasMessage(host + " returned HTTP status " + refusal);
       }
       status.set(0);
       assertThatThrownBy(() -> webhook.deliver(MESSAGE, Duration.ofMillis(200)))
-          .hasMessage(host + " did not answer within 200ms");
+          .hasMessage(host + " did not respond within 200ms");
     } finally {
       server.stop(0);
     }

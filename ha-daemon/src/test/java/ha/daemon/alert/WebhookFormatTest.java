@@ -1,4 +1,7 @@
 package ha.daemon.alert;
+import java.util.Optional;
+import ha.model.ResourceId;
+import ha.api.ClusterStatus.DownService;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -80,7 +83,7 @@ class WebhookFormatTest {
       scene.pass(15);
 
       assertThat(service.violations).isEmpty();
-      assertThat(service.shown.getFirst()).contains("test from alice, asked for by jörg");
+      assertThat(service.shown.getFirst()).contains("test alert from alice, requested by jörg");
       String shown = String.join("\n", service.shown);
       for (int i = 0; i < 12; i++) {
         assertThat(shown)
@@ -132,6 +135,20 @@ class WebhookFormatTest {
       StandInService.Request first = service.requests.getFirst();
       assertThat(first.json().path("a").path("b").asString()).contains(AWKWARD);
       assertThat(first.header("Authorization")).isEqualTo("Key " + StandInService.ROUTING_KEY);
+    }
+  }
+
+  @Test
+  void aTemplateGetsTheTypedValuesAndTheServicesThatAreDown() throws Exception {
+    String keys = "template: '{{code}}|{{down}}|{{needs-action}}|{{fixes}}|{{fields}}', headers: {Content-Type: text/plain}, after: 1s";
+    try (StandInService service = new StandInService(WebhookFormat.NTFY);
+        AlertScene scene = scene(service, keys)) {
+      scene.problems = AlertingTest.problem(Problem.Severity.ERROR, "x");
+      scene.down = List.of(new DownService(new ResourceId("web"), Optional.empty(), Optional.empty(), true));
+      scene.pass(5);
+
+      assertThat(service.requests.getFirst().body())
+          .isEqualTo("sample|web|true|hactl explain web|{\"next\":\"tries again\",\"subject\":\"x\",\"text\":\"x\"}");
     }
   }
 

@@ -47,7 +47,7 @@ class WebhookProxyTest {
       assertThat(proxy.heads.getFirst()).startsWith("POST http://127.0.0.9:81/hook ");
       assertThatThrownBy(
               () -> webhook(recipient, "http_proxy", proxy.address()).deliver(TEST, TIMEOUT))
-          .hasMessage("127.0.0.9:81 (via proxy " + proxy.address() + ") answered with status 407");
+          .hasMessage("127.0.0.9:81 (via proxy " + proxy.address() + ") returned HTTP status 407");
     }
   }
 
@@ -65,7 +65,7 @@ class WebhookProxyTest {
         new StandInProxy(Optional.of(certificate.context().getSocketFactory()))) {
       String wrong = "http://anna:hunter2@" + proxy.address();
       assertThatThrownBy(() -> webhook(trusting, "https_proxy", wrong).deliver(TEST, TIMEOUT))
-          .hasMessageEndingWith("the proxy answered with status 407")
+          .hasMessageEndingWith("the proxy returned HTTP status 407")
           .hasMessageNotContaining("hunter2");
       assertThat(proxy.heads).as("one request without the login, one with it").hasSize(2);
 

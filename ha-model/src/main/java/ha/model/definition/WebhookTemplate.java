@@ -19,12 +19,17 @@ public record WebhookTemplate(String text) {
     SENDER(false),
     SEVERITY(false),
     TOKEN(false),
+    DOWN(false),
+    NEEDS_ACTION(false),
     KIND(true),
     STATE(true),
     KEY(true),
     NODE(true),
     RESOURCE(true),
-    TIME(true);
+    TIME(true),
+    CODE(true),
+    FIELDS(true),
+    FIXES(true);
 
     private final boolean perAlert;
 

@@ -1,4 +1,6 @@
 package ha.daemon.api.status;
+import ha.model.message.ProblemKind;
+import ha.model.message.Fix;
 import ha.daemon.api.view.ApiView;
 
 import ha.api.StatusProblem;
@@ -14,11 +16,34 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Recipients of alerts that cannot be reached. Each node tells its own failures by attributes:
- * since when, a space, and why.
+ * Alert recipients that cannot be reached. Each node publishes its own failures as attributes with
+ * the start time, a space and the cause.
  */
 public final class AlertFailures {
   private static final String ATTRIBUTE = "#alert/";
+
+  /** Delivery to a recipient fails from these nodes. */
+  public record AlertRecipientFailing(String recipient, List<NodeName> nodes, String cause) implements ProblemKind {
+    @Override
+    public String text() {
+      return "alerts to %s cannot be delivered: %s (from %s)".formatted(recipient, cause, Phrases.list(nodes));
+    }
+
+    @Override
+    public String next() {
+      return "delivery of the pending alerts is retried";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.hactl("alerts", "test", recipient).after("fix the cause, then run"));
+    }
+
+    @Override
+    public String subject() {
+      return recipient;
+    }
+  }
 
   private AlertFailures() {}
 
@@ -34,11 +59,7 @@ public final class AlertFailures {
 
   /** Whether the problem is that this recipient fails. */
   public static boolean isOf(String recipient, StatusProblem problem) {
-    return problem.text().startsWith(begin(recipient));
-  }
-
-  private static String begin(String recipient) {
-    return "alert " + recipient + " cannot be delivered: ";
+    return problem.is(AlertRecipientFailing.class) && problem.subject().equals(Optional.of(recipient));
   }
 
   /** Of each recipient the nodes that fail to reach it. */
@@ -72,19 +93,11 @@ public final class AlertFailures {
   }
 
   private static Optional<StatusProblem> problem(String name, SortedMap<NodeName, String> said) {
-    String nodes = Phrases.list(said.keySet());
     return said.values().stream()
         .min(Comparator.naturalOrder())
         .map(first -> first.split(" ", 2))
         .map(first ->
-            new StatusProblem(
-                Problem.Severity.WARNING,
-                Optional.empty(),
-                Optional.empty(),
-                begin(name) + first[1] + " (from " + nodes + ")",
-                Optional.of(Instant.ofEpochSecond(Long.parseLong(first[0]))),
-                "what waits is tried again and again",
-                Optional.empty(),
-                "mend the cause, then: hactl alerts test " + name));
+            StatusProblem.of(Problem.Severity.WARNING, new AlertRecipientFailing(name, List.copyOf(said.keySet()), first[1]))
+ .withTimes(Optional.of(Instant.ofEpochSecond(Long.parseLong(first[0]))), Optional.empty()));
   }
 }
