@@ -1,9 +1,12 @@
 // What the pages read of the API. The records in ha.api say what each field means.
+// Optional fields are absent in the answers of older daemons.
 
 type Instant = string;
 type AccessRole = "VIEWER" | "OPERATOR" | "ADMIN";
 type Session = { user: string; role: AccessRole; node: string; cluster: string };
-type ApiError = { kind: string; message: string; remedy: string };
+type Duration = string;
+type Fix = { instruction: string; command: string[] };
+type ApiError = { kind: string; message: string; remedy: string; code?: string | null };
 type SourcePosition = { file: string; line: number; column: number };
 
 type ClusterStatus = {
@@ -27,6 +30,22 @@ type ClusterStatus = {
   resources: ResourceStatus[];
   overrides: OverrideFact[];
   problems: StatusProblem[];
+  down?: DownService[];
+};
+
+type DownService = {
+  service: string;
+  since: Instant | null;
+  node: string | null;
+  needsAction: boolean;
+};
+
+type OutageItem = {
+  outage: { service: string; began: Instant; ended: Instant | null; resumedOn: string | null };
+  planned: boolean;
+  why: string;
+  duration: Duration;
+  phases: { detection: Duration; fencing: Duration; start: Duration };
 };
 
 type CheckState = "UNCHECKED" | "OK" | "FAILED";
@@ -49,6 +68,8 @@ type NodeStatus = {
   keeps: string[];
   version: string | null;
   installed: string | null;
+  attributes?: Record<string, string>;
+  booting?: boolean | null;
 };
 
 type ResourceStatus = {
@@ -90,6 +111,9 @@ type StatusProblem = {
   next: string;
   nextAt: Instant | null;
   remedy: string;
+  code?: string | null;
+  fixes?: Fix[];
+  needsAction?: boolean | null;
 };
 
 type OperatorOverride = { expires?: Instant | null } & (
@@ -111,12 +135,18 @@ type HistoryEvent = {
   node: string | null;
   author: string;
   gravity?: "ROUTINE" | "CHANGE" | "TROUBLE";
+  code?: string;
 };
 
 type Cause = {
   text: string;
   position: SourcePosition;
-  remedies: { kind: "COMMAND" | "EDIT" | "ACT" | "WAIT"; text: string; position: SourcePosition }[];
+  remedies: {
+    kind: "COMMAND" | "EDIT" | "ACT" | "WAIT";
+    text: string;
+    position: SourcePosition;
+    fix?: Fix | null;
+  }[];
 };
 
 type Place = { name: string; verdict: "HERE" | "NEXT" | "POSSIBLE" | "NO"; causes: Cause[] };
@@ -176,6 +206,8 @@ type FenceRecord = {
   ordered: Instant;
   ended: Instant | null;
   outcome: "UNDER_WAY" | "CONFIRMED" | "FAILED";
+  outcomeUnknown?: boolean;
+  attempts: number;
   author: string;
   reason: string;
   detail: string;
@@ -198,6 +230,7 @@ type Answers = {
   session: Session;
   explain: { answers: Answer[] };
   history: { events: HistoryEvent[]; more: boolean };
+  outages: { recording: boolean; outages: OutageItem[] };
   progress: { cursor: string; settled: boolean; events: ProgressLine[] };
   "what-if": WhatIf;
   "fence-checks": { checks: FenceCheck[]; warnings?: { text: string; remedy: string }[] };

@@ -23,7 +23,7 @@ export function Frame() {
     return el(
       "main.door",
       logo(),
-      el("h1", silent ? "The daemon tells no status. Trying again…" : "Connecting…"),
+      el("h1", silent ? "The daemon does not respond. Retrying…" : "Connecting…"),
     );
   return h(Console, { status, stale: silent !== undefined });
 }
@@ -35,7 +35,7 @@ const door = (why) =>
     logo(),
     el("h1", "Not logged in"),
     el("p.faint", capital(why.message), "."),
-    el("p", "On any node, this prints a link that lets you in once:"),
+    el("p", "To get a one-time login link, run this command on any node:"),
     line("hactl console"),
   );
 
@@ -95,7 +95,10 @@ function Console({ status, stale }) {
         { key: `${path}/${name}` },
         page
           ? h(page.view, { status, name })
-          : heading("No such page", "There is none at this address, or your role may not see it."),
+          : heading(
+              "Page not found",
+              "This page does not exist, or your role has no access to it.",
+            ),
       ),
     ),
     h(CommandDialog, { status }),

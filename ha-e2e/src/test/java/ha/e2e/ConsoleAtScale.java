@@ -55,7 +55,7 @@ class ConsoleAtScale {
   }
 
   private static void imagine(Browser browser) {
-    browser.click("If it dies: carol");
+    browser.click("Simulate failure: carol");
     browser.await("it is drawn", "document.querySelector('.fate')");
   }
 

@@ -93,7 +93,7 @@ class ConsolePagesTest {
     browser.awaitText("h1", "Not logged in");
 
     browser.open(link);
-    browser.awaitText("main", "was used already");
+    browser.awaitText("main", "has already been used");
     assertThat(browser.barriers()).isEmpty();
   }
 
@@ -104,10 +104,10 @@ class ConsolePagesTest {
       {"", "started on " + cluster.webNode()},
       {"timeline", "was applied: test"},
       {"dependencies", "site runs where cache runs"},
-      {"fencing", "Every other member can fence it"},
-      {"orders", "goes by its definitions alone"},
+      {"fencing", "Every other member can fence this node"},
+      {"orders", "No overrides are active"},
       {"definitions/3", "agent: stateful"},
-      {"node/bob", "Not yet: take it out first"},
+      {"node/bob", "Put the node in standby first"},
       {"resource/web", "web runs on " + cluster.webNode()},
     };
     for (String[] page : pages) {
@@ -128,27 +128,28 @@ class ConsolePagesTest {
     String node = cluster.webNode();
     browser.go("node/" + node);
 
-    browser.tabTo("Take out");
+    browser.tabTo("Standby");
     browser.press(Keys.ENTER, Keys.ENTER);
     browser.awaitText("dialog", "move web from " + node);
     browser.tabTo("Reason");
     browser.press("it's the fan");
     browser.awaitText("dialog code", "hactl standby " + node + " --reason 'it'\\''s the fan'");
     assertThat(browser.barriers()).isEmpty();
+    browser.photograph("console-command");
     assertThat(cluster.awaitWhole().overrides()).as("nothing is ordered yet").isEmpty();
 
     browser.tabTo("Put " + node + " in standby");
     browser.press(Keys.ENTER);
-    browser.awaitText("dialog", "The cluster has settled");
+    browser.awaitText("dialog", "All actions have finished");
     assertThat(cluster.webNode()).isNotEqualTo(node);
     browser.press(Keys.ESCAPE);
-    browser.awaitText("main", "Yes, " + node + " may be switched off now");
+    browser.awaitText("main", "You can reboot or power off " + node + " now");
 
     browser.press("5");
     browser.awaitText("tbody tr", "it's the fan");
     assertThat(browser.barriers()).isEmpty();
     assertThat(cluster.hactl("bob", "unstandby", node).exitCode()).isZero();
-    browser.awaitText("main", "goes by its definitions alone");
+    browser.awaitText("main", "No overrides are active");
   }
 
   @Test
@@ -174,7 +175,7 @@ class ConsolePagesTest {
     String victim = cluster.webNode();
     String survivor = cluster.other(victim).name();
     Browser browser = loggedIn(cluster, victim);
-    browser.click("If it dies: " + victim);
+    browser.click("Simulate failure: " + victim);
     browser.awaitText("tbody th", "would move to");
     String heir = webRow(browser).replaceFirst(".* would move to (\\w+).*", "$1");
     assertThat(browser.barriers()).isEmpty();
@@ -182,7 +183,7 @@ class ConsolePagesTest {
 
     cluster.node(victim).staysOff(true);
     cluster.node(victim).powerOff();
-    browser.awaitText(".truth", "No news from " + victim);
+    browser.awaitText(".truth", "No updates from " + victim);
     assertThat(browser.holds("document.querySelector('main.stale')")).isTrue();
     assertThat(browser.texts("h1").getFirst()).startsWith("Last known");
     assertThat(browser.barriers()).isEmpty();
@@ -194,6 +195,11 @@ class ConsolePagesTest {
     TestCluster.await("the map follows", () -> webRow(browser).endsWith("started on " + heir));
     browser.go("timeline");
     browser.awaitText(".events .is-bad", victim + " lost");
+    browser.awaitText("table.list", "node " + victim + " was lost");
+    browser.awaitText("table.list", "resumed on " + heir);
+    assertThat(browser.holds("document.querySelector('.lane .span .fencing')")).isTrue();
+    assertThat(browser.barriers()).isEmpty();
+    browser.photograph("console-timeline");
 
     browser.go("");
     cluster.node(victim).staysOff(false);
@@ -245,6 +251,44 @@ class ConsolePagesTest {
   }
 
   @Test
+  void onlyAFixThatMatchesACommandExactlyGetsAButton(TestCluster cluster) {
+    List<String> buttons =
+        loggedIn(cluster, "alice")
+            .strings(
+                """
+                const { advised } = await import("/base/commands.js");
+                return [
+                  "hactl fence confirm bob --reason REASON",
+                  "hactl quorum force --off bob --reason TEXT",
+                  "hactl cleanup web --node bob",
+                  "hactl fence test bob --power-cycle",
+                  "hactl fence test NODE",
+                  "hactl maintenance off bob",
+                  "systemctl restart had",
+                ].map((text) => advised({ command: text.split(" ") })?.title ?? "");
+                """);
+
+    assertThat(buttons)
+        .containsExactly("Confirm that bob is off", "Force quorum without bob", "Clear the failures of web on bob", "", "", "", "");
+  }
+
+  @Test
+  void theBannerNamesAFailedServiceAndOffersItsFix(TestCluster cluster) {
+    Browser browser = loggedIn(cluster, "alice");
+    assertThat(cluster.hactl("alice", "resource", "add", "mail", "dummy", "fail-on=start", "--yes", "--no-wait").exitCode()).isZero();
+
+    browser.awaitText("h1", "mail is down");
+    browser.awaitText(".down", "An administrator must act");
+    browser.awaitText(".problems .code", "[resource-down-after-failures]");
+    browser.awaitText(".advice button", "Clean up");
+    assertThat(browser.barriers()).isEmpty();
+    browser.photograph("console-problem");
+
+    assertThat(cluster.hactl("alice", "resource", "remove", "mail", "--yes").exitCode()).isZero();
+    browser.awaitText("h1", "Healthy");
+  }
+
+  @Test
   void viewerSeesAllAndIsOfferedNothing(TestCluster cluster) {
     Needs.root();
     Browser browser = loggedIn(cluster, "alice");
@@ -255,7 +299,7 @@ class ConsolePagesTest {
     browser.open(linkOfNobody(cluster));
 
     browser.awaitText(".who", "nobody · viewer");
-    assertThat(browser.texts("nav a")).contains("Timeline").doesNotContain("Definitions");
+    assertThat(browser.texts("nav a")).contains("Timeline").doesNotContain("Configuration");
     for (String page :
         List.of("", "dependencies", "fencing", "orders", "node/bob", "resource/web")) {
       browser.go(page);

@@ -10,9 +10,10 @@ const PATIENCE_MS = 50_000;
 export class Refusal extends Error {
   /** @param {number} status of HTTP; 0: no answer @param {Partial<ApiError>} error */
   constructor(status, error) {
-    super(error.message ?? `the daemon answered with status ${status}`);
+    super(error.message ?? `the daemon returned HTTP status ${status}`);
     this.status = status;
     this.remedy = error.remedy ?? "";
+    this.code = error.code;
   }
 }
 
@@ -27,7 +28,7 @@ async function call(method, path, body) {
       signal: AbortSignal.timeout(PATIENCE_MS),
     });
   } catch {
-    throw new Refusal(0, { message: "the daemon does not answer" });
+    throw new Refusal(0, { message: "the daemon does not respond" });
   }
   if (!response.ok) throw new Refusal(response.status, await response.json().catch(() => ({})));
   return method === "DELETE" ? undefined : response.json();

@@ -1,11 +1,11 @@
-// Everything that the console can order, each with the line of hactl that does the same.
+// The commands of the console, each with the equivalent hactl command.
 
 /** @type {(resource: string, to?: string) => Command} */
 export const migrate = (resource, to) => ({
   label: "Move",
   title: to ? `Move ${resource} to ${to}` : `Move ${resource}`,
   meaning:
-    "It migrates live where it can; else it is stopped and started there. No preference is left behind.",
+    "The resource is migrated live if possible. Otherwise it is stopped and then started on the other node. No location constraint remains.",
   line: ["migrate", resource, ...(to ? ["--to", to] : [])],
   order: { type: "MigrateOrder", resource, to },
   role: "OPERATOR",
@@ -15,7 +15,7 @@ export const migrate = (resource, to) => ({
 export const start = (resource) => ({
   label: "Start",
   title: `Start ${resource}`,
-  meaning: "It may run again, wherever the cluster finds a place for it.",
+  meaning: "The cluster starts the resource on a suitable node.",
   line: ["start", resource],
   order: { type: "TargetRoleOrder", resource, role: "STARTED" },
   role: "OPERATOR",
@@ -25,7 +25,8 @@ export const start = (resource) => ({
 export const stop = (resource) => ({
   label: "Stop",
   title: `Stop ${resource}`,
-  meaning: "It is stopped, with all that stands on it, until somebody starts it.",
+  meaning:
+    "The resource and all resources that depend on it stay stopped until you start it again.",
   line: ["stop", resource],
   order: { type: "TargetRoleOrder", resource, role: "STOPPED" },
   role: "OPERATOR",
@@ -36,7 +37,7 @@ export const stop = (resource) => ({
 export const restart = (resource) => ({
   label: "Restart",
   title: `Restart ${resource}`,
-  meaning: "It is stopped and started again, with all that stands on it.",
+  meaning: "The resource and all resources that depend on it are stopped and started again.",
   line: ["restart", resource],
   order: { type: "RestartOrder", resource },
   role: "OPERATOR",
@@ -44,10 +45,10 @@ export const restart = (resource) => ({
 
 /** @type {(resource: string, node?: string) => Command} */
 export const cleanup = (resource, node) => ({
-  label: "Forget failures",
-  title: `Forget the failures of ${resource}${node ? ` on ${node}` : ""}`,
+  label: "Clean up",
+  title: `Clear the failures of ${resource}${node ? ` on ${node}` : ""}`,
   meaning:
-    "This mends nothing: what failed is tried again, and fails again unless its cause is gone.",
+    "The cluster resets the fail count and retries. Fix the cause first, or the resource will fail again.",
   line: ["cleanup", resource, ...(node ? ["--node", node] : [])],
   order: { type: "CleanupOrder", resource, node },
   role: "OPERATOR",
@@ -55,9 +56,9 @@ export const cleanup = (resource, node) => ({
 
 /** @type {(node: string) => Command} */
 export const standby = (node) => ({
-  label: "Take out",
+  label: "Standby",
   title: `Put ${node} in standby`,
-  meaning: "Everything moves off it, and nothing comes back until the standby ends.",
+  meaning: "All resources move to other nodes. The node runs no resources until the standby ends.",
   line: ["standby", node],
   order: { type: "StandbyOrder", node, on: true },
   role: "OPERATOR",
@@ -66,21 +67,21 @@ export const standby = (node) => ({
 
 /** @type {(node: string) => Command} */
 export const unstandby = (node) => ({
-  label: "Bring back",
+  label: "End standby",
   title: `End the standby of ${node}`,
-  meaning: "Resources may run there again.",
+  meaning: "The node can run resources again.",
   line: ["unstandby", node],
   order: { type: "StandbyOrder", node, on: false },
   role: "OPERATOR",
 });
 
-/** Of neither a node nor a resource: the cluster. @type {(on: boolean, of?: { node?: string, resource?: string }) => Command} */
+/** Without a node or resource, it applies to the cluster. @type {(on: boolean, of?: { node?: string, resource?: string }) => Command} */
 export const maintenance = (on, { node, resource } = {}) => ({
   label: on ? "Maintenance" : "End maintenance",
-  title: `${on ? "Begin" : "End"} maintenance of ${node ?? resource ?? "the cluster"}`,
+  title: `${on ? "Start" : "End"} maintenance mode for ${node ?? resource ?? "the cluster"}`,
   meaning: on
-    ? "Hands off: what runs goes on running, but what fails is not recovered."
-    : "The cluster acts again on what it finds.",
+    ? "Running resources keep running, but the cluster does not recover them if they fail."
+    : "The cluster starts, stops and recovers the resources again.",
   line: [
     "maintenance",
     on ? "on" : "off",
@@ -93,10 +94,10 @@ export const maintenance = (on, { node, resource } = {}) => ({
 
 /** @type {(node: string) => Command} */
 export const fenceTest = (node) => ({
-  label: "Check now",
-  title: `Check the fencing of ${node}`,
+  label: "Test",
+  title: `Test the fence devices of ${node}`,
   meaning:
-    "Every other member asks its fence devices whether they would fence it. Nothing is switched.",
+    "Every other member checks that it can use this node's fence devices. The node is not powered off.",
   line: ["fence", "test", node],
   order: { type: "FenceTestOrder", node },
   role: "OPERATOR",
@@ -107,7 +108,7 @@ export const fence = (node) => ({
   label: "Fence",
   title: `Fence ${node}`,
   meaning:
-    "Its power is cut without a shutdown, and switched on again. What runs there is started elsewhere.",
+    "The node is powered off without a clean shutdown, and then powered on again. Its resources fail over to other nodes.",
   line: ["fence", "now", node],
   order: { type: "FenceOrder", node, mode: "REBOOT" },
   role: "OPERATOR",
@@ -115,15 +116,15 @@ export const fence = (node) => ({
 });
 
 /** @param {string} names */
-const onYourWord = (names) =>
-  `If ${names} still runs, both sides write to the same disks and data is lost. ` +
-  "Make sure that the power is off, not only that nothing answers.";
+const dataLossWarning = (names) =>
+  `If ${names} is still running, two nodes can write to the same disks and corrupt data. ` +
+  "Make sure that it is powered off. A node that does not respond may still be running.";
 
 /** @type {(node: string) => Command} */
 export const confirmOff = (node) => ({
   label: "Confirm off",
   title: `Confirm that ${node} is off`,
-  meaning: `On your word, what it held is started elsewhere. ${onYourWord(node)}`,
+  meaning: `The cluster cannot verify this. It starts the resources of ${node} on other nodes. ${dataLossWarning(node)}`,
   line: ["fence", "confirm", node],
   order: { type: "FenceConfirmOrder", node },
   role: "ADMIN",
@@ -132,11 +133,11 @@ export const confirmOff = (node) => ({
 });
 
 /** @type {(names: string) => Command} */
-export const leadAlone = (names) => ({
-  label: "Lead alone",
-  title: `Lead without ${names}`,
-  meaning: `This node starts all it can; newer definitions and data elsewhere are passed over. ${onYourWord(names)}`,
-  line: ["quorum", "lead-alone", "--off", names],
+export const forceQuorum = (names) => ({
+  label: "Force quorum",
+  title: `Force quorum without ${names}`,
+  meaning: `This node starts all resources that it can run, even if ${names} has a newer configuration or newer data. ${dataLossWarning(names)}`,
+  line: ["quorum", "force", "--off", names],
   order: { type: "LeadAloneOrder", off: names.split(",") },
   role: "ADMIN",
   typed: names,
@@ -147,37 +148,38 @@ export const leadAlone = (names) => ({
 export const revoke = (ticket) => ({
   label: "Revoke",
   title: `Revoke the ticket ${ticket}`,
-  meaning: "This site holds it no longer; its loss policy says what happens to what needs it.",
+  meaning:
+    "This site loses the ticket. The loss policy decides what happens to the resources that require it.",
   line: ["ticket", "revoke", ticket],
   order: { type: "TicketOrder", ticket, state: "REVOKED" },
   role: "ADMIN",
 });
 
-/** @type {[RegExp, (...words: string[]) => Command][]} */
-const ADVICE = [
-  [/^migrate (\S+)(?: --to (\S+))?$/, migrate],
-  [/^start (\S+)$/, start],
-  [/^restart (\S+)$/, restart],
-  [/^cleanup (\S+)(?: --node (\S+))?$/, cleanup],
-  [/^unstandby (\S+)$/, unstandby],
-  [/^maintenance off$/, () => maintenance(false)],
-  [/^fence test (\S+)$/, fenceTest],
-  [/^fence confirm (\S+)$/, confirmOff],
-  [/^quorum lead-alone --off (\S+)$/, leadAlone],
-];
-
-/** The command of a line that the daemon advises, if the console has it. @param {string} line */
-export function advised(line) {
-  const words = line.replace(/^hactl | --reason .*$/g, "");
-  for (const [pattern, make] of ADVICE) {
-    const found = pattern.exec(words);
-    if (found) return make(...found.slice(1));
-  }
-  return undefined;
+/** The console's command for a suggested fix, if it has one. @param {Fix} fix */
+export function advised({ command }) {
+  // The dialog asks for the reason.
+  const words = command.filter((word, i) => word !== "--reason" && command[i - 1] !== "--reason");
+  const [program, ...line] = words;
+  // A placeholder such as NODE is for the user to fill in.
+  if (program !== "hactl" || line.some((word) => PLACEHOLDERS.includes(word))) return undefined;
+  const [, first = "", second = "", third = ""] = line;
+  const candidates = [
+    ...[migrate, start, restart, cleanup, standby, unstandby].map((make) => make(first)),
+    migrate(first, third),
+    cleanup(first, third),
+    maintenance(false),
+    fenceTest(second),
+    confirmOff(second),
+    forceQuorum(third),
+  ];
+  // Only an exact match counts, so that a button never does something else than the fix shows.
+  return candidates.find((one) => JSON.stringify(one.line) === JSON.stringify(line));
 }
 
-/** As it is typed into a shell. @param {string[]} words */
-export const shellLine = (words) =>
-  ["hactl", ...words]
+const PLACEHOLDERS = ["NODE", "RESOURCE"];
+
+/** A command as it is typed into a shell. @param {string[]} words */
+export const shellLine = (words, program = "hactl") =>
+  [program, ...words]
     .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
     .join(" ");

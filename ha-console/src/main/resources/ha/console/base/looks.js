@@ -11,9 +11,11 @@ const look = (sign, words) => ({ sign, words });
 /** @param {ClusterStatus} status */
 export function clusterLook(status) {
   const errors = status.problems.filter((p) => p.severity === "ERROR").length;
+  const down = downLook(status);
+  if (down) return down;
   if (!status.quorum.held) return look("bad", "No quorum");
   if (errors) return look("bad", counted(errors, "problem"));
-  if (status.maintenance) return look("doubtful", "Maintenance: hands off");
+  if (status.maintenance) return look("doubtful", "Maintenance mode");
   if (status.problems.length) return look("doubtful", counted(status.problems.length, "warning"));
   const away = status.nodes.filter((node) => node.standing !== "MEMBER").map((node) => node.name);
   if (status.settled && away.length)
@@ -21,7 +23,18 @@ export function clusterLook(status) {
       "doubtful",
       `Running without ${away.length > 2 ? counted(away.length, "node") : away.join(" and ")}`,
     );
-  return status.settled ? look("ok", "All is well") : look("busy", "Working");
+  return status.settled ? look("ok", "Healthy") : look("busy", "Working");
+}
+
+/** An older leader does not report the services that are down. @param {ClusterStatus} status */
+function downLook({ down = [] }) {
+  if (!down.length) return undefined;
+  const names = down.map(({ service }) => service);
+  const who =
+    names.length > 3
+      ? counted(names.length, "service")
+      : new Intl.ListFormat("en-GB").format(names);
+  return look("bad", `${who} ${names.length > 1 ? "are" : "is"} down`);
 }
 
 const STANDINGS = {
@@ -36,7 +49,9 @@ const STANDINGS = {
 
 /** @param {NodeStatus} node @param {ClusterStatus} status */
 export function nodeLook(node, status) {
-  const { sign, words } = STANDINGS[node.standing];
+  const { sign, words } = node.booting
+    ? look("busy", "booting (fenced)")
+    : STANDINGS[node.standing];
   const more = [
     status.leader === node.name && "leader",
     status.witnesses.includes(node.name) && "witness",
@@ -59,7 +74,7 @@ export function fencingLook({ fenceDevices }) {
   const unchecked = fenceDevices.some((d) => d.state === "UNCHECKED");
   if (unchecked) return look("doubtful", "fencing not checked");
   return fenceDevices.some((d) => proofOf(d) === "UNPROVEN")
-    ? look("doubtful", "fence device not proven")
+    ? look("doubtful", "fence device not verified")
     : look("ok", "can be fenced");
 }
 

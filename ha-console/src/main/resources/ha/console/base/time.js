@@ -28,6 +28,17 @@ export function rough(ms) {
   return s < 172_800 ? `${Math.round(s / 3600)} h` : `${Math.round(s / 86_400)} d`;
 }
 
+/** "250 ms", "3.2 s", "4 min 5 s". @param {number} ms */
+export function precise(ms) {
+  const s = Math.floor(ms / 1000);
+  if (s < 1) return `${Math.floor(ms)} ms`;
+  if (s < 10) return `${Math.floor(ms / 100) / 10} s`;
+  if (s < 120) return `${s} s`;
+  return s < 3600
+    ? `${Math.floor(s / 60)} min ${s % 60} s`
+    : `${Math.floor(s / 3600)} h ${Math.floor(s / 60) % 60} min`;
+}
+
 /** Milliseconds of a duration such as "PT1M2.5S". @param {string} text */
 export function duration(text) {
   const [, hours, minutes, s] = /^PT(?:(\d+)H)?(?:(\d+)M)?(?:([\d.]+)S)?$/.exec(text) ?? [];

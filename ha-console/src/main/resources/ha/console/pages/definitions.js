@@ -9,7 +9,13 @@ import { answered, heading, panel } from "../parts/panel.js";
 /** @param {{ status: ClusterStatus, name: string }} props the name is the number of a line */
 export function Definitions({ status, name }) {
   return [
-    heading("Definitions", ["They are changed with ", el("code", "hactl apply FILE"), "."]),
+    heading("Configuration", [
+      "To change it, run ",
+      el("code", "hactl config edit"),
+      " or ",
+      el("code", "hactl apply FILE"),
+      ".",
+    ]),
     el(
       "div.columns",
       panel(`Revision ${status.revision}`, Text, { marked: Number(name) }),

@@ -1,4 +1,4 @@
-// What stands on what.
+// The dependencies between resources.
 
 import { useAnswer } from "../base/answer.js";
 import { get } from "../base/api.js";
@@ -15,9 +15,9 @@ export function Dependencies({ status }) {
   return [
     heading(
       "Dependencies",
-      "An arrow leads from a resource to what stands on it; a dashed one is only a wish.",
+      "An arrow points from a resource to a resource that depends on it. A dashed arrow is an optional constraint.",
     ),
-    panel("What stands on what", Drawings, { asked, status }),
+    panel("Dependency graph", Drawings, { asked, status }),
     panel("All constraints between resources", Sentences, { asked }),
   ];
 }
@@ -26,7 +26,7 @@ export function Dependencies({ status }) {
 function Drawings({ asked, status }) {
   return answered(asked, ({ dependencies }) => {
     const drawn = graphs(status.resources, dependencies);
-    return drawn.length ? drawn : nothing("Each resource stands alone.");
+    return drawn.length ? drawn : nothing("No resource depends on another.");
   });
 }
 
@@ -43,7 +43,7 @@ export function Sentences({ asked, about }) {
             shown.map((d) => el("li", d.text, " ", source(d.position))),
           )
         : nothing("None."),
-      more && nothing("There are more than can be shown."),
+      more && nothing("The list is truncated."),
     ];
   });
 }

@@ -13,7 +13,7 @@ import { state } from "../parts/signs.js";
 
 /** @type {Record<FenceRecord["outcome"], Look>} */
 const OUTCOMES = {
-  UNDER_WAY: { sign: "busy", words: "under way" },
+  UNDER_WAY: { sign: "busy", words: "in progress" },
   CONFIRMED: { sign: "ok", words: "confirmed off" },
   FAILED: { sign: "bad", words: "failed" },
 };
@@ -26,13 +26,13 @@ export function Fencing({ status }) {
   return [
     heading(
       "Fencing",
-      "What a lost node held is started elsewhere only once that node is known to be off.",
+      "The resources of a lost node fail over only after the node is confirmed off.",
     ),
     el(
       "div.cards",
       names.map((name) => panel(nodeLink(name), FenceChecks, { name }, offer(fenceTest(name)))),
     ),
-    panel("Past fencings", Past, {}),
+    panel("Fence history", Past, {}),
   ];
 }
 
@@ -42,15 +42,24 @@ function Past() {
     ({ fencings }) =>
       fencings.length
         ? table(
-            ["When", "Node", "Outcome", "Why", "Ordered by"],
+            ["Time", "Node", "Result", "Attempts", "Reason", "Requested by"],
             fencings.map((f) => [
               moment(f.ordered),
               nodeLink(f.node),
-              el("div", state(OUTCOMES[f.outcome]), el("span.aside", f.detail)),
+              el(
+                "div",
+                state(
+                  f.outcomeUnknown
+                    ? { sign: "doubtful", words: "outcome unknown" }
+                    : OUTCOMES[f.outcome],
+                ),
+                el("span.aside", f.detail),
+              ),
+              String(f.attempts),
               f.reason,
               f.author,
             ]),
           )
-        : nothing("No node was ever fenced."),
+        : nothing("No node has been fenced."),
   );
 }

@@ -25,7 +25,7 @@ export function NodePage({ status, name }) {
   const node = status.nodes.find((n) => n.name === name);
   const member = node?.standing === "MEMBER";
   const whatIf = useWhatIf(member ? [name] : []);
-  if (!node) return heading(name, "The cluster has no such node.");
+  if (!node) return heading(name, "This node does not exist.");
   const holds = !status.witnesses.includes(name);
   const problems = status.problems.filter((p) => p.node === name);
   const overrides = overridesOf(status, "node", [name]);
@@ -48,16 +48,16 @@ export function NodePage({ status, name }) {
       "div.columns.even",
       el(
         "div.stack",
-        panel("May I reboot it now?", MayReboot, { node, status, whatIf }),
-        overrides.length > 0 && panel("Orders in force", OverrideList, { overrides }),
-        member && panel("If it dies now", IfItDies, { whatIf }),
-        panel("What runs here, and what may not", Explanation, { name, ofNode: true }),
+        panel("Reboot check", MayReboot, { node, status, whatIf }),
+        overrides.length > 0 && panel("Active overrides", OverrideList, { overrides }),
+        member && panel("If this node fails", IfItDies, { whatIf }),
+        panel("Resource placement", Explanation, { name, ofNode: true }),
       ),
       el(
         "div.stack",
         holds && panel("Fencing", FenceChecks, { name }, offer(fenceTest(name))),
-        panel("Machine", Machine, { node, status }),
-        panel("Lately", Lately, { node: name }),
+        panel("Host", Host, { node, status }),
+        panel("Recent events", Lately, { node: name }),
       ),
     ),
   ];
@@ -72,14 +72,15 @@ function IfItDies({ whatIf }) {
 }
 
 /** @param {{ node: NodeStatus, status: ClusterStatus }} props */
-function Machine({ node, status }) {
+function Host({ node, status }) {
+  const attributes = Object.entries(node.attributes ?? {});
   const links = node.links.map(({ address, state, lostPercent }) =>
     el(
       "div",
       signed(
         lostPercent ? "doubtful" : LINKS[state],
         `${address} ${state.toLowerCase()}`,
-        lostPercent && `, loses ${lostPercent} %`,
+        lostPercent && `, ${lostPercent}% packet loss`,
       ),
     ),
   );
@@ -87,13 +88,20 @@ function Machine({ node, status }) {
     "dl.facts",
     links.length > 0 && [
       el("dt", "Links"),
-      el("dd", links, el("span.aside", `as ${status.answeredBy} sees them`)),
+      el("dd", links, el("span.aside", `as seen from ${status.answeredBy}`)),
     ],
     node.version && [
       el("dt", "Version"),
       el("dd", node.version, node.installed && `; ${node.installed} is installed`),
     ],
-    el("dt", "Last end"),
+    attributes.length > 0 && [
+      el("dt", "Attributes"),
+      el(
+        "dd",
+        attributes.map(([name, value]) => el("div", el("code", `${name}=${value}`))),
+      ),
+    ],
+    el("dt", "Last shutdown"),
     el("dd", h(LastEnd, { name: node.name })),
   );
 }

@@ -1,4 +1,4 @@
-// Every order in force, on one page.
+// All active overrides.
 
 import { maintenance } from "../base/commands.js";
 import { offer } from "../parts/offer.js";
@@ -9,10 +9,10 @@ import { heading, panel } from "../parts/panel.js";
 export function Orders({ status }) {
   return [
     heading(
-      "Orders",
-      "Whatever overrides the definitions, with its owner and its end.",
-      offer(!status.maintenance && maintenance(true), "Maintenance of the cluster"),
+      "Overrides",
+      "Standby, maintenance mode, stopped resources and other settings that override the configuration.",
+      offer(!status.maintenance && maintenance(true), "Cluster maintenance"),
     ),
-    panel("In force", OverrideTable, { overrides: status.overrides }),
+    panel("Active overrides", OverrideTable, { overrides: status.overrides }),
   ];
 }

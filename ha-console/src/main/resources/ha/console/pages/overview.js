@@ -15,8 +15,9 @@ import {
 import { lastVisit } from "../base/preferences.js";
 import { address } from "../base/route.js";
 import { ago, HOUR_MS, now } from "../base/time.js";
-import { eventList, isByPerson, isTrouble } from "../parts/events.js";
+import { eventList, isByPerson, isInternal, isTrouble } from "../parts/events.js";
 import { NodeMap } from "../parts/map.js";
+import { DownServices } from "../parts/outages.js";
 import { OverrideList } from "../parts/overrides.js";
 import { Alone, answered, choice, nothing, panel, search } from "../parts/panel.js";
 import { Problems } from "../parts/problems.js";
@@ -32,16 +33,16 @@ export function Overview({ status }) {
     el(
       "div.columns",
       { class: status.nodes.length > 5 && "stacked" },
-      panel("What runs where", Placement, { status }),
+      panel("Resources", Placement, { status }),
       el(
         "div.stack",
         panel(
-          "Orders in force",
+          "Active overrides",
           OverrideList,
           { overrides: status.overrides },
-          link("orders", "All orders"),
+          link("orders", "All overrides"),
         ),
-        panel("What happened", Recent, {}, link("timeline", "Timeline")),
+        panel("Recent events", Recent, {}, link("timeline", "Timeline")),
       ),
     ),
   ];
@@ -50,6 +51,7 @@ export function Overview({ status }) {
 /** @param {{ status: ClusterStatus }} props */
 function Verdict({ status }) {
   const look = clusterLook(status);
+  const down = status.down ?? [];
   const members = status.nodes.filter((node) => node.standing === "MEMBER").length;
   const wanted = allResources(status).filter(
     (r) => !r.children.length && r.targetRole !== "STOPPED",
@@ -57,7 +59,7 @@ function Verdict({ status }) {
   const running = wanted.filter((r) =>
     r.instances.some((i) => ["STARTED", "UNPROMOTED", "PROMOTED"].includes(i.state)),
   );
-  const counts = `${members} of ${counted(status.nodes.length, "node")} in the cluster · ${running.length} of ${counted(wanted.length, "resource")} running`;
+  const counts = `${members} of ${counted(status.nodes.length, "node")} online · ${running.length} of ${counted(wanted.length, "resource")} running`;
   return el(
     `div.verdict.is-${look.sign}`,
     el(
@@ -66,9 +68,14 @@ function Verdict({ status }) {
       el(
         "div",
         el("h1", { tabIndex: -1 }, silentSince.value && "Last known: ", look.words),
-        el("p", status.revision ? counts : "No definitions yet: hactl apply FILE"),
+        el(
+          "p",
+          !status.quorum.held && down.length > 0 && "No quorum · ",
+          status.revision ? counts : "No configuration yet. Run hactl apply FILE.",
+        ),
       ),
     ),
+    h(DownServices, { down }),
     h(Problems, { problems: status.problems }),
   );
 }
@@ -99,7 +106,7 @@ function Placement({ status }) {
     el(
       "div.tools",
       search("Find resource, agent, node", text, setText),
-      choice("Resources shown", ["all", "needing a look"], shown, setShown),
+      choice("Resources shown", ["all", "need attention"], shown, setShown),
     ),
     el(
       "div",
@@ -109,15 +116,19 @@ function Placement({ status }) {
           "div.imagined",
           el(
             "div",
-            el("strong", "Only imagined; nothing is done"),
+            el("strong", "Simulation only. No changes are made."),
             answered(asked, (whatIf) => whatIf && el("p", verdict(whatIf))),
           ),
-          el("button", { onClick: () => setLost([]) }, "Back to now"),
+          el("button", { onClick: () => setLost([]) }, "End simulation"),
         ),
     ),
     h(NodeMap, { status, resources, lost, whatIf: asked.answer ?? undefined, toggle }),
     !resources.length &&
-      nothing(status.resources.length ? "No resource is like that." : "No resources are defined."),
+      nothing(
+        status.resources.length
+          ? "No resource matches the filter."
+          : "No resources are configured.",
+      ),
   ];
 }
 
@@ -132,6 +143,10 @@ function Recent() {
     el("p.faint", visit ? ["Since your last visit, ", ago(visit)] : "In the last 24 hours"),
     events.some(isTrouble) &&
       el("p", el("strong", signed("bad", counted(events.filter(isTrouble).length, "failure")))),
-    eventList(events.filter((event) => event.gravity !== "ROUTINE" || isByPerson(event)).slice(-6)),
+    eventList(
+      events
+        .filter((event) => !isInternal(event) && (event.gravity !== "ROUTINE" || isByPerson(event)))
+        .slice(-6),
+    ),
   ]);
 }

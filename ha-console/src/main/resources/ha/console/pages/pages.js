@@ -23,8 +23,8 @@ export const PAGES = [
   { path: "timeline", view: Timeline, label: "Timeline" },
   { path: "dependencies", view: Dependencies, label: "Dependencies" },
   { path: "fencing", view: Fencing, label: "Fencing" },
-  { path: "orders", view: Orders, label: "Orders" },
-  { path: "definitions", view: Definitions, label: "Definitions", role: "OPERATOR" },
+  { path: "orders", view: Orders, label: "Overrides" },
+  { path: "definitions", view: Definitions, label: "Configuration", role: "OPERATOR" },
   { path: "node", view: NodePage },
   { path: "resource", view: ResourcePage },
 ];

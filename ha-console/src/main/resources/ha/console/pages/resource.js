@@ -37,7 +37,7 @@ export function ResourcePage({ status, name }) {
   const dependencies = useAnswer(() => get("dependencies"));
   const all = allResources(status);
   const resource = all.find((r) => r.id === name || nameOf(r) === name);
-  if (!resource) return heading(name, "The cluster has no such resource.");
+  if (!resource) return heading(name, "This resource does not exist.");
   const id = nameOf(resource);
   const parent = all.find((r) => r.children.includes(resource));
   const names = namesIn(resource);
@@ -51,13 +51,13 @@ export function ResourcePage({ status, name }) {
     resource.agent && `agent ${resource.agent}`,
     parent && ["part of ", resourceLink(parent.id)],
     resource.children.length > 0 && [
-      "holds ",
+      "contains ",
       joined(
         resource.children.map((r) => resourceLink(r.id)),
         ", ",
       ),
     ],
-    !resource.managed && "hands off",
+    !resource.managed && "maintenance mode",
   ];
   return [
     heading(
@@ -73,17 +73,17 @@ export function ResourcePage({ status, name }) {
       "div.columns.even",
       el(
         "div.stack",
-        panel("Why it is where it is", Explanation, { name: id, movable }),
+        panel("Placement", Explanation, { name: id, movable }),
         failures.length > 0 && panel("Failures", Failures, { failures }, offer(cleanup(id))),
       ),
       el(
         "div.stack",
-        overrides.length > 0 && panel("Orders in force", OverrideList, { overrides }),
+        overrides.length > 0 && panel("Active overrides", OverrideList, { overrides }),
         panel("Dependencies", Sentences, {
           asked: dependencies,
           about: parent ? [...names, parent.id] : names,
         }),
-        panel("Lately", Lately, { resource: id }),
+        panel("Recent events", Lately, { resource: id }),
       ),
     ),
   ];
@@ -103,19 +103,22 @@ function Failures({ failures }) {
         ),
         el(
           "dl.facts",
-          f.reason && [el("dt", "It said"), el("dd", f.reason)],
-          el("dt", "Count"),
+          f.reason && [el("dt", "Reason"), el("dd", f.reason)],
+          el("dt", "Fail count"),
           el(
             "dd",
             f.count === "INFINITY"
-              ? "enough to keep it off that node"
-              : [f.count, f.limit !== "INFINITY" && `; at ${f.limit} it leaves the node`],
+              ? "INFINITY; the resource is banned from this node"
+              : [
+                  f.count,
+                  f.limit !== "INFINITY" && `; the resource moves to another node at ${f.limit}`,
+                ],
           ),
-          f.expires && [el("dt", "Forgotten"), el("dd", ahead(f.expires))],
-          el("dt", "Look"),
+          f.expires && [el("dt", "Expires"), el("dd", ahead(f.expires))],
+          el("dt", "Diagnose"),
           el(
             "dd",
-            `on ${f.node}: `,
+            `Run on ${f.node}: `,
             line(shellLine(["agent", "run", baseOf(f.resource), "monitor"])),
           ),
         ),

@@ -1,12 +1,13 @@
-// What the night did: when, where, by whom and why.
+// The history and the outages of a period.
 
 import { useAnswer } from "../base/answer.js";
-import { get } from "../base/api.js";
+import { get, Refusal } from "../base/api.js";
 import { counted, el, h, useState } from "../base/dom.js";
 import { lastVisit } from "../base/preferences.js";
 import { clock, HOUR_MS, now } from "../base/time.js";
-import { eventList, isByPerson, isTrouble } from "../parts/events.js";
+import { eventList, isByPerson, isInternal, isTrouble } from "../parts/events.js";
 import { Lanes } from "../parts/lanes.js";
+import { OutageTable } from "../parts/outages.js";
 import { answered, choice, heading, nothing, panel, search } from "../parts/panel.js";
 import { signed } from "../parts/signs.js";
 
@@ -20,7 +21,20 @@ const SINCE = {
 };
 
 /** @type {Record<string, (event: HistoryEvent) => boolean>} */
-const KINDS = { everything: () => true, trouble: isTrouble, "by people": isByPerson };
+const KINDS = {
+  standard: (event) => !isInternal(event),
+  failures: isTrouble,
+  "user actions": isByPerson,
+  "with internal events": () => true,
+};
+
+const SPANS = [
+  ["total", "outage"],
+  ["detection", "detection"],
+  ["fencing", "fencing"],
+  ["start", "start"],
+  ["planned", "planned stop"],
+];
 
 /** As many as the daemon keeps. */
 const ALL = 1000;
@@ -28,20 +42,30 @@ const ALL = 1000;
 /** @param {{ status: ClusterStatus }} props */
 export function Timeline({ status }) {
   const [range, setRange] = useState("12 hours");
-  const [kind, setKind] = useState("everything");
+  const [kind, setKind] = useState("standard");
   const [text, setText] = useState("");
   const [zoomed, setZoomed] = useState(/** @type {number[] | undefined} */ (undefined));
   const asked = useAnswer(() => get("history", { limit: ALL }));
+  const report = useAnswer(
+    () => get("outages", { since: new Date(SINCE[range]() ?? 0).toISOString() }),
+    range,
+  );
   const ranges = Object.keys(SINCE).filter((name) => SINCE[name]() !== undefined);
   const [from, to] = zoomed ?? [SINCE[range]() ?? 0, Infinity];
   const events = (asked.answer?.events ?? [])
     .filter((e) => Date.parse(e.at) >= from && Date.parse(e.at) <= to && KINDS[kind](e))
-    .filter((e) => `${e.text} ${e.author}`.toLowerCase().includes(text.toLowerCase()));
+    .filter((e) =>
+      `${e.text} ${e.author} ${e.code ?? ""}`.toLowerCase().includes(text.toLowerCase()),
+    );
+  const outages = (report.answer?.outages ?? []).filter(
+    ({ outage }) =>
+      Date.parse(outage.began) <= to && (!outage.ended || Date.parse(outage.ended) >= from),
+  );
   const nodes = status.nodes.map((node) => node.name);
   return [
     heading(
       "Timeline",
-      `Times are those of ${Intl.DateTimeFormat().resolvedOptions().timeZone}.`,
+      `Times are in the time zone ${Intl.DateTimeFormat().resolvedOptions().timeZone}.`,
       choice(
         "Since",
         ranges,
@@ -50,23 +74,24 @@ export function Timeline({ status }) {
       ),
     ),
     panel(
-      "When and where",
+      "Events and outages",
       Drawing,
-      { asked, events, nodes, zoomed, setZoomed },
+      { asked, events, outages, nodes, start: from, zoomed, setZoomed },
       zoomed &&
         el(
           "button",
           { onClick: () => setZoomed(undefined) },
-          `${clock(from)} to ${clock(to)}: show all again`,
+          `${clock(from)} to ${clock(to)}: reset zoom`,
         ),
     ),
+    panel("Outages", Outages, { report, outages }),
     panel(
       counted(events.length, "event"),
       List,
       { asked, events, from },
       el(
         "div.tools",
-        search("Find words or a person", text, setText),
+        search("Search text, code or user", text, setText),
         choice("Events shown", Object.keys(KINDS), kind, setKind),
       ),
     ),
@@ -75,23 +100,50 @@ export function Timeline({ status }) {
 
 /** @typedef {{ asked: import("../base/answer.js").Asked<Answers["history"]>, events: HistoryEvent[] }} Found */
 
-/** @param {Found & { nodes: string[], zoomed?: number[], setZoomed: (range: number[]) => void }} props */
-function Drawing({ asked, events, nodes, zoomed, setZoomed }) {
+/** @param {Found & { outages: OutageItem[], nodes: string[], start: number, zoomed?: number[], setZoomed: (range: number[]) => void }} props */
+function Drawing({ asked, events, outages, nodes, start, zoomed, setZoomed }) {
   return answered(asked, () => {
-    if (!events.length) return nothing("Nothing to draw.");
-    const [from, to] = zoomed ?? [Date.parse(events[0].at) - 1000, now()];
+    const times = [...events.map((e) => e.at), ...outages.map((item) => item.outage.began)].map(
+      Date.parse,
+    );
+    if (!times.length) return nothing("No events in this period.");
+    const [from, to] = zoomed ?? [Math.max(start, Math.min(...times) - 1000), now()];
     return [
-      h(Lanes, { events, nodes, from, to, zoom: (...range) => setZoomed(range) }),
+      h(Lanes, { events, outages, nodes, from, to, zoom: (...range) => setZoomed(range) }),
       el(
         "p.legend",
-        signed("bad", "trouble"),
-        signed("person", "by a person"),
+        signed("bad", "failure"),
+        signed("person", "user action"),
         signed("next", "change"),
-        signed("off", "decision"),
-        "Click a mark to look closer.",
+        signed("off", "routine"),
+        outages.length > 0 &&
+          SPANS.map(([kind, words]) =>
+            el(
+              "span",
+              el(
+                "svg.swatch.span",
+                { class: kind === "planned" && kind, "aria-hidden": "true" },
+                el("rect", {
+                  class: kind === "planned" ? "total" : kind,
+                  width: "100%",
+                  height: "100%",
+                }),
+              ),
+              words,
+            ),
+          ),
+        "Click a mark or an outage to zoom in.",
       ),
     ];
   });
+}
+
+/** @param {{ report: import("../base/answer.js").Asked<Answers["outages"]>, outages: OutageItem[] }} props */
+function Outages({ report, outages }) {
+  // An older leader does not know this route.
+  if (report.refusal instanceof Refusal && report.refusal.status === 404)
+    return nothing("Outages are recorded once all nodes are upgraded.");
+  return answered(report, (answer) => h(OutageTable, { outages, report: answer }));
 }
 
 /** @param {Found & { from: number }} props */
@@ -100,6 +152,6 @@ function List({ asked, events, from }) {
     eventList(events),
     kept.length >= ALL &&
       Date.parse(kept[0].at) > from &&
-      nothing(`The cluster keeps its newest ${ALL} events; older ones are gone.`),
+      nothing(`The cluster keeps only the latest ${ALL} events.`),
   ]);
 }

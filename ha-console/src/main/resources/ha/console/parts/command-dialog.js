@@ -76,12 +76,11 @@ function Form({ command, status, onAccepted }) {
       reason,
       setReason,
     ),
-    command.expires &&
-      el("div.field", "Ends by itself after", choice("Ends by itself after", ENDS, end, setEnd)),
-    command.typed && field(["Type ", el("strong", command.typed), " to go on"], typed, setTyped),
+    command.expires && el("div.field", "Expires after", choice("Expires after", ENDS, end, setEnd)),
+    command.typed && field(["Type ", el("strong", command.typed), " to confirm"], typed, setTyped),
     el(
       "div.field",
-      "The same in a terminal",
+      "Equivalent command",
       line(
         shellLine([
           ...command.line,
@@ -109,7 +108,7 @@ const uncertain = (refusal) =>
     ? refusal
     : new Refusal(0, {
         message: refusal.message,
-        remedy: "The order may have been taken all the same: see the timeline.",
+        remedy: "The cluster may still have accepted the command. Check the timeline.",
       });
 
 /** @param {Content} label @param {string} value @param {(text: string) => void} change */
@@ -129,23 +128,23 @@ const field = (label, value, change) =>
 
 /** @param {PlanSummary | null} plan */
 function effect(plan) {
-  if (!plan) return nothing("Nobody leads, so nobody can say beforehand what will be started.");
+  if (!plan) return nothing("No preview is available, because the cluster has no leader.");
   const away = plan.downtime.map(({ resource, estimate }) => {
     const ms = duration(estimate);
     return ms ? `${resource} (about ${rough(Math.max(ms, 1000))})` : resource;
   });
   return [
     plan.risks.map((risk) => el("p", signed("doubtful", el("strong", risk)))),
-    away.length > 0 && el("p", el("strong", "Not available meanwhile: "), some(away)),
+    away.length > 0 && el("p", el("strong", "Expected downtime: "), some(away)),
     el(
       "h3",
       plan.steps.length
-        ? `What will be done: ${counted(plan.steps.length, "step")}`
-        : "What will be done",
+        ? `Planned actions: ${counted(plan.steps.length, "step")}`
+        : "Planned actions",
     ),
     plan.steps.length
       ? el("ul.plain", plan.steps.map(step))
-      : nothing("Nothing is started, stopped or moved."),
+      : nothing("No resource is started, stopped or moved."),
   ];
 }
 

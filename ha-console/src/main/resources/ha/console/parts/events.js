@@ -5,6 +5,7 @@ import { get } from "../base/api.js";
 import { el, spoken } from "../base/dom.js";
 import { address, resourceAddress } from "../base/route.js";
 import { clock, day } from "../base/time.js";
+import { codeTag } from "./offer.js";
 import { answered, nothing } from "./panel.js";
 import { sign } from "./signs.js";
 
@@ -13,6 +14,9 @@ export const isByPerson = ({ author }) => author !== "" && author !== "cluster";
 
 /** @param {HistoryEvent} event */
 export const isTrouble = ({ gravity }) => gravity === "TROUBLE";
+
+/** The cluster's own bookkeeping, which most readers can skip. @param {HistoryEvent} event */
+export const isInternal = ({ code }) => code === "term-began" || code === "override-completed";
 
 /** @param {HistoryEvent} event @returns {Sign} */
 export function eventSign(event) {
@@ -23,7 +27,7 @@ export function eventSign(event) {
 
 /** @param {HistoryEvent[]} events the oldest first, as the daemon tells them */
 export function eventList(events) {
-  if (!events.length) return nothing("Nothing happened.");
+  if (!events.length) return nothing("No events.");
   const days = Map.groupBy(events.toReversed(), (event) => day(event.at));
   return [...days].map(([name, its]) => [el("h3.day", name), el("ol.events", its.map(entry))]);
 }
@@ -40,9 +44,10 @@ function entry(event) {
     sign(eventSign(event)),
     el(
       "span",
-      isTrouble(event) && spoken("Trouble: "),
+      isTrouble(event) && spoken("Failure: "),
       href ? el("a", { href }, event.text) : event.text,
       isByPerson(event) && el("span.faint", ` by ${event.author}`),
+      event.code && [" ", codeTag(event.code)],
     ),
   );
 }
@@ -50,5 +55,5 @@ function entry(event) {
 /** The last things that happened to a resource or a node. @param {{ resource?: string, node?: string }} about */
 export function Lately({ resource, node }) {
   const asked = useAnswer(() => get("history", { resource, node, limit: 10 }), resource ?? node);
-  return answered(asked, ({ events }) => eventList(events));
+  return answered(asked, ({ events }) => eventList(events.filter((event) => !isInternal(event))));
 }

@@ -16,7 +16,7 @@ const MOODS = { FINE: "ok", WAITING: "busy", WRONG: "bad" };
 const VERDICTS = {
   HERE: { sign: "well", words: "here" },
   NEXT: { sign: "next", words: "next" },
-  POSSIBLE: { sign: "off", words: "could" },
+  POSSIBLE: { sign: "off", words: "allowed" },
   NO: { sign: "bad", words: "no" },
 };
 
@@ -75,7 +75,7 @@ const cause = ({ text, position, remedies }) =>
         "dl.facts",
         [...Map.groupBy(remedies, (r) => REMEDIES[r.kind])].map(([label, its]) => [
           el("dt", label),
-          its.map((r) => el("dd", advice(r.text), " ", source(r.position))),
+          its.map((r) => el("dd", r.fix ? advice(r.fix) : r.text, " ", source(r.position))),
         ]),
       ),
   );

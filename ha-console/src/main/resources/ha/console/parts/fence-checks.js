@@ -17,9 +17,9 @@ const CHECKS = {
 };
 
 const PROOFS = {
-  UNPROVEN: "It may belong to another server: never proved by a real test.",
-  GUID: "Its system GUID matches, but it was never proved by a real test.",
-  REAL_FENCE: "A real fence proved that it belongs to this node.",
+  UNPROVEN: "The device is not verified to control this server.",
+  GUID: "The system GUID matches, but the device was never tested with a power cycle.",
+  REAL_FENCE: "A power cycle verified that the device controls this node.",
   NOT_NEEDED: "",
 };
 
@@ -41,7 +41,10 @@ export function FenceChecks({ name }) {
       if (!checks.length)
         return el(
           "p",
-          signed("doubtful", "It has no fence device, or no other member is there to use one."),
+          signed(
+            "doubtful",
+            "This node has no fence device, or no other node is online to use it.",
+          ),
         );
       const powerless = [...Map.groupBy(checks, (c) => c.by)]
         .filter(([, its]) => !canFence(its))
@@ -53,10 +56,13 @@ export function FenceChecks({ name }) {
           el(
             "strong",
             powerless.length
-              ? signed("bad", `No proof that ${powerless.join(", ")} could fence it`)
+              ? signed("bad", `${powerless.join(", ")} may not be able to fence this node`)
               : unproven
-                ? signed("doubtful", "Every other member can fence it if the devices belong to it")
-                : signed("ok", "Every other member can fence it"),
+                ? signed(
+                    "doubtful",
+                    "Every other member can fence this node, provided that the devices control the right server",
+                  )
+                : signed("ok", "Every other member can fence this node"),
           ),
         ),
         el(

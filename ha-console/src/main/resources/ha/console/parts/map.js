@@ -45,7 +45,7 @@ export function NodeMap({ status, resources, lost, whatIf, toggle }) {
     { class: nodes.length > 5 && "dense" },
     el(
       "table",
-      el("caption.spoken", "What runs on which node"),
+      el("caption.spoken", "Resources by node"),
       el(
         "thead",
         el(
@@ -78,7 +78,7 @@ function head(node, status, lost, toggle) {
       el(
         "button",
         { "aria-pressed": lost, onClick: () => toggle(node.name) },
-        "If it dies",
+        "Simulate failure",
         spoken(`: ${node.name}`),
       ),
   );
@@ -105,7 +105,7 @@ function row({ resource, inner, nodes, unheard, lost, fate }) {
         "div.about",
         el("div.name", sign(look.sign), resourceLink(nameOf(resource))),
         el("div.kind", kind),
-        el("div.where", { class: look.sign }, look.words, !resource.managed && ", hands off"),
+        el("div.where", { class: look.sign }, look.words, !resource.managed && ", maintenance"),
       ),
       fate &&
         fate.outcome !== "STAYS" &&
@@ -137,12 +137,14 @@ function cell(resource, node, fate) {
     : resource.instances.some((i) => i.running?.target === node);
   return [
     here.map((instance) =>
-      chip(leaves ? { sign: "off", words: "would end" } : instanceLook(instance)),
+      chip(leaves ? { sign: "off", words: "would stop" } : instanceLook(instance)),
     ),
-    arrives && !here.length && chip({ sign: "next", words: fate ? "would start" : "arriving" }),
+    arrives &&
+      !here.length &&
+      chip({ sign: "next", words: fate ? "would start" : "migrating here" }),
     failed &&
       !here.some((i) => i.state === "FAILED") &&
-      chip({ sign: "doubtful", words: "has failed" }),
+      chip({ sign: "doubtful", words: "failed earlier" }),
   ];
 }
 

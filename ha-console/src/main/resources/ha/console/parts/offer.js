@@ -1,8 +1,8 @@
-// How commands are offered: as a button, as a line to copy, or within the daemon's advice.
+// How commands are offered: as a button, as a line to copy, or as a suggested fix.
 
 import { Cell } from "../base/cell.js";
-import { advised } from "../base/commands.js";
-import { el, h, useEffect, useState } from "../base/dom.js";
+import { advised, shellLine } from "../base/commands.js";
+import { capital, el, h, useEffect, useState } from "../base/dom.js";
 import { may, silentSince } from "../base/live.js";
 import { address } from "../base/route.js";
 
@@ -41,16 +41,19 @@ function Line({ text }) {
 /** @param {string} text */
 export const line = (text) => h(Line, { text });
 
-/** Advice in the daemon's words; the commands in it can be copied, and some be given. @param {string} text */
-export function advice(text) {
-  const parts = text.split(
-    /(hactl(?: (?!or |then |and |on \S+:|\()(?:"[^"]*"|[^\s,;]|,(?=\S))+)+)/,
-  );
+/** A suggested fix. Its command can be copied, and has a button if the console can run it. @param {Fix} fix */
+export function advice(fix) {
+  const [program, ...words] = fix.command;
   return el(
     "span.advice",
-    parts.map((part, i) => (i % 2 ? [line(part), " ", offer(advised(part))] : part)),
+    capital(fix.instruction),
+    program && [fix.instruction && ": ", line(shellLine(words, program)), " ", offer(advised(fix))],
   );
 }
+
+/** The code of a problem, event or error. @param {string | null | undefined} code */
+export const codeTag = (code) =>
+  code && el("span.code", { title: `hactl explain --code ${code}` }, `[${code}]`);
 
 /** Where something is written; a link for who may read the definitions. @param {SourcePosition} position */
 export function source({ file, line }) {

@@ -15,29 +15,34 @@ function read(o) {
     case "Standby":
       return { what: [nodeLink(o.node), " is in standby"], end: unstandby(o.node) };
     case "NodeMaintenance":
-      return { what: [nodeLink(o.node), " is in maintenance"], end: maintenance(false, o) };
+      return { what: [nodeLink(o.node), " is in maintenance mode"], end: maintenance(false, o) };
     case "ClusterMaintenance":
-      return { what: "The cluster is in maintenance", end: maintenance(false) };
+      return { what: "The cluster is in maintenance mode", end: maintenance(false) };
     case "Unmanaged":
-      return { what: [resourceLink(o.resource), " is in maintenance"], end: maintenance(false, o) };
+      return {
+        what: [resourceLink(o.resource), " is in maintenance mode"],
+        end: maintenance(false, o),
+      };
     case "TargetRole":
       return {
-        what: [resourceLink(o.resource), ` is to be ${o.role.toLowerCase()}`],
+        what: [resourceLink(o.resource), ` has the target role ${o.role.toLowerCase()}`],
         end: (o.role === "STARTED" ? stop : start)(o.resource),
       };
     case "Move":
-      return { what: [resourceLink(o.resource), " moves", o.to && [" to ", nodeLink(o.to)]] };
+      return {
+        what: [resourceLink(o.resource), " is being moved", o.to && [" to ", nodeLink(o.to)]],
+      };
     case "Restart":
-      return { what: [resourceLink(o.resource), " restarts"] };
+      return { what: [resourceLink(o.resource), " is being restarted"] };
     case "FenceWanted":
-      return { what: [nodeLink(o.node), " is to be fenced"] };
+      return { what: [nodeLink(o.node), " is waiting to be fenced"] };
     case "ReplicaBehind":
       return {
         what: [
           resourceLink(o.resource),
-          " is not promoted on ",
+          " cannot be promoted on ",
           nodeLink(o.node),
-          ", whose replica is behind",
+          ", whose replica is out of date",
         ],
       };
     case "Ticket":
@@ -50,16 +55,16 @@ function read(o) {
   }
 }
 
-const NONE = "None: the cluster goes by its definitions alone.";
+const NONE = "No overrides are active.";
 
 /** @param {OperatorOverride} override */
-const ends = ({ expires }) => (expires ? ahead(expires) : "when lifted");
+const ends = ({ expires }) => (expires ? ahead(expires) : "when removed");
 
 /** @param {{ overrides: OverrideFact[] }} props */
 export function OverrideTable({ overrides }) {
   if (!overrides.length) return nothing(NONE);
   return table(
-    ["What", "By", "Why", "Since", "Ends", ...(may("OPERATOR") ? ["End it"] : [])],
+    ["Override", "Set by", "Reason", "Since", "Ends", ...(may("OPERATOR") ? ["Action"] : [])],
     overrides.map(({ override, author, reason, since }) => {
       const { what, end } = read(override);
       return [

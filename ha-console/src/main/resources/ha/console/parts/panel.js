@@ -2,6 +2,7 @@
 
 import { capital, el, h, useEffect, useErrorBoundary, useId } from "../base/dom.js";
 import { status } from "../base/live.js";
+import { codeTag } from "./offer.js";
 import { signed } from "./signs.js";
 
 /** Shows what went wrong in place of what it holds, and tries again with the next status. @param {{ children?: Content }} props */
@@ -11,7 +12,7 @@ export function Alone({ children }) {
     if (error) reset();
   }, [status.value]);
   return error
-    ? refused(new Error(`this part cannot be shown (${error}); hactl still can`))
+    ? refused(new Error(`this panel cannot be shown (${error}); use hactl instead`))
     : children;
 }
 
@@ -35,13 +36,14 @@ function Panel({ title, tools, children }) {
  */
 export const panel = (title, body, props, tools) => h(Panel, { title, tools }, h(body, props));
 
-/** @param {Error & { remedy?: string }} refusal */
+/** @param {Error & { remedy?: string, code?: string | null }} refusal */
 export const refused = (refusal) =>
   el(
     "p.refusal",
     signed(
       "doubtful",
       capital(refusal.message),
+      refusal.code && [" ", codeTag(refusal.code)],
       refusal.remedy && el("span.aside", refusal.remedy),
     ),
   );
@@ -57,7 +59,7 @@ export const nothing = (...text) => el("p.faint", ...text);
  */
 export function answered({ answer, refusal }, show) {
   if (refusal) return refused(refusal);
-  return answer === undefined ? el("p.faint", { "aria-busy": "true" }, "Asking…") : show(answer);
+  return answer === undefined ? el("p.faint", { "aria-busy": "true" }, "Loading…") : show(answer);
 }
 
 /** The head of a page. @param {Content} title @param {Content} below @param {...Content} tools */

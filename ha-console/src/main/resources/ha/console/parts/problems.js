@@ -1,9 +1,9 @@
-// What is wrong: each problem with what happens next by itself, and what a person can do.
+// The problems, each with what the cluster does next and what the user can do.
 
-import { el, joined, useState } from "../base/dom.js";
+import { capital, el, joined, useState } from "../base/dom.js";
 import { nodeLink, resourceLink } from "../base/route.js";
 import { ago, ahead } from "../base/time.js";
-import { advice } from "./offer.js";
+import { advice, codeTag } from "./offer.js";
 import { sign } from "./signs.js";
 
 /** So many leave the rest of the page in sight; the worst come first. */
@@ -31,11 +31,14 @@ export function Problems({ problems }) {
 /** @param {StatusProblem} p */
 function problem(p) {
   const grave = p.severity === "ERROR";
-  const next = p.next || (grave && "nothing by itself; it waits for you");
+  const next = p.next || (grave && "nothing happens automatically; an administrator must act");
+  // An older leader sends only the text of its fixes.
+  const fixes = p.fixes?.length ? p.fixes.map(advice) : [p.remedy].filter(Boolean);
   const about = [
     p.since && ago(p.since),
     p.resource && resourceLink(p.resource),
     p.node && nodeLink(p.node),
+    codeTag(p.code),
   ];
   return el(
     "li",
@@ -46,9 +49,12 @@ function problem(p) {
         "dl.facts",
         next && [
           el("dt", "Next"),
-          el("dd", next, p.nextAt && el("strong", " · ", ahead(p.nextAt))),
+          el("dd", capital(next), p.nextAt && el("strong", " · ", ahead(p.nextAt))),
         ],
-        p.remedy && [el("dt", "Do"), el("dd", advice(p.remedy))],
+        fixes.map((fix, i) => [
+          el("dt", i ? "Or" : p.needsAction ? "Action required" : "Suggestion"),
+          el("dd", fix),
+        ]),
       ),
   );
 }

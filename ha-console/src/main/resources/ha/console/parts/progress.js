@@ -42,7 +42,7 @@ export function Progress({ accepted, command, status }) {
   const ref = useRef(/** @type {HTMLElement | null} */ (null));
   useLayoutEffect(() => ref.current?.focus(), []);
   return [
-    el("p", { ref, tabIndex: -1 }, "Ordered: ", accepted.text),
+    el("p", { ref, tabIndex: -1 }, "Accepted: ", accepted.text),
     events.length > 0 &&
       el(
         "div.preview",
@@ -65,7 +65,7 @@ export function Progress({ accepted, command, status }) {
       { role: "status" },
       settled
         ? outcome(command, status)
-        : signed("busy", "The cluster works on it, also if you close this."),
+        : signed("busy", "In progress. The cluster continues if you close this dialog."),
     ),
     el("div.buttons", closeButton("Close")),
   ];
@@ -78,7 +78,7 @@ function outcome({ order }, status) {
   );
   const node = status.nodes.find((n) => n.name === order.node);
   return [
-    el("h3", "The cluster has settled"),
+    el("h3", "All actions have finished"),
     resource && el("p", `${nameOf(resource)}: `, state(resourceLook(resource))),
     node && el("p", `${node.name}: `, state(nodeLook(node, status))),
     el("p", `${status.cluster}: `, state(clusterLook(status))),

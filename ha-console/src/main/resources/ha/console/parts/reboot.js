@@ -23,20 +23,22 @@ function conditions(name, status, whatIf, volumes) {
   return [
     condition(
       whatIf.quorum,
-      "The others keep quorum without it",
-      "The others would have no quorum without it",
+      "The other nodes keep quorum without this node",
+      "The other nodes would lose quorum without this node",
     ),
 
     ...(volumes.length
       ? [
           condition(
             !only.length,
-            "Every replicated volume is whole on another node",
-            `No other node has all the data of ${some(only.map((v) => v.resource))}`,
+            "Every replicated volume is in sync on another node",
+            `No other node has an up-to-date replica of ${some(only.map((v) => v.resource))}`,
           ),
         ]
       : []),
-    ...(handsOff ? [{ met: false, text: "Maintenance: nothing would be moved or recovered" }] : []),
+    ...(handsOff
+      ? [{ met: false, text: "Maintenance mode is on, so no resource would be moved or recovered" }]
+      : []),
   ];
 }
 
@@ -51,9 +53,9 @@ export function MayReboot({ node, status, whatIf }) {
     "div.tools",
     !witness && offer(node.standby ? unstandby(node.name) : standby(node.name)),
   );
-  if (silentSince.value) return nothing("Nobody can say without news from the cluster.");
+  if (silentSince.value) return nothing("Unknown, because the console is disconnected.");
   if (node.standing !== "MEMBER")
-    return [nothing(`${node.name} takes no part at this moment.`), node.standby && action];
+    return [nothing(`${node.name} is not an active cluster member.`), node.standby && action];
   return answered(
     whatIf,
     (ifLost) =>
@@ -66,23 +68,23 @@ export function MayReboot({ node, status, whatIf }) {
         const soon = [
           condition(
             !down.length,
-            "Nothing would stay down without it",
-            `If it went now, ${some(down)} would stay down`,
+            "All resources can run without this node",
+            `Without this node, ${some(down)} would stay down`,
           ),
           condition(
             !here.length,
-            "Nothing runs there",
-            `${counted(here.length, "resource")} still there: ${some(here)}`,
+            "No resources run on this node",
+            `${counted(here.length, "resource")} still running on this node: ${some(here)}`,
           ),
           condition(
             node.standby || witness,
-            "Nothing will be started there",
-            "It is not in standby",
+            "No resources will start on this node",
+            "The node is not in standby",
           ),
           condition(
             status.settled,
-            "The cluster has nothing under way",
-            "The cluster is still at work",
+            "No cluster actions are in progress",
+            "Cluster actions are still in progress",
           ),
         ];
         return [
@@ -90,12 +92,12 @@ export function MayReboot({ node, status, whatIf }) {
             "p.answer-line",
             { role: "status" },
             hard.some((c) => !c.met)
-              ? signed("bad", "No.")
+              ? signed("bad", "Do not reboot this node.")
               : soon.every((c) => c.met)
-                ? signed("ok", `Yes, ${node.name} may be switched off now.`)
+                ? signed("ok", `You can reboot or power off ${node.name} now.`)
                 : node.standby || witness
-                  ? signed("busy", "Not yet: wait for the cluster.")
-                  : signed("doubtful", "Not yet: take it out first."),
+                  ? signed("busy", "Wait until the cluster has finished.")
+                  : signed("doubtful", "Put the node in standby first."),
           ),
           el(
             "ul.plain",

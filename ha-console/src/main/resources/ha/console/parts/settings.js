@@ -40,13 +40,17 @@ export function Settings({ tabs }) {
   const who = `${me().user} · ${me().role.toLowerCase()}`;
   const meanings = [
     ...tabs.map((tab, i) => [String(i + 1), tab.label]),
-    ["/", "Find"],
+    ["/", "Search"],
     ["?", "This dialog"],
   ];
   return [
     el(
       "button.who",
-      { "aria-haspopup": "dialog", title: "Colours, keys, log out", onClick: () => setOpen(true) },
+      {
+        "aria-haspopup": "dialog",
+        title: "Theme, keyboard shortcuts, log out",
+        onClick: () => setOpen(true),
+      },
       signed("person", who),
     ),
     open &&
@@ -55,13 +59,13 @@ export function Settings({ tabs }) {
         { title: who, onClose: () => setOpen(false) },
         el(
           "div.field",
-          "Colours",
-          choice("Colours", ["system", "light", "dark"], colours, (one) => theme.set(one)),
+          "Theme",
+          choice("Theme", ["system", "light", "dark"], colours, (one) => theme.set(one)),
         ),
         el(
           "div.field",
-          "Single keys",
-          choice("Single keys", ["on", "off"], keys, (one) => shortcuts.set(one)),
+          "Keyboard shortcuts",
+          choice("Keyboard shortcuts", ["on", "off"], keys, (one) => shortcuts.set(one)),
         ),
         el(
           "dl.facts",

@@ -20,10 +20,10 @@ export function Truth({ status }) {
       "div.truth.silent",
       signed(
         "doubtful",
-        el("strong", `No news from ${here} for `, age(silent), "."),
-        ` This is how it was at ${clock(silent)}. Trying again. `,
+        el("strong", `No updates from ${here} for `, age(silent), "."),
+        ` This page shows the state at ${clock(silent)}. Reconnecting. `,
         others.length > 0 && [
-          "The cluster may be well: run ",
+          "The cluster may still be running. To check, run ",
           el("code", "hactl console"),
           ` on ${others.slice(0, 2).join(" or ")}.`,
         ],
@@ -36,8 +36,8 @@ export function Truth({ status }) {
       "div.truth.partial",
       signed(
         "doubtful",
-        el("strong", `Only what ${answeredBy} sees.`),
-        ` Nobody leads here (${votes}, ${quorum.needed} needed); other nodes may know more.`,
+        el("strong", `This is the view of ${answeredBy} only.`),
+        ` It has no leader (${votes}, ${quorum.needed} needed). Other nodes may have newer information.`,
       ),
     );
   }
@@ -52,9 +52,9 @@ export function Truth({ status }) {
 
 /** Tells screen readers and the tab's title how the cluster is. @param {{ status: ClusterStatus }} props */
 export function Announcer({ status }) {
-  const words = silentSince.value ? "No news" : clusterLook(status).words;
+  const words = silentSince.value ? "Disconnected" : clusterLook(status).words;
   const sentence = silentSince.value
-    ? `No news from ${me().node}`
+    ? `No updates from ${me().node}`
     : `${words}. ${status.problems[0]?.text ?? ""}`;
   const [said, setSaid] = useState(sentence);
   const newest = useRef(sentence);

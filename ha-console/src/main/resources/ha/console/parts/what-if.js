@@ -23,7 +23,7 @@ export function fateLook({ outcome, from, to }) {
     case "RESTARTS":
       return { sign: "busy", words: "would restart" };
     case "FEWER":
-      return { sign: "off", words: "would have fewer copies" };
+      return { sign: "off", words: "would have fewer instances" };
     case "DOWN":
       return { sign: "bad", words: "would stay down" };
   }
