@@ -53,17 +53,60 @@ public record Alert(
   }
 
   /** An alert without advice, which requires no action. */
-  public Alert(Serial id, AlertKind kind, String about, boolean over, Instant at, Instant since,
-      Optional<NodeName> node, Optional<ResourceId> resource, String text, SortedMap<String, String> details,
-      Optional<Code> code, SortedMap<String, String> fields) {
-    this(id, kind, about, over, at, since, node, resource, text, "", "", details, code, fields, List.of(), Optional.empty(), Optional.of(false));
+  public Alert(
+      Serial id,
+      AlertKind kind,
+      String about,
+      boolean over,
+      Instant at,
+      Instant since,
+      Optional<NodeName> node,
+      Optional<ResourceId> resource,
+      String text,
+      SortedMap<String, String> details,
+      Optional<Code> code,
+      SortedMap<String, String> fields) {
+    this(
+        id,
+        kind,
+        about,
+        over,
+        at,
+        since,
+        node,
+        resource,
+        text,
+        "",
+        "",
+        details,
+        code,
+        fields,
+        List.of(),
+        Optional.empty(),
+        Optional.of(false));
   }
 
   /** The alert for a problem. */
-  public static Alert of(StatusProblem problem, Serial id, String about, Instant at, Instant since) {
-    return new Alert(id, kindOf(problem), about, false, at, since, problem.node(), problem.resource(), problem.text(),
-        problem.next(), problem.remedy(), new TreeMap<>(), problem.code(), problem.fields(), problem.fixes(),
-        problem.subject(), Optional.of(problem.requiresAction()));
+  public static Alert of(
+      StatusProblem problem, Serial id, String about, Instant at, Instant since) {
+    return new Alert(
+        id,
+        kindOf(problem),
+        about,
+        false,
+        at,
+        since,
+        problem.node(),
+        problem.resource(),
+        problem.text(),
+        problem.next(),
+        problem.remedy(),
+        new TreeMap<>(),
+        problem.code(),
+        problem.fields(),
+        problem.fixes(),
+        problem.subject(),
+        Optional.of(problem.requiresAction()));
   }
 
   public static AlertKind kindOf(StatusProblem problem) {
@@ -84,12 +127,46 @@ public record Alert(
   }
 
   public Alert withAdvice(String automatic, List<Fix> manual, boolean mustAct) {
-    return new Alert(id, kind, about, over, at, since, node, resource, text, automatic, Fix.text(manual), details, code, fields, manual, subject, Optional.of(mustAct));
+    return new Alert(
+        id,
+        kind,
+        about,
+        over,
+        at,
+        since,
+        node,
+        resource,
+        text,
+        automatic,
+        Fix.text(manual),
+        details,
+        code,
+        fields,
+        manual,
+        subject,
+        Optional.of(mustAct));
   }
 
   /** The alert that reports the end of this problem. */
   public Alert ended(Serial other, Instant when) {
-    return new Alert(other, kind, about, true, when, since, node, resource, text, "", "", details, code, fields, List.of(), subject, Optional.of(false));
+    return new Alert(
+        other,
+        kind,
+        about,
+        true,
+        when,
+        since,
+        node,
+        resource,
+        text,
+        "",
+        "",
+        details,
+        code,
+        fields,
+        List.of(),
+        subject,
+        Optional.of(false));
   }
 
   /**

@@ -19,7 +19,8 @@ public record AlertMessage(
     String cluster,
     NodeName sender,
     boolean test,
-    List<Alert> alerts, List<ClusterStatus.DownService> down) {
+    List<Alert> alerts,
+    List<ClusterStatus.DownService> down) {
   public AlertMessage {
     alerts = List.copyOf(alerts);
     down = List.copyOf(down);
@@ -27,6 +28,7 @@ public record AlertMessage(
 
   /** Whether an administrator must act on one of the alerts or services. */
   public boolean requiresAction() {
-    return alerts.stream().anyMatch(Alert::requiresAction) || down.stream().anyMatch(ClusterStatus.DownService::needsAction);
+    return alerts.stream().anyMatch(Alert::requiresAction)
+        || down.stream().anyMatch(ClusterStatus.DownService::needsAction);
   }
 }

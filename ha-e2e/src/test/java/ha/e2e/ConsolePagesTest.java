@@ -269,13 +269,32 @@ class ConsolePagesTest {
                 """);
 
     assertThat(buttons)
-        .containsExactly("Confirm that bob is off", "Force quorum without bob", "Clear the failures of web on bob", "", "", "", "");
+        .containsExactly(
+            "Confirm that bob is off",
+            "Force quorum without bob",
+            "Clear the failures of web on bob",
+            "",
+            "",
+            "",
+            "");
   }
 
   @Test
   void theBannerNamesAFailedServiceAndOffersItsFix(TestCluster cluster) {
     Browser browser = loggedIn(cluster, "alice");
-    assertThat(cluster.hactl("alice", "resource", "add", "mail", "dummy", "fail-on=start", "--yes", "--no-wait").exitCode()).isZero();
+    assertThat(
+            cluster
+                .hactl(
+                    "alice",
+                    "resource",
+                    "add",
+                    "mail",
+                    "dummy",
+                    "fail-on=start",
+                    "--yes",
+                    "--no-wait")
+                .exitCode())
+        .isZero();
 
     browser.awaitText("h1", "mail is down");
     browser.awaitText(".down", "An administrator must act");

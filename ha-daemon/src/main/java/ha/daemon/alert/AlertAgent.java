@@ -1,5 +1,4 @@
 package ha.daemon.alert;
-import ha.model.json.Json;
 
 import ha.api.Alert;
 import ha.api.AlertMessage;
@@ -7,6 +6,7 @@ import ha.api.Product;
 import ha.model.SecretNames;
 import ha.model.definition.AlertDefinition;
 import ha.model.definition.AlertKind;
+import ha.model.json.Json;
 import ha.model.key.Spelling;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,7 +101,8 @@ final class AlertAgent implements Transport {
 
   /** Pacemaker reports a failed operation as a resource alert. It has no alert for an outage. */
   private static String kind(Alert alert) {
-    return Spelling.of(alert.kind() == AlertKind.FAILURE && !alert.over() ? AlertKind.RESOURCE : alert.kind());
+    return Spelling.of(
+        alert.kind() == AlertKind.FAILURE && !alert.over() ? AlertKind.RESOURCE : alert.kind());
   }
 
   private SortedMap<String, String> parameters() throws Undelivered {

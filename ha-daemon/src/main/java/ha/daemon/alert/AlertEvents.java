@@ -18,18 +18,27 @@ public interface AlertEvents {
     }
   }
 
-  record OperationCompleted(ResourceId resource, NodeName node, String operation, String result, String reason) implements Described {
+  record OperationCompleted(
+      ResourceId resource, NodeName node, String operation, String result, String reason)
+      implements Described {
     @Override
     public String text() {
-      return "%s of %s on %s: %s%s".formatted(operation, resource.base(), node, result, reason.isEmpty() ? "" : "; " + reason);
+      return "%s of %s on %s: %s%s"
+          .formatted(
+              operation, resource.base(), node, result, reason.isEmpty() ? "" : "; " + reason);
     }
   }
 
   /** The value is absent if the attribute was removed. */
-  record AttributeChanged(NodeName node, String attribute, Optional<String> value) implements Described {
+  record AttributeChanged(NodeName node, String attribute, Optional<String> value)
+      implements Described {
     @Override
     public String text() {
-      return "attribute " + attribute + " of " + node + value.map(v -> " was set to " + v).orElse(" was removed");
+      return "attribute "
+          + attribute
+          + " of "
+          + node
+          + value.map(v -> " was set to " + v).orElse(" was removed");
     }
   }
 
@@ -50,12 +59,15 @@ public interface AlertEvents {
   record AlertsDropped(String recipient, long total, NodeName sender) implements ProblemKind {
     @Override
     public String text() {
-      return "alerts for recipient %s were dropped (at least %s in total)".formatted(recipient, Phrases.counted(total, "alert"));
+      return "alerts for recipient %s were dropped (at least %s in total)"
+          .formatted(recipient, Phrases.counted(total, "alert"));
     }
 
     @Override
     public List<Fix> fixes() {
-      return List.of(Fix.run("journalctl", "-u", "had", "--grep", "dropped").after("to read them, run on " + sender));
+      return List.of(
+          Fix.run("journalctl", "-u", "had", "--grep", "dropped")
+              .after("to read them, run on " + sender));
     }
   }
 }

@@ -1,5 +1,4 @@
 package ha.daemon.alert;
-import ha.api.RequestError;
 
 import ha.api.AlertRelay;
 import ha.api.ApiError;
@@ -7,6 +6,7 @@ import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.Mailbox;
 import ha.api.Mailboxes;
+import ha.api.RequestError;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.MonoTime;
@@ -34,7 +34,9 @@ final class AlertPeers {
   /** For one delivery that somebody waits for: a call that is passed on is given up after 45 s. */
   static final Duration LONGEST = Duration.ofSeconds(40);
 
-  private static final ApiReply SILENT = ApiReply.failed(ApiError.Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "the node did not respond");
+  private static final ApiReply SILENT =
+      ApiReply.failed(
+          ApiError.Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "the node did not respond");
 
   private final NodeName self;
   private final Function<ApiCall, CompletableFuture<ApiReply>> api;

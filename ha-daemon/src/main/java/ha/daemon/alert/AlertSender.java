@@ -1,6 +1,4 @@
 package ha.daemon.alert;
-import ha.model.message.Coded;
-import ha.model.definition.AlertKind;
 
 import ha.agents.command.MonoClock;
 import ha.api.Alert;
@@ -12,6 +10,8 @@ import ha.daemon.api.status.AlertFailures;
 import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.definition.AlertDefinition;
+import ha.model.definition.AlertKind;
+import ha.model.message.Coded;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -193,7 +193,10 @@ final class AlertSender {
             send(batch.brief() ? words.brief(first, view) : words.message(batch.alerts(), view));
         if (failure.isEmpty()) {
           if (batch.brief()) {
-            LOG.warn("alert recipient {} accepted only the short form of {}", name, AlertText.forLog(first));
+            LOG.warn(
+                "alert recipient {} accepted only the short form of {}",
+                name,
+                AlertText.forLog(first));
           }
           order.accepted(batch, pending);
           accepted++;
@@ -294,7 +297,11 @@ final class AlertSender {
     if (trouble.isEmpty() || ofTest) {
       Instant since = trouble.map(Trouble::since).orElseGet(context.wall()::instant);
       troubled(Optional.of(new Trouble(since, failure.why(), ofTest)));
-      LOG.warn("alerts to {} cannot be delivered: {} [{}]", name, failure.why(), Coded.of(AlertFailures.AlertRecipientFailing.class));
+      LOG.warn(
+          "alerts to {} cannot be delivered: {} [{}]",
+          name,
+          failure.why(),
+          Coded.of(AlertFailures.AlertRecipientFailing.class));
     }
   }
 

@@ -43,7 +43,9 @@ final class AlertStore {
       }
     } catch (IOException | RuntimeException e) {
       LOG.warn(
-          "cannot read {}; pending alerts that no other node has stored are lost: {}", file, e.toString());
+          "cannot read {}; pending alerts that no other node has stored are lost: {}",
+          file,
+          e.toString());
     }
     return new Kept(Mailboxes.NONE, Mailboxes.NONE);
   }
@@ -88,7 +90,8 @@ final class AlertStore {
     } catch (IOException e) {
       synchronized (this) {
         if (!complained) {
-          LOG.warn("cannot write {}; pending alerts are kept only in memory: {}", file, e.toString());
+          LOG.warn(
+              "cannot write {}; pending alerts are kept only in memory: {}", file, e.toString());
         }
         complained = true;
       }

@@ -1,13 +1,12 @@
 package ha.daemon.alert;
-import java.util.stream.Stream;
-import ha.model.message.Described;
-import ha.api.ClusterStatus.DownService;
 
 import ha.api.Alert;
 import ha.api.AlertMessage;
+import ha.api.ClusterStatus.DownService;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.definition.AlertKind;
+import ha.model.message.Described;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Produces the messages that people read. */
 record AlertText(String cluster, NodeName sender, ZoneId zone) {
@@ -29,29 +29,63 @@ record AlertText(String cluster, NodeName sender, ZoneId zone) {
 
   /** One message with several alerts. It starts with the services that are down now. */
   AlertMessage message(List<Alert> alerts, AlertView view) {
-    Alert worst = alerts.stream().min(Comparator.comparing(Alert::over).thenComparing(Alert::kind)).orElseThrow();
-    String subject = subject(worst, view) + (alerts.size() > 1 ? " (and " + (alerts.size() - 1) + " more)" : "");
+    Alert worst =
+        alerts.stream()
+            .min(Comparator.comparing(Alert::over).thenComparing(Alert::kind))
+            .orElseThrow();
+    String subject =
+        subject(worst, view) + (alerts.size() > 1 ? " (and " + (alerts.size() - 1) + " more)" : "");
     String lead = view.down().isEmpty() ? "" : cluster + ": " + outage(view.down()) + "\n\n";
     String text = alerts.stream().map(this::paragraph).collect(Collectors.joining("\n"));
-    return new AlertMessage(lead + text + "\n" + footer(view), subject, cluster, sender, false, alerts, view.down());
+    return new AlertMessage(
+        lead + text + "\n" + footer(view), subject, cluster, sender, false, alerts, view.down());
   }
 
   /** The shortest useful message for an alert, for a recipient that rejected the full one. */
   AlertMessage brief(Alert alert, AlertView view) {
     String subject = subject(alert, view);
     Alert shortened =
-        new Alert(alert.id(), alert.kind(), alert.about(), alert.over(), alert.at(), alert.since(), alert.node(), alert.resource(),
-            cut(alert.text(), LONGEST_SUBJECT), new TreeMap<>(), alert.code(), new TreeMap<>())
-          .withAdvice("", List.of(), alert.requiresAction());
-    return new AlertMessage(subject + "\n(shortened; see hactl status)", subject, cluster, sender, false, List.of(shortened), List.of());
+        new Alert(
+                alert.id(),
+                alert.kind(),
+                alert.about(),
+                alert.over(),
+                alert.at(),
+                alert.since(),
+                alert.node(),
+                alert.resource(),
+                cut(alert.text(), LONGEST_SUBJECT),
+                new TreeMap<>(),
+                alert.code(),
+                new TreeMap<>())
+            .withAdvice("", List.of(), alert.requiresAction());
+    return new AlertMessage(
+        subject + "\n(shortened; see hactl status)",
+        subject,
+        cluster,
+        sender,
+        false,
+        List.of(shortened),
+        List.of());
   }
 
   /** To an agent, a test looks like a node alert, because every agent forwards those. */
   AlertMessage test(Alert.Serial id, Instant at, String author) {
     Described test = new AlertEvents.AlertTestRequested(sender, author);
     Alert alert =
-        new Alert(id, AlertKind.NODE, "test", true, at, at, Optional.of(sender), Optional.empty(), test.text(),
-            new TreeMap<>(Map.of("desc", "member", "nodeid", "0", "test", "true")), Optional.of(test.code()), test.fields());
+        new Alert(
+            id,
+            AlertKind.NODE,
+            "test",
+            true,
+            at,
+            at,
+            Optional.of(sender),
+            Optional.empty(),
+            test.text(),
+            new TreeMap<>(Map.of("desc", "member", "nodeid", "0", "test", "true")),
+            Optional.of(test.code()),
+            test.fields());
     String text = cluster + ": " + test.text();
     return new AlertMessage(text, text, cluster, sender, true, List.of(alert), List.of());
   }
@@ -65,17 +99,24 @@ record AlertText(String cluster, NodeName sender, ZoneId zone) {
   private static String outage(List<DownService> down) {
     return Stream.of(
             areDown(down, true, "and needs an administrator", "and need an administrator"),
-            areDown(down, false, "and is recovering automatically", "and are recovering automatically"))
+            areDown(
+                down, false, "and is recovering automatically", "and are recovering automatically"))
         .flatMap(Optional::stream)
         .collect(Collectors.joining("; ", "", "."));
   }
 
-  private static Optional<String> areDown(List<DownService> down, boolean needsAction, String one, String several) {
-    List<String> names = down.stream().filter(d -> d.needsAction() == needsAction).map(d -> d.service().value()).toList();
+  private static Optional<String> areDown(
+      List<DownService> down, boolean needsAction, String one, String several) {
+    List<String> names =
+        down.stream()
+            .filter(d -> d.needsAction() == needsAction)
+            .map(d -> d.service().value())
+            .toList();
     if (names.size() <= 1) {
       return names.stream().findFirst().map(name -> name + " is down " + one);
     }
-    String who = names.size() <= MAX_NAMES ? Phrases.all(names) : Phrases.few(names, MAX_NAMES, ", ");
+    String who =
+        names.size() <= MAX_NAMES ? Phrases.all(names) : Phrases.few(names, MAX_NAMES, ", ");
     return Optional.of(who + " are down " + several);
   }
 
@@ -101,7 +142,9 @@ record AlertText(String cluster, NodeName sender, ZoneId zone) {
     if (!alert.requiresAction() && !remedy.isEmpty()) {
       text.append("  suggestion: " + remedy + "\n");
     }
-    alert.code().ifPresent(code -> text.append("  code: " + cut(code.value(), LONGEST_SUBJECT) + "\n"));
+    alert
+        .code()
+        .ifPresent(code -> text.append("  code: " + cut(code.value(), LONGEST_SUBJECT) + "\n"));
     return text.toString();
   }
 
@@ -118,7 +161,9 @@ record AlertText(String cluster, NodeName sender, ZoneId zone) {
   }
 
   static String forLog(Alert alert) {
-    return "'" + headline(alert) + "'"
+    return "'"
+        + headline(alert)
+        + "'"
         + alert.code().map(code -> " [" + cut(code.value(), LONGEST_SUBJECT) + "]").orElse("")
         + (alert.requiresAction() ? " (action required)" : "");
   }
@@ -126,15 +171,24 @@ record AlertText(String cluster, NodeName sender, ZoneId zone) {
   private String footer(AlertView view) {
     String sent = "Sent by " + sender + " at " + moment(view.at()) + ". ";
     if (!view.leads()) {
-      return sent + view.leader().map(leader -> "The leader is " + leader + ".")
-          .orElse("This node has no leader, so it does not know what runs on unreachable nodes.");
+      return sent
+          + view.leader()
+              .map(leader -> "The leader is " + leader + ".")
+              .orElse(
+                  "This node has no leader, so it does not know what runs on unreachable nodes.");
     }
     int count = view.problems().size();
     if (count > 0) {
-      return sent + "hactl status currently shows " + Phrases.counted(count, "problem") + (count > 1 ? ", including: " : ": ")
+      return sent
+          + "hactl status currently shows "
+          + Phrases.counted(count, "problem")
+          + (count > 1 ? ", including: " : ": ")
           + cut(view.problems().getFirst().text(), LONGEST_SENTENCE);
     }
-    return sent + (view.settled() && view.down().isEmpty() ? "The cluster is healthy now." : "Cluster actions are in progress.");
+    return sent
+        + (view.settled() && view.down().isEmpty()
+            ? "The cluster is healthy now."
+            : "Cluster actions are in progress.");
   }
 
   private String moment(Instant instant) {

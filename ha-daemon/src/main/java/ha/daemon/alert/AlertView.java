@@ -1,9 +1,9 @@
 package ha.daemon.alert;
-import ha.api.ClusterStatus.DownService;
-import ha.daemon.api.status.StatusBuilder;
 
+import ha.api.ClusterStatus.DownService;
 import ha.api.StatusProblem;
 import ha.daemon.api.status.AlertFailures;
+import ha.daemon.api.status.StatusBuilder;
 import ha.daemon.api.view.ApiView;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -55,7 +55,8 @@ record AlertView(
         api.isSettled(),
         heard.stream().filter(node -> !node.equals(api.self())).toList(),
         heard.getFirst().equals(api.self()),
-        problems, follows ? List.of() : status.down(problems));
+        problems,
+        follows ? List.of() : status.down(problems));
   }
 
   /** Of a daemon that has left since. */

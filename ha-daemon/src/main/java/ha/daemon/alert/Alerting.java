@@ -1,6 +1,4 @@
 package ha.daemon.alert;
-import ha.model.message.Fix;
-import ha.daemon.call.DaemonError;
 
 import ha.agents.command.CommandJournal;
 import ha.agents.command.CommandRunner;
@@ -18,6 +16,7 @@ import ha.api.NodeAlerts;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.daemon.call.DaemonError;
 import ha.daemon.controller.event.CoreEffect;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -25,6 +24,7 @@ import ha.model.definition.AlertDefinition;
 import ha.model.definition.AlertKind;
 import ha.model.definition.Definitions;
 import ha.model.key.Spelling;
+import ha.model.message.Fix;
 import ha.model.yaml.NodeConfig;
 import java.time.Duration;
 import java.time.Instant;
@@ -197,12 +197,21 @@ public final class Alerting {
   }
 
   private void watch(String name, AlertSender sender, AlertView view) {
-    ProblemWatch.Changes changes = sender.watch().changes(sender.definition(), view, store.shared().of(name).open(), () -> id(life));
+    ProblemWatch.Changes changes =
+        sender
+            .watch()
+            .changes(sender.definition(), view, store.shared().of(name).open(), () -> id(life));
     if (sends) {
-      changes.adopted().forEach(alert -> store.changeShared(boxes -> boxes.with(name, box -> LegacyAlerts.stored(box, alert))));
-      changes.alerts().forEach(alert ->
-          store.changeShared(
-              boxes -> boxes.with(name, box -> DroppedAlerts.say(name, box, alert))));
+      changes
+          .adopted()
+          .forEach(alert ->
+              store.changeShared(
+                  boxes -> boxes.with(name, box -> LegacyAlerts.stored(box, alert))));
+      changes
+          .alerts()
+          .forEach(alert ->
+              store.changeShared(
+                  boxes -> boxes.with(name, box -> DroppedAlerts.say(name, box, alert))));
     }
   }
 
@@ -266,7 +275,10 @@ public final class Alerting {
         : sender
             .relayed(relay.message())
             .map(failure ->
-                ApiReply.failed(AlertPeers.errorKind(failure.fault()), DaemonError.ALERT_DELIVERY_FAILED, failure.why()))
+                ApiReply.failed(
+                    AlertPeers.errorKind(failure.fault()),
+                    DaemonError.ALERT_DELIVERY_FAILED,
+                    failure.why()))
             .orElseGet(() -> ApiReply.ok(new Here(self)));
   }
 
@@ -292,7 +304,9 @@ public final class Alerting {
         ApiError.Kind.NOT_FOUND,
         DaemonError.NO_SUCH_RECIPIENT,
         "no alert recipient '" + name + "' is configured",
-        Spelling.nearest(name, senders.keySet()).map(meant -> Fix.hactl("alerts", "test", meant)).orElse(Fix.hactl("alerts")));
+        Spelling.nearest(name, senders.keySet())
+            .map(meant -> Fix.hactl("alerts", "test", meant))
+            .orElse(Fix.hactl("alerts")));
   }
 
   private ApiReply shown(Collection<AlertSender> some) {

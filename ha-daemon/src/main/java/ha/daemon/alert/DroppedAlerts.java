@@ -1,19 +1,16 @@
 package ha.daemon.alert;
-import ha.model.plan.Problem.Severity;
-import ha.api.StatusProblem;
 
 import ha.api.Alert;
 import ha.api.Mailbox;
 import ha.api.Mailboxes;
+import ha.api.StatusProblem;
 import ha.model.Durations;
-import ha.model.Phrases;
 import ha.model.definition.AlertDefinition;
 import ha.model.definition.AlertKind;
+import ha.model.plan.Problem.Severity;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -84,7 +81,9 @@ final class DroppedAlerts {
     return alert.at().plus(recipient.giveUp()).isBefore(now);
   }
 
-  /** Drops the alerts that are older than {@code retry-for}. A notice stays until it is delivered. */
+  /**
+   * Drops the alerts that are older than {@code retry-for}. A notice stays until it is delivered.
+   */
   void expire(Instant now) {
     Predicate<Alert> expired = alert -> !isNotice(alert) && isExpired(definition, alert, now);
     String why = "not delivered within " + Durations.text(definition.giveUp());
@@ -103,7 +102,12 @@ final class DroppedAlerts {
   }
 
   private static void log(String name, Alert alert, String why) {
-    LOG.warn("alert recipient {}: dropped {} from {}: {}", name, AlertText.forLog(alert), alert.at(), why);
+    LOG.warn(
+        "alert recipient {}: dropped {} from {}: {}",
+        name,
+        AlertText.forLog(alert),
+        alert.at(),
+        why);
   }
 
   /**
@@ -143,7 +147,8 @@ final class DroppedAlerts {
 
   private Alert notice(AlertKind kind, long total, AlertView view, Alert.Serial id) {
     Severity severity = kind == AlertKind.ERROR ? Severity.ERROR : Severity.WARNING;
-    StatusProblem problem = StatusProblem.of(severity, new AlertEvents.AlertsDropped(name, total, view.self()));
+    StatusProblem problem =
+        StatusProblem.of(severity, new AlertEvents.AlertsDropped(name, total, view.self()));
     return Alert.of(problem, id, NOTICE, view.at(), view.at());
   }
 

@@ -1,23 +1,22 @@
 package ha.daemon.alert;
-import ha.model.outage.Outage;
-import ha.model.event.ResourceEvents;
-import ha.model.event.NodeEvents;
-import ha.model.message.Fix;
-import ha.model.message.Described;
-import ha.model.message.Code;
-import ha.model.ledger.HistoryEvent;
 
 import ha.api.Alert;
 import ha.daemon.controller.event.CoreEffect;
-import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.OperationKey;
 import ha.model.definition.AlertKind;
+import ha.model.event.NodeEvents;
+import ha.model.event.ResourceEvents;
 import ha.model.key.Spelling;
+import ha.model.ledger.HistoryEvent;
 import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.Position;
+import ha.model.message.Code;
+import ha.model.message.Described;
+import ha.model.message.Fix;
+import ha.model.outage.Outage;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
@@ -75,9 +74,27 @@ final class EventAlerts {
         .executionTime()
         .ifPresent(took -> details.put("exec_time", Long.toString(took.toMillis())));
     String name = result.resource().base();
-    Described event = new AlertEvents.OperationCompleted(result.resource(), node, result.operation(), details.getOrDefault("desc", ""), result.exitReason());
-    return Optional.of(new Alert(id, AlertKind.RESOURCE, "resource " + name, false, at, at, Optional.of(node), Optional.of(result.resource()),
-        event.text(), details, Optional.of(event.code()), event.fields()));
+    Described event =
+        new AlertEvents.OperationCompleted(
+            result.resource(),
+            node,
+            result.operation(),
+            details.getOrDefault("desc", ""),
+            result.exitReason());
+    return Optional.of(
+        new Alert(
+            id,
+            AlertKind.RESOURCE,
+            "resource " + name,
+            false,
+            at,
+            at,
+            Optional.of(node),
+            Optional.of(result.resource()),
+            event.text(),
+            details,
+            Optional.of(event.code()),
+            event.fields()));
   }
 
   private void standing(NodeName node, NodeFact now) {
@@ -87,18 +104,44 @@ final class EventAlerts {
       if (!wasMember || !was.incarnation().equals(now.incarnation())) {
         Instant since = wasMember || was.standing() == Standing.UNSEEN ? now.since() : was.since();
         Described joined = new NodeEvents.NodeJoined(node);
-        alerts.add(new Alert(id(), AlertKind.NODE, "node " + node, true, told.entry().at(), since, Optional.of(node), Optional.empty(),
-            joined.text(), state(node, "member"), Optional.of(joined.code()), joined.fields()));
+        alerts.add(
+            new Alert(
+                id(),
+                AlertKind.NODE,
+                "node " + node,
+                true,
+                told.entry().at(),
+                since,
+                Optional.of(node),
+                Optional.empty(),
+                joined.text(),
+                state(node, "member"),
+                Optional.of(joined.code()),
+                joined.fields()));
       }
     } else if (wasMember && now.standing() == Standing.LEFT) {
       Event left = Event.of(new NodeEvents.NodeLeft(node));
-      Event planned = new Event(left.text() + " (planned: its daemon was stopped, for example for an upgrade)", left.code(), left.fields());
-      alerts.add(alert(AlertKind.NODE, node, planned, state(node, "lost")).withAdvice("the node rejoins when its daemon starts", List.of(), false));
+      Event planned =
+          new Event(
+              left.text() + " (planned: its daemon was stopped, for example for an upgrade)",
+              left.code(),
+              left.fields());
+      alerts.add(
+          alert(AlertKind.NODE, node, planned, state(node, "lost"))
+              .withAdvice("the node rejoins when its daemon starts", List.of(), false));
     } else if (wasMember) {
-      Event lost = recorded(NodeEvents.NodeLost.class, node).orElse(Event.of(new AlertEvents.MembershipEnded(node)));
-      alerts.add(alert(AlertKind.NODE, node, lost, state(node, "lost")).withAdvice(
-          now.standing() == Standing.FENCED ? "" : "its resources fail over as soon as it is confirmed off",
-          List.of(Fix.hactl("why-rebooted", node).after("when the node is online again, run")), false));
+      Event lost =
+          recorded(NodeEvents.NodeLost.class, node)
+              .orElse(Event.of(new AlertEvents.MembershipEnded(node)));
+      alerts.add(
+          alert(AlertKind.NODE, node, lost, state(node, "lost"))
+              .withAdvice(
+                  now.standing() == Standing.FENCED
+                      ? ""
+                      : "its resources fail over as soon as it is confirmed off",
+                  List.of(
+                      Fix.hactl("why-rebooted", node).after("when the node is online again, run")),
+                  false));
     }
   }
 
@@ -110,22 +153,30 @@ final class EventAlerts {
 
   private void fenced(NodeName node) {
     Event event = recorded(NodeEvents.FenceConfirmed.class, node).orElseGet(this::latest);
-    alerts.add(alert(AlertKind.FENCING, node, event, fencing(node, true, event))
-        .withAdvice("its resources start on other nodes where possible", List.of(), false));
+    alerts.add(
+        alert(AlertKind.FENCING, node, event, fencing(node, true, event))
+            .withAdvice("its resources start on other nodes where possible", List.of(), false));
   }
 
   /** Only the first attempt. If fencing keeps failing, that is a problem of the status. */
   private void notFenced(NodeName node) {
     if (told.after().fences().getLast().attempts() == 1) {
       Event event = recorded(NodeEvents.FenceFailed.class, node).orElseGet(this::latest);
-      alerts.add(alert(AlertKind.FENCING, node, event, fencing(node, false, event)).withAdvice(
-          "fencing is retried, but no resource fails over until " + node + " is confirmed off",
-          List.of(Fix.hactl("status").after("check the node and its fence device, then run")), true));
+      alerts.add(
+          alert(AlertKind.FENCING, node, event, fencing(node, false, event))
+              .withAdvice(
+                  "fencing is retried, but no resource fails over until "
+                      + node
+                      + " is confirmed off",
+                  List.of(
+                      Fix.hactl("status").after("check the node and its fence device, then run")),
+                  true));
     }
   }
 
   private static SortedMap<String, String> fencing(NodeName node, boolean off, Event event) {
-    String desc = "Operation fence of %s: %s (%s)".formatted(node, off ? "OK" : "error", event.text());
+    String desc =
+        "Operation fence of %s: %s (%s)".formatted(node, off ? "OK" : "error", event.text());
     return new TreeMap<>(Map.of("task", "st_notify_fence", "rc", off ? "0" : "1", "desc", desc));
   }
 
@@ -135,9 +186,24 @@ final class EventAlerts {
     // The ledger does not say how it ended or what was expected; an agent must see that it failed.
     int code = e.exitCode() > 0 ? e.exitCode() : OcfExitCode.GENERIC_ERROR;
     Event event = recorded(ResourceEvents.OperationFailed.class, e.node()).orElseGet(this::latest);
-    alerts.add(new Alert(id(), AlertKind.FAILURE, "resource " + name, false, e.at(), e.at(), Optional.of(e.node()), Optional.of(e.resource()),
-            event.text(), OperationVariables.of(key, OperationRecord.Status.DONE, code, OcfExitCode.OK), event.code(), event.fields())
-        .withAdvice("the cluster applies the failure policy of the resource", List.of(Fix.hactl("explain", name)), false));
+    alerts.add(
+        new Alert(
+                id(),
+                AlertKind.FAILURE,
+                "resource " + name,
+                false,
+                e.at(),
+                e.at(),
+                Optional.of(e.node()),
+                Optional.of(e.resource()),
+                event.text(),
+                OperationVariables.of(key, OperationRecord.Status.DONE, code, OcfExitCode.OK),
+                event.code(),
+                event.fields())
+            .withAdvice(
+                "the cluster applies the failure policy of the resource",
+                List.of(Fix.hactl("explain", name)),
+                false));
   }
 
   /** These have the kind {@code failure}, because older recipients know no other that fits. */
@@ -145,17 +211,45 @@ final class EventAlerts {
     List<Outage> before = told.before().outages().ended();
     List<Outage> after = told.after().outages().ended();
     int known = before.isEmpty() ? 0 : after.lastIndexOf(before.getLast()) + 1;
-    List<Outage> ended = after.stream().skip(known).filter(outage -> !outage.cause().isPlanned()).toList();
+    List<Outage> ended =
+        after.stream().skip(known).filter(outage -> !outage.cause().isPlanned()).toList();
     Instant at = told.entry().at();
     for (Outage outage : ended.subList(0, Math.min(MAX_OUTAGES, ended.size()))) {
       Described event = ResourceEvents.OutageEnded.of(outage);
-      alerts.add(new Alert(id(), AlertKind.FAILURE, "outage " + outage.service(), true, at, outage.began(), outage.resumedOn(), Optional.of(outage.service()),
-          event.text() + "; cause: " + outage.why(), new TreeMap<>(), Optional.of(event.code()), event.fields()));
+      alerts.add(
+          new Alert(
+              id(),
+              AlertKind.FAILURE,
+              "outage " + outage.service(),
+              true,
+              at,
+              outage.began(),
+              outage.resumedOn(),
+              Optional.of(outage.service()),
+              event.text() + "; cause: " + outage.why(),
+              new TreeMap<>(),
+              Optional.of(event.code()),
+              event.fields()));
     }
     if (ended.size() > MAX_OUTAGES) {
-      Described event = new AlertEvents.MoreOutagesEnded(ended.stream().skip(MAX_OUTAGES).map(Outage::service).toList());
-      alerts.add(new Alert(id(), AlertKind.FAILURE, "outages", true, at, at, Optional.empty(), Optional.empty(), event.text(), new TreeMap<>(),
-          Optional.of(event.code()), event.fields()).withAdvice("", List.of(Fix.hactl("outages")), false));
+      Described event =
+          new AlertEvents.MoreOutagesEnded(
+              ended.stream().skip(MAX_OUTAGES).map(Outage::service).toList());
+      alerts.add(
+          new Alert(
+                  id(),
+                  AlertKind.FAILURE,
+                  "outages",
+                  true,
+                  at,
+                  at,
+                  Optional.empty(),
+                  Optional.empty(),
+                  event.text(),
+                  new TreeMap<>(),
+                  Optional.of(event.code()),
+                  event.fields())
+              .withAdvice("", List.of(Fix.hactl("outages")), false));
     }
   }
 
@@ -166,8 +260,13 @@ final class EventAlerts {
       return; // What daemons tell each other.
     }
     String name = LastingAttributes.plain(Map.of(e.attribute(), "")).firstKey();
-    alerts.add(alert(AlertKind.ATTRIBUTE, e.node(), Event.of(new AlertEvents.AttributeChanged(e.node(), name, e.value())),
-        new TreeMap<>(Map.of("attribute_name", name, "attribute_value", e.value().orElse("")))));
+    alerts.add(
+        alert(
+            AlertKind.ATTRIBUTE,
+            e.node(),
+            Event.of(new AlertEvents.AttributeChanged(e.node(), name, e.value())),
+            new TreeMap<>(
+                Map.of("attribute_name", name, "attribute_value", e.value().orElse("")))));
   }
 
   /** The event of that kind that this entry added to the history. */
@@ -189,9 +288,22 @@ final class EventAlerts {
         "term " + position.term(), position.index() * PER_ENTRY + alerts.size());
   }
 
-  private Alert alert(AlertKind kind, NodeName node, Event event, SortedMap<String, String> details) {
+  private Alert alert(
+      AlertKind kind, NodeName node, Event event, SortedMap<String, String> details) {
     Instant at = told.entry().at();
-    return new Alert(id(), kind, Spelling.of(kind) + " " + node, false, at, at, Optional.of(node), Optional.empty(), event.text(), details, event.code(), event.fields());
+    return new Alert(
+        id(),
+        kind,
+        Spelling.of(kind) + " " + node,
+        false,
+        at,
+        at,
+        Optional.of(node),
+        Optional.empty(),
+        event.text(),
+        details,
+        event.code(),
+        event.fields());
   }
 
   private record Event(String text, Optional<Code> code, SortedMap<String, String> fields) {

@@ -1,7 +1,7 @@
 package ha.daemon.alert;
-import ha.api.Mailbox;
 
 import ha.api.Alert;
+import ha.api.Mailbox;
 import ha.api.StatusProblem;
 import ha.model.ResourceId;
 import ha.model.definition.AlertKind;
@@ -24,17 +24,21 @@ final class LegacyAlerts {
    * @param problems the problems that have no open alert yet
    * @param alerts the open alerts that belong to no problem yet
    */
-  static Map<StatusProblem, Alert> match(List<StatusProblem> problems, Collection<Alert> alerts, boolean leads) {
+  static Map<StatusProblem, Alert> match(
+      List<StatusProblem> problems, Collection<Alert> alerts, boolean leads) {
     List<Alert> free = new ArrayList<>(alerts);
     free.removeIf(alert -> alert.code().isPresent());
     // A duplicate alert is better than mistaking the loss of quorum for an older error.
     free.removeIf(alert -> !leads && alert.kind() == AlertKind.ERROR && alert.resource().isEmpty());
     Map<StatusProblem, Alert> pairs = new LinkedHashMap<>();
     for (StatusProblem problem : problems) {
-      free.stream().filter(alert -> fits(alert, problem)).findFirst().ifPresent(alert -> {
-        free.remove(alert);
-        pairs.put(problem, alert);
-      });
+      free.stream()
+          .filter(alert -> fits(alert, problem))
+          .findFirst()
+          .ifPresent(alert -> {
+            free.remove(alert);
+            pairs.put(problem, alert);
+          });
     }
     return pairs;
   }

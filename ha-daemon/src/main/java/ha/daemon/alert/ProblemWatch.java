@@ -1,28 +1,26 @@
 package ha.daemon.alert;
-import ha.model.NodeName;
-import ha.model.ResourceId;
-import ha.model.message.Code;
-import java.util.stream.Collectors;
-import java.util.Collection;
-import java.util.Set;
 
 import ha.api.Alert;
 import ha.api.Mailbox;
 import ha.api.StatusProblem;
 import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.definition.AlertDefinition;
 import ha.model.definition.AlertKind;
+import ha.model.message.Code;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Decides which problems of the status one recipient is notified of, and which are resolved. A
@@ -57,7 +55,8 @@ final class ProblemWatch {
    *
    * @param open the alerts of problems that were reported and are not resolved
    */
-  Changes changes(AlertDefinition recipient, AlertView view, List<Alert> open, Supplier<Alert.Serial> ids) {
+  Changes changes(
+      AlertDefinition recipient, AlertView view, List<Alert> open, Supplier<Alert.Serial> ids) {
     Map<String, StatusProblem> present = new LinkedHashMap<>();
     view.problems().forEach(problem -> present.putIfAbsent(identity(problem), problem));
     appeared.keySet().retainAll(present.keySet());
@@ -68,7 +67,8 @@ final class ProblemWatch {
     for (Map.Entry<String, StatusProblem> entry : present.entrySet()) {
       StatusProblem problem = entry.getValue();
       Duration lasts = view.now().since(appeared.computeIfAbsent(entry.getKey(), _ -> view.now()));
-      if (lasts.compareTo(recipient.after()) < 0 || !recipient.kinds().contains(Alert.kindOf(problem))) {
+      if (lasts.compareTo(recipient.after()) < 0
+          || !recipient.kinds().contains(Alert.kindOf(problem))) {
         continue;
       }
       Alert last = reported.get(entry.getKey());
@@ -88,12 +88,15 @@ final class ProblemWatch {
   }
 
   /** The open alert of each present problem that has one, by the identity of the problem. */
-  private static Map<String, Alert> reported(Map<String, StatusProblem> present, List<Alert> open, boolean leads) {
+  private static Map<String, Alert> reported(
+      Map<String, StatusProblem> present, List<Alert> open, boolean leads) {
     Map<String, Alert> reported = new HashMap<>();
     open.forEach(alert -> reported.putIfAbsent(identity(alert), alert));
     reported.keySet().retainAll(present.keySet());
     List<StatusProblem> unreported =
-        present.values().stream().filter(problem -> !reported.containsKey(identity(problem))).toList();
+        present.values().stream()
+            .filter(problem -> !reported.containsKey(identity(problem)))
+            .toList();
     LegacyAlerts.match(unreported, without(open, reported.values()), leads)
         .forEach((problem, alert) -> reported.put(identity(problem), alert));
     return reported;
@@ -104,14 +107,16 @@ final class ProblemWatch {
     return all.stream().filter(alert -> !keys.contains(alert.about())).toList();
   }
 
-  private List<Alert> resolved(AlertDefinition recipient, AlertView view, List<Alert> orphans, Supplier<Alert.Serial> ids) {
+  private List<Alert> resolved(
+      AlertDefinition recipient, AlertView view, List<Alert> orphans, Supplier<Alert.Serial> ids) {
     // Only the leader knows enough to declare a problem resolved.
     List<Alert> candidates = view.leads() ? orphans : List.of();
     vanished.keySet().retainAll(candidates.stream().map(Alert::about).collect(Collectors.toSet()));
     List<Alert> resolved = new ArrayList<>();
     for (Alert alert : candidates) {
       Duration gone = view.now().since(vanished.computeIfAbsent(alert.about(), _ -> view.now()));
-      if (gone.compareTo(recipient.after()) >= 0 && (view.settled() || gone.compareTo(WHILE_AT_WORK) >= 0)) {
+      if (gone.compareTo(recipient.after()) >= 0
+          && (view.settled() || gone.compareTo(WHILE_AT_WORK) >= 0)) {
         resolved.add(alert.ended(ids.get(), view.at()));
       }
     }
@@ -120,7 +125,8 @@ final class ProblemWatch {
 
   private static boolean isDueAgain(StatusProblem problem, Alert last, Instant at) {
     boolean worse = Alert.kindOf(problem) == AlertKind.ERROR && last.kind() == AlertKind.WARNING;
-    boolean nowNeedsAction = problem.requiresAction() && last.needsAction().equals(Optional.of(false));
+    boolean nowNeedsAction =
+        problem.requiresAction() && last.needsAction().equals(Optional.of(false));
     return worse || nowNeedsAction || last.at().plus(REMINDER).isBefore(at);
   }
 
@@ -130,10 +136,21 @@ final class ProblemWatch {
 
   /** An older daemon that passes an alert on removes its code, but keeps its key. */
   private static String identity(Alert alert) {
-    return alert.code().isEmpty() ? alert.about() : identity(alert.code(), alert.resource(), alert.node(), alert.subject());
+    return alert.code().isEmpty()
+        ? alert.about()
+        : identity(alert.code(), alert.resource(), alert.node(), alert.subject());
   }
 
-  private static String identity(Optional<Code> code, Optional<ResourceId> resource, Optional<NodeName> node, Optional<String> subject) {
-    return String.join("/", code.map(Code::value).orElse(""), resource.map(ResourceId::base).orElse(""), node.map(NodeName::value).orElse(""), subject.orElse(""));
+  private static String identity(
+      Optional<Code> code,
+      Optional<ResourceId> resource,
+      Optional<NodeName> node,
+      Optional<String> subject) {
+    return String.join(
+        "/",
+        code.map(Code::value).orElse(""),
+        resource.map(ResourceId::base).orElse(""),
+        node.map(NodeName::value).orElse(""),
+        subject.orElse(""));
   }
 }

@@ -106,7 +106,9 @@ final class Webhook implements Transport {
       new Post(WebhookRequest.of(webhook, url, token, message), timeout).run();
     } catch (MalformedURLException | IllegalArgumentException e) {
       throw Undelivered.unreached(
-          "the URL or the token for " + host(url) + " contains characters that HTTP does not allow");
+          "the URL or the token for "
+              + host(url)
+              + " contains characters that HTTP does not allow");
     }
   }
 
@@ -117,8 +119,9 @@ final class Webhook implements Transport {
     Path file = directory.resolve(webhook.urlFile().orElseThrow());
     return Optional.of(Transport.secret(file).strip())
         .filter(AlertDefinition.ByWebhook::isUrl)
-        .orElseThrow(
-            () -> Undelivered.unreached(file + " must contain an HTTP or HTTPS URL without a user name or password"));
+        .orElseThrow(() ->
+            Undelivered.unreached(
+                file + " must contain an HTTP or HTTPS URL without a user name or password"));
   }
 
   private record Response(int status, Duration retryAfter) {}
@@ -180,7 +183,9 @@ final class Webhook implements Transport {
             .formatted(
                 target,
                 e.getMessage(),
-                trusted.map(Path::toString).orElse("Java's built-in list, because the system has no CA bundle"));
+                trusted
+                    .map(Path::toString)
+                    .orElse("Java's built-in list, because the system has no CA bundle"));
       } else if (e instanceof SocketException || e instanceof SSLException) {
         return target + ": " + e.getMessage();
       }

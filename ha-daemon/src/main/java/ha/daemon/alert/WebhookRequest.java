@@ -1,5 +1,4 @@
 package ha.daemon.alert;
-import ha.model.message.Code;
 
 import ha.api.Alert;
 import ha.api.AlertMessage;
@@ -10,6 +9,7 @@ import ha.model.definition.WebhookFormat;
 import ha.model.definition.WebhookTemplate;
 import ha.model.json.Json;
 import ha.model.key.Spelling;
+import ha.model.message.Code;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
@@ -164,14 +164,24 @@ record WebhookRequest(String url, Map<String, String> headers, String body) {
     if (!isResolved(message)) {
       Map<String, Object> payload = new TreeMap<>();
       payload.put(
-          "summary", PAGERDUTY_SUMMARY.apply(message.cluster() + ": " + AlertText.summary(alert, message.down())));
+          "summary",
+          PAGERDUTY_SUMMARY.apply(
+              message.cluster() + ": " + AlertText.summary(alert, message.down())));
       payload.put("source", alert.node().map(NodeName::value).orElse(message.cluster()));
       payload.put("severity", Spelling.of(urgency(message)));
       payload.put("timestamp", time(alert));
       payload.put("group", message.cluster());
       payload.put("class", Spelling.of(alert.kind()));
       alert.resource().ifPresent(resource -> payload.put("component", resource.base()));
-      payload.put("custom_details", Map.of("text", message.text(), "code", alert.code().map(Code::value).orElse(""), "needs_action", alert.requiresAction()));
+      payload.put(
+          "custom_details",
+          Map.of(
+              "text",
+              message.text(),
+              "code",
+              alert.code().map(Code::value).orElse(""),
+              "needs_action",
+              alert.requiresAction()));
       event.put("payload", payload);
     }
     return event;

@@ -1,20 +1,20 @@
 package ha.daemon.runtime;
-import ha.model.message.Fix;
-import ha.daemon.call.DaemonError;
-import ha.api.RequestError;
-import ha.daemon.runtime.loop.Loop;
 
 import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.NodeAlerts;
+import ha.api.RequestError;
 import ha.daemon.alert.Alerting;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.daemon.call.DaemonError;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.core.NodeCore;
+import ha.daemon.runtime.loop.Loop;
 import ha.model.definition.Definitions;
+import ha.model.message.Fix;
 import ha.model.yaml.NodeConfig;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,8 +101,10 @@ final class AlertAdapter implements AutoCloseable {
           ? ApiReply.ok(new NodeAlerts(config.node(), Instant.now(), false, List.of()))
           : ApiReply.failed(
               ApiError.Kind.NOT_FOUND,
-              DaemonError.NO_SUCH_RECIPIENT, "no alert recipients are configured",
- Fix.hactl("config", "edit").after("to add one under 'alerts' (see docs/ALERTS.md), run"));
+              DaemonError.NO_SUCH_RECIPIENT,
+              "no alert recipients are configured",
+              Fix.hactl("config", "edit")
+                  .after("to add one under 'alerts' (see docs/ALERTS.md), run"));
     }
     try {
       Alerting here = alerting.join();
@@ -110,7 +112,11 @@ final class AlertAdapter implements AutoCloseable {
       return here.answer(call);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return ApiReply.failed(ApiError.Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "the daemon is shutting down", Fix.hactl("status"));
+      return ApiReply.failed(
+          ApiError.Kind.TIMED_OUT,
+          RequestError.DAEMON_TIMEOUT,
+          "the daemon is shutting down",
+          Fix.hactl("status"));
     }
   }
 

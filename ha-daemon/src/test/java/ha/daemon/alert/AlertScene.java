@@ -1,7 +1,7 @@
 package ha.daemon.alert;
-import ha.api.ClusterStatus.DownService;
 
 import ha.api.AlertMessage;
+import ha.api.ClusterStatus.DownService;
 import ha.api.Queries;
 import ha.api.QueryString;
 import ha.api.StatusProblem;
@@ -199,7 +199,8 @@ final class AlertScene implements AutoCloseable {
                     settled,
                     others,
                     nodes.firstKey().equals(self),
-                    problems, down));
+                    problems,
+                    down));
         for (Thread thread = threads.poll(); thread != null; thread = threads.poll()) {
           thread.join();
         }

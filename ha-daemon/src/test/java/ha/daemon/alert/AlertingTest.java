@@ -1,6 +1,4 @@
 package ha.daemon.alert;
-import ha.model.message.ProblemKind;
-import ha.model.message.Fix;
 
 import static ha.daemon.alert.AlertScene.ALICE;
 import static ha.daemon.alert.AlertScene.BOB;
@@ -18,6 +16,8 @@ import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
 import ha.model.definition.AlertKind;
 import ha.model.ledger.LedgerEntry;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import ha.model.snapshot.OperationRecord;
 import java.nio.file.Path;
@@ -53,7 +53,8 @@ class AlertingTest {
     return problem(severity, text, text);
   }
 
-  private static List<StatusProblem> problem(Problem.Severity severity, String subject, String text) {
+  private static List<StatusProblem> problem(
+      Problem.Severity severity, String subject, String text) {
     return List.of(StatusProblem.of(severity, new Sample(subject, text, "tries again")));
   }
 
@@ -220,7 +221,10 @@ class AlertingTest {
         at,
         Optional.empty(),
         Optional.empty(),
-        "number " + number, new TreeMap<>(details), Optional.empty(), new TreeMap<>());
+        "number " + number,
+        new TreeMap<>(details),
+        Optional.empty(),
+        new TreeMap<>());
   }
 
   @Test
@@ -333,7 +337,10 @@ class AlertingTest {
               at,
               Optional.empty(),
               Optional.empty(),
-"", new TreeMap<>(), Optional.empty(), new TreeMap<>()));
+              "",
+              new TreeMap<>(),
+              Optional.empty(),
+              new TreeMap<>()));
     }
     Mailbox box = Mailbox.EMPTY.with(alerts);
 

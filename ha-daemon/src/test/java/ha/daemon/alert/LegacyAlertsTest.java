@@ -26,20 +26,30 @@ import org.junit.jupiter.api.io.TempDir;
 /** Alerts that are open during an upgrade. The mailboxes were stored by release f0feb7a9. */
 class LegacyAlertsTest {
   private static final StatusProblem RECIPIENT =
-      StatusProblem.of(Severity.WARNING, new AlertFailures.AlertRecipientFailing("asleep", List.of(ALICE), "refused"));
+      StatusProblem.of(
+          Severity.WARNING,
+          new AlertFailures.AlertRecipientFailing("asleep", List.of(ALICE), "refused"));
   private static final StatusProblem FLAKY =
-      StatusProblem.of(Severity.ERROR, Optional.of(new ResourceId("flaky")), Optional.of(ALICE), new AlertingTest.Sample("", "flaky is down", ""));
-  private static final StatusProblem OTHER = AlertingTest.problem(Severity.WARNING, "another warning").getFirst();
+      StatusProblem.of(
+          Severity.ERROR,
+          Optional.of(new ResourceId("flaky")),
+          Optional.of(ALICE),
+          new AlertingTest.Sample("", "flaky is down", ""));
+  private static final StatusProblem OTHER =
+      AlertingTest.problem(Severity.WARNING, "another warning").getFirst();
 
   @TempDir private Path directory;
 
   private AlertScene upgraded() throws IOException {
-    try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("released-mailboxes.json"))) {
-      String stored = new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\"team\"", "\"pager\"");
+    try (InputStream in =
+        Objects.requireNonNull(getClass().getResourceAsStream("released-mailboxes.json"))) {
+      String stored =
+          new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\"team\"", "\"pager\"");
       Files.writeString(directory.resolve("alice"), stored);
     }
     AlertScene scene = new AlertScene(directory, "{mail: root}");
-    scene.skip((int) Duration.between(scene.wall(), Instant.parse("2026-12-26T16:10:00Z")).toSeconds());
+    scene.skip(
+        (int) Duration.between(scene.wall(), Instant.parse("2026-12-26T16:10:00Z")).toSeconds());
     return scene;
   }
 
@@ -48,7 +58,10 @@ class LegacyAlertsTest {
     scene.close();
     for (var node : List.of(ALICE, BOB, AlertScene.CAROL)) {
       Path file = directory.resolve(node.value());
-      Files.writeString(file, Files.readString(file).replaceAll("\"(code|fields|fixes|subject|needsAction)\":", "\"unknown-$1\":"));
+      Files.writeString(
+          file,
+          Files.readString(file)
+              .replaceAll("\"(code|fields|fixes|subject|needsAction)\":", "\"unknown-$1\":"));
       scene.start(node);
     }
   }
@@ -68,7 +81,8 @@ class LegacyAlertsTest {
       assertThat(scene.taken.getFirst().alerts())
           .allMatch(alert -> alert.over() && alert.code().isPresent())
           .extracting(Alert::about)
-          .containsExactly("alert asleep cannot be delivered", "flaky does not run / flaky / alice");
+          .containsExactly(
+              "alert asleep cannot be delivered", "flaky does not run / flaky / alice");
     }
   }
 
@@ -81,7 +95,9 @@ class LegacyAlertsTest {
       scene.pass(30);
 
       assertThat(scene.told())
-          .containsExactly("RESOLVED: alerts to asleep cannot be delivered: refused (from alice)", "WARNING: another warning");
+          .containsExactly(
+              "RESOLVED: alerts to asleep cannot be delivered: refused (from alice)",
+              "WARNING: another warning");
     }
   }
 
@@ -91,7 +107,10 @@ class LegacyAlertsTest {
       scene.problems = List.of(RECIPIENT);
       scene.pass(30);
 
-      assertThat(scene.told()).singleElement().asString().startsWith("RESOLVED: flaky does not run");
+      assertThat(scene.told())
+          .singleElement()
+          .asString()
+          .startsWith("RESOLVED: flaky does not run");
     }
   }
 
@@ -107,7 +126,9 @@ class LegacyAlertsTest {
 
       scene.problems = List.of(OTHER, FLAKY);
       scene.pass(20);
-      assertThat(scene.taken.getLast().alerts()).extracting(Alert::about).containsExactly("alert asleep cannot be delivered");
+      assertThat(scene.taken.getLast().alerts())
+          .extracting(Alert::about)
+          .containsExactly("alert asleep cannot be delivered");
     }
   }
 
@@ -118,7 +139,9 @@ class LegacyAlertsTest {
       scene.pass(20);
       restartWithoutCodes(scene);
       scene.leader = Optional.empty();
-      scene.problems = List.of(StatusProblem.of(Severity.ERROR, new QuorumProblems.ElectionInProgress("no quorum")));
+      scene.problems =
+          List.of(
+              StatusProblem.of(Severity.ERROR, new QuorumProblems.ElectionInProgress("no quorum")));
       scene.pass(30);
 
       assertThat(scene.told()).containsExactly("ERROR: an older error", "ERROR: no quorum");

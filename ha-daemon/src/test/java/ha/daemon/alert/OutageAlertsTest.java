@@ -31,12 +31,17 @@ class OutageAlertsTest {
 
   private static List<DownService> down(boolean needsAction, String... names) {
     return Stream.of(names)
-        .map(name -> new DownService(new ResourceId(name), Optional.empty(), Optional.of(ALICE), needsAction))
+        .map(name ->
+            new DownService(
+                new ResourceId(name), Optional.empty(), Optional.of(ALICE), needsAction))
         .toList();
   }
 
-  private static void change(AlertScene scene, Function<ResourceId, ServiceChange> change, String... services) {
-    scene.commit(new LedgerEntry.ServicesChanged(scene.wall(), Stream.of(services).map(ResourceId::new).map(change).toList()));
+  private static void change(
+      AlertScene scene, Function<ResourceId, ServiceChange> change, String... services) {
+    scene.commit(
+        new LedgerEntry.ServicesChanged(
+            scene.wall(), Stream.of(services).map(ResourceId::new).map(change).toList()));
   }
 
   @Test
@@ -45,14 +50,21 @@ class OutageAlertsTest {
       scene.stop(ALICE);
       scene.stop(CAROL);
       scene.leader = Optional.empty();
-      scene.problems = List.of(StatusProblem.of(Severity.ERROR, ALICE, new QuorumProblems.FencingFailed(ALICE, "bmc", "no response")));
+      scene.problems =
+          List.of(
+              StatusProblem.of(
+                  Severity.ERROR,
+                  ALICE,
+                  new QuorumProblems.FencingFailed(ALICE, "bmc", "no response")));
       scene.down = down(true, "nginx", "address");
       scene.pass(20);
 
       assertThat(scene.taken).hasSize(1);
       AlertMessage message = scene.taken.getFirst();
       assertThat(message.subject())
-          .isEqualTo("night: nginx and address are down and need an administrator. ERROR: fencing of alice with bmc failed: no response");
+          .isEqualTo(
+              "night: nginx and address are down and need an administrator. ERROR: fencing of alice"
+                  + " with bmc failed: no response");
       assertThat(message.text().replaceAll("\\d{4}-\\S+ \\S+ [^\\s.]+", "TIME"))
           .isEqualTo(
               """
@@ -69,7 +81,12 @@ class OutageAlertsTest {
               unreachable nodes.\
               """);
       assertThat(Json.text(message))
-          .contains("\"code\":\"fencing-failed\"", "\"device\":\"bmc\"", "\"needsAction\":true", "\"command\":[\"hactl\",\"fence\",\"confirm\",\"alice\"", "\"service\":\"nginx\"");
+          .contains(
+              "\"code\":\"fencing-failed\"",
+              "\"device\":\"bmc\"",
+              "\"needsAction\":true",
+              "\"command\":[\"hactl\",\"fence\",\"confirm\",\"alice\"",
+              "\"service\":\"nginx\"");
     }
   }
 
@@ -77,14 +94,20 @@ class OutageAlertsTest {
   void aProblemIsReportedAgainWhenItStartsToNeedAction() throws InterruptedException {
     try (AlertScene scene = new AlertScene(directory, "{mail: root}")) {
       scene.problems = AlertingTest.problem(Severity.ERROR, "no start");
-      scene.down = Stream.concat(down(false, "a", "b", "c", "d", "e").stream(), down(true, "db").stream()).toList();
+      scene.down =
+          Stream.concat(down(false, "a", "b", "c", "d", "e").stream(), down(true, "db").stream())
+              .toList();
       scene.pass(20);
       scene.problems = List.of(scene.problems.getFirst().stalled());
       scene.pass(60);
 
-      assertThat(scene.taken).extracting(m -> m.alerts().getFirst().requiresAction()).containsExactly(false, true);
+      assertThat(scene.taken)
+          .extracting(m -> m.alerts().getFirst().requiresAction())
+          .containsExactly(false, true);
       assertThat(scene.taken.getFirst().subject())
-          .isEqualTo("night: db is down and needs an administrator; a, b, c and 2 more are down and are recovering automatically. ERROR: no start");
+          .isEqualTo(
+              "night: db is down and needs an administrator; a, b, c and 2 more are down and are"
+                  + " recovering automatically. ERROR: no start");
     }
   }
 
@@ -96,17 +119,23 @@ class OutageAlertsTest {
       scene.pass(5);
       scene.commit(new LedgerEntry.NodeLost(scene.wall(), BOB, incarnation, "no heartbeat"));
       scene.pass(9);
-      scene.commit(new LedgerEntry.FenceConfirmed(scene.wall(), BOB, incarnation, "bmc", "cluster", "off"));
+      scene.commit(
+          new LedgerEntry.FenceConfirmed(scene.wall(), BOB, incarnation, "bmc", "cluster", "off"));
       scene.pass(3);
       change(scene, id -> new ServiceChange.Running(id, scene.wall(), List.of(ALICE)), "web");
       scene.pass(10);
-      change(scene, id -> new ServiceChange.Down(id, scene.wall(), Outage.Cause.PLANNED_STOP, ALICE, ""), "web");
+      change(
+          scene,
+          id -> new ServiceChange.Down(id, scene.wall(), Outage.Cause.PLANNED_STOP, ALICE, ""),
+          "web");
       scene.pass(2);
       change(scene, id -> new ServiceChange.Running(id, scene.wall(), List.of(CAROL)), "web");
       scene.pass(10);
 
       assertThat(scene.told())
-          .containsExactly("web runs on alice again after 12 s (detection 0 ms, fencing 9 s, start 3 s); cause: node bob was lost");
+          .containsExactly(
+              "web runs on alice again after 12 s (detection 0 ms, fencing 9 s, start 3 s); cause:"
+                  + " node bob was lost");
       Alert alert = scene.taken.getFirst().alerts().getFirst();
       assertThat(alert.over()).isTrue();
       assertThat(alert.fields()).containsEntry("downtime", "12s").containsEntry("fencing", "9s");
@@ -118,7 +147,10 @@ class OutageAlertsTest {
     try (AlertScene scene = new AlertScene(directory, "{mail: root}")) {
       String[] services = {"a", "b", "c", "d", "e", "f", "g"};
       change(scene, id -> new ServiceChange.Running(id, scene.wall(), List.of(BOB)), services);
-      change(scene, id -> new ServiceChange.Down(id, scene.wall(), Outage.Cause.RESOURCE_FAILED, BOB, ""), services);
+      change(
+          scene,
+          id -> new ServiceChange.Down(id, scene.wall(), Outage.Cause.RESOURCE_FAILED, BOB, ""),
+          services);
       scene.pass(2);
       change(scene, id -> new ServiceChange.Running(id, scene.wall(), List.of(BOB)), services);
       scene.pass(10);

@@ -51,7 +51,8 @@ class TransportTest {
   }
 
   private static AlertMessage plain() {
-    return new AlertMessage("a\n.\nb", "night", "night", AlertScene.ALICE, true, MESSAGE.alerts(), List.of());
+    return new AlertMessage(
+        "a\n.\nb", "night", "night", AlertScene.ALICE, true, MESSAGE.alerts(), List.of());
   }
 
   private Transport agent(String script) throws IOException {
@@ -135,7 +136,8 @@ class TransportTest {
     of(new AlertDefinition.ByMail(
             List.of("a@example.org", "root"), Optional.of("ha"), sendmail, USER))
         .deliver(
-            new AlertMessage("a\n.\nb", "nächte", "night", AlertScene.ALICE, true, List.of(), List.of()),
+            new AlertMessage(
+                "a\n.\nb", "nächte", "night", AlertScene.ALICE, true, List.of(), List.of()),
             LONG);
 
     assertThat(Files.readString(Path.of(sendmail + ".out")))

@@ -1,19 +1,18 @@
 package ha.daemon.alert;
-import java.util.Optional;
-import ha.model.ResourceId;
-import ha.api.ClusterStatus.DownService;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import ha.api.Alert;
 import ha.api.AlertMessage;
+import ha.api.ClusterStatus.DownService;
+import ha.model.ResourceId;
 import ha.model.definition.AlertDefinition;
 import ha.model.definition.WebhookFormat;
 import ha.model.key.Spelling;
 import ha.model.plan.Problem;
-import ha.posix.ProgramFiles;
 import ha.model.yaml.YamlReader;
+import ha.posix.ProgramFiles;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +23,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,15 +140,20 @@ class WebhookFormatTest {
 
   @Test
   void aTemplateGetsTheTypedValuesAndTheServicesThatAreDown() throws Exception {
-    String keys = "template: '{{code}}|{{down}}|{{needs-action}}|{{fixes}}|{{fields}}', headers: {Content-Type: text/plain}, after: 1s";
+    String keys =
+        "template: '{{code}}|{{down}}|{{needs-action}}|{{fixes}}|{{fields}}', headers:"
+            + " {Content-Type: text/plain}, after: 1s";
     try (StandInService service = new StandInService(WebhookFormat.NTFY);
         AlertScene scene = scene(service, keys)) {
       scene.problems = AlertingTest.problem(Problem.Severity.ERROR, "x");
-      scene.down = List.of(new DownService(new ResourceId("web"), Optional.empty(), Optional.empty(), true));
+      scene.down =
+          List.of(new DownService(new ResourceId("web"), Optional.empty(), Optional.empty(), true));
       scene.pass(5);
 
       assertThat(service.requests.getFirst().body())
-          .isEqualTo("sample|web|true|hactl explain web|{\"next\":\"tries again\",\"subject\":\"x\",\"text\":\"x\"}");
+          .isEqualTo(
+              "sample|web|true|hactl explain web|{\"next\":\"tries"
+                  + " again\",\"subject\":\"x\",\"text\":\"x\"}");
     }
   }
 

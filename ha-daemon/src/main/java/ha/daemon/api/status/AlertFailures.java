@@ -1,11 +1,11 @@
 package ha.daemon.api.status;
-import ha.model.message.ProblemKind;
-import ha.model.message.Fix;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.StatusProblem;
+import ha.daemon.api.view.ApiView;
 import ha.model.NodeName;
 import ha.model.Phrases;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import java.time.Instant;
 import java.util.Comparator;
@@ -23,10 +23,12 @@ public final class AlertFailures {
   private static final String ATTRIBUTE = "#alert/";
 
   /** Delivery to a recipient fails from these nodes. */
-  public record AlertRecipientFailing(String recipient, List<NodeName> nodes, String cause) implements ProblemKind {
+  public record AlertRecipientFailing(String recipient, List<NodeName> nodes, String cause)
+      implements ProblemKind {
     @Override
     public String text() {
-      return "alerts to %s cannot be delivered: %s (from %s)".formatted(recipient, cause, Phrases.list(nodes));
+      return "alerts to %s cannot be delivered: %s (from %s)"
+          .formatted(recipient, cause, Phrases.list(nodes));
     }
 
     @Override
@@ -59,7 +61,8 @@ public final class AlertFailures {
 
   /** Whether the problem is that this recipient fails. */
   public static boolean isOf(String recipient, StatusProblem problem) {
-    return problem.is(AlertRecipientFailing.class) && problem.subject().equals(Optional.of(recipient));
+    return problem.is(AlertRecipientFailing.class)
+        && problem.subject().equals(Optional.of(recipient));
   }
 
   /** Of each recipient the nodes that fail to reach it. */
@@ -97,7 +100,11 @@ public final class AlertFailures {
         .min(Comparator.naturalOrder())
         .map(first -> first.split(" ", 2))
         .map(first ->
-            StatusProblem.of(Problem.Severity.WARNING, new AlertRecipientFailing(name, List.copyOf(said.keySet()), first[1]))
- .withTimes(Optional.of(Instant.ofEpochSecond(Long.parseLong(first[0]))), Optional.empty()));
+            StatusProblem.of(
+                    Problem.Severity.WARNING,
+                    new AlertRecipientFailing(name, List.copyOf(said.keySet()), first[1]))
+                .withTimes(
+                    Optional.of(Instant.ofEpochSecond(Long.parseLong(first[0]))),
+                    Optional.empty()));
   }
 }
