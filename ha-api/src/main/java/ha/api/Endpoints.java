@@ -49,15 +49,15 @@ public final class Endpoints {
           "the scheduler's input: configuration, active overrides and resource states");
 
   public static final Endpoint<Queries.OfHistory, HistoryPage> HISTORY =
-      get(
-          "/v1/history",
-          Queries.OfHistory.class,
-          HistoryPage.class,
-          VIEWER,
-          "the history events");
+      get("/v1/history", Queries.OfHistory.class, HistoryPage.class, VIEWER, "the history events");
 
   public static final Endpoint<Queries.OfOutages, OutageReport> OUTAGES =
-      get("/v1/outages", Queries.OfOutages.class, OutageReport.class, VIEWER, "the outages and the availability of each service");
+      get(
+          "/v1/outages",
+          Queries.OfOutages.class,
+          OutageReport.class,
+          VIEWER,
+          "the outages and the availability of each service");
   public static final Endpoint<Queries.All, FenceHistory> FENCE_HISTORY =
       get("/v1/fence-history", FenceHistory.class, VIEWER, "the fence history");
 
@@ -236,7 +236,8 @@ public final class Endpoints {
           ApplyAnswer.class,
           OPERATOR,
           ANY_DOOR,
-          "check a configuration, return the diff and the plan, and apply it unless this is a dry run");
+          "check a configuration, return the diff and the plan, and apply it unless this is a dry"
+              + " run");
 
   public static final Endpoint<OrderRequest, PlanSummary> PREVIEW =
       post(

@@ -1,6 +1,6 @@
 package ha.api;
-import com.fasterxml.jackson.annotation.JsonInclude;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import java.time.Instant;
@@ -37,9 +37,28 @@ public record FenceHistory(List<FenceRecord> fencings) {
       int attempts,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> outcomeUnknown) {
     public FenceRecord(
-        NodeName node, Incarnation incarnation, Instant ordered, Optional<Instant> ended, Outcome outcome,
-        String by, String author, String reason, String detail, int attempts) {
-      this(node, incarnation, ordered, ended, outcome, by, author, reason, detail, attempts, Optional.empty());
+        NodeName node,
+        Incarnation incarnation,
+        Instant ordered,
+        Optional<Instant> ended,
+        Outcome outcome,
+        String by,
+        String author,
+        String reason,
+        String detail,
+        int attempts) {
+      this(
+          node,
+          incarnation,
+          ordered,
+          ended,
+          outcome,
+          by,
+          author,
+          reason,
+          detail,
+          attempts,
+          Optional.empty());
     }
   }
 

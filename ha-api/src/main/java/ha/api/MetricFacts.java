@@ -1,5 +1,4 @@
 package ha.api;
-import ha.model.outage.Availability;
 
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.NodeStatus.LinkStatus;
@@ -9,6 +8,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Score;
+import ha.model.outage.Availability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -68,23 +68,40 @@ public record MetricFacts(
 
   /** The facts of a cluster that has recorded no service. */
   public MetricFacts(
-    NodeName node,
-    Instant at,
-    String cluster,
-    QuorumStatus quorum,
-    SortedMap<NodeName, Integer> votes,
-    List<String> addresses,
-    SortedMap<NodeName, List<LinkStatus>> links,
-    boolean fencing,
-    SortedMap<NodeName, SortedMap<String, String>> attributes,
-    SortedMap<ResourceId, Score> thresholds,
-    List<NodePreference> preferences,
-    List<FenceChecks> fenceChecks,
-    SortedMap<DeviceId, String> fenceDisks,
-    List<RunTime> runTimes,
-    Counts counts,
-    SortedMap<String, List<NodeName>> alerts) {
-    this(node, at, cluster, quorum, votes, addresses, links, fencing, attributes, thresholds, preferences, fenceChecks, fenceDisks, runTimes, counts, alerts, List.of());
+      NodeName node,
+      Instant at,
+      String cluster,
+      QuorumStatus quorum,
+      SortedMap<NodeName, Integer> votes,
+      List<String> addresses,
+      SortedMap<NodeName, List<LinkStatus>> links,
+      boolean fencing,
+      SortedMap<NodeName, SortedMap<String, String>> attributes,
+      SortedMap<ResourceId, Score> thresholds,
+      List<NodePreference> preferences,
+      List<FenceChecks> fenceChecks,
+      SortedMap<DeviceId, String> fenceDisks,
+      List<RunTime> runTimes,
+      Counts counts,
+      SortedMap<String, List<NodeName>> alerts) {
+    this(
+        node,
+        at,
+        cluster,
+        quorum,
+        votes,
+        addresses,
+        links,
+        fencing,
+        attributes,
+        thresholds,
+        preferences,
+        fenceChecks,
+        fenceDisks,
+        runTimes,
+        counts,
+        alerts,
+        List.of());
   }
 
   /**

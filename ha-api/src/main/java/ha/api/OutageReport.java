@@ -1,9 +1,10 @@
 package ha.api;
-import java.time.Duration;
-import java.util.List;
-import ha.model.outage.Outage;
+
 import ha.model.outage.Availability;
+import ha.model.outage.Outage;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * The outages of a period, and the availability of each service.
@@ -33,9 +34,15 @@ public record OutageReport(
    * @param why the cause in words
    * @param duration so far, if the outage has not ended
    */
-  public record Item(Outage outage, boolean planned, String why, Duration duration, Outage.Phases phases) {
+  public record Item(
+      Outage outage, boolean planned, String why, Duration duration, Outage.Phases phases) {
     public static Item of(Outage outage, Instant now) {
-      return new Item(outage, outage.cause().isPlanned(), outage.why(), outage.duration(now), outage.phases(now));
+      return new Item(
+          outage,
+          outage.cause().isPlanned(),
+          outage.why(),
+          outage.duration(now),
+          outage.phases(now));
     }
   }
 }

@@ -1,12 +1,9 @@
 package ha.demo;
-import ha.model.outage.Outage;
-import ha.api.OutageReport;
 
 import ha.api.ApiClient;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
-import ha.api.HistoryPage;
-import ha.api.ProgressPage;
+import ha.api.OutageReport;
 import ha.api.Queries;
 import ha.api.Reply;
 import ha.cli.Context;
@@ -15,7 +12,7 @@ import ha.cli.Hactl;
 import ha.demo.DemoTimeline.Event;
 import ha.model.NodeName;
 import ha.model.json.Json;
-import ha.model.ledger.HistoryEvent;
+import ha.model.outage.Outage;
 import ha.model.system.FileTree;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -178,18 +175,24 @@ final class Demo {
   private void collect(DemoCluster cluster, NodeName asked, Instant since, DemoTimeline timeline)
       throws InterruptedException, DemoFailed {
     ApiClient api = new ApiClient(cluster.directory().socket(asked), Duration.ofSeconds(5));
-    await(() -> endedOutage(api, since).isPresent(), "the cluster did not record the outage of web");
-    endedOutage(api, since).ifPresent(outage -> {
-      timeline.add(outage.detected(), "detected", outage.node().value());
-      timeline.add(outage.fenced(), "fenced (off confirmed)", outage.node().value());
-      timeline.add(outage.ended(), "started", outage.resumedOn().map(NodeName::value).orElse(""));
-    });
+    await(
+        () -> endedOutage(api, since).isPresent(), "the cluster did not record the outage of web");
+    endedOutage(api, since)
+        .ifPresent(outage -> {
+          timeline.add(outage.detected(), "detected", outage.node().value());
+          timeline.add(outage.fenced(), "fenced (off confirmed)", outage.node().value());
+          timeline.add(
+              outage.ended(), "started", outage.resumedOn().map(NodeName::value).orElse(""));
+        });
   }
 
   private static Optional<Outage> endedOutage(ApiClient api, Instant since) {
     Queries.OfOutages query = new Queries.OfOutages(Optional.of(DemoPlan.WEB), Optional.of(since));
     return api.call(Endpoints.OUTAGES, query) instanceof Reply.Done<OutageReport> done
-        ? done.answer().outages().stream().map(OutageReport.Item::outage).filter(o -> !o.ongoing()).findFirst()
+        ? done.answer().outages().stream()
+            .map(OutageReport.Item::outage)
+            .filter(o -> !o.ongoing())
+            .findFirst()
         : Optional.empty();
   }
 
@@ -236,8 +239,7 @@ final class Demo {
             environment,
             context.surroundings());
     if (code != ExitCode.OK) {
-      throw new DemoFailed(
-          "hactl " + String.join(" ", arguments) + " exited with code " + code);
+      throw new DemoFailed("hactl " + String.join(" ", arguments) + " exited with code " + code);
     }
   }
 

@@ -18,9 +18,12 @@ final class DaemonMetrics {
     links(facts, families);
     alerts(facts, families);
     MetricFacts.Counts counts = facts.counts();
-    families.counter("had_decisions_total", "Number of plans that this node has computed.").add(counts.decisions());
     families
-        .counter("had_decision_seconds_total", "Total time that this node has spent computing plans.")
+        .counter("had_decisions_total", "Number of plans that this node has computed.")
+        .add(counts.decisions());
+    families
+        .counter(
+            "had_decision_seconds_total", "Total time that this node has spent computing plans.")
         .add(MetricFamilies.seconds(counts.deciding()));
     MetricFamily runTimes =
         families.gauge(
@@ -36,7 +39,8 @@ final class DaemonMetrics {
                 run.operation()));
     MetricFamily history =
         families.counter(
-            "had_history_entries_total", "Number of log entries since this daemon started, by kind.");
+            "had_history_entries_total",
+            "Number of log entries since this daemon started, by kind.");
     counts.history().forEach((kind, count) -> history.add(count, "kind", kind));
   }
 

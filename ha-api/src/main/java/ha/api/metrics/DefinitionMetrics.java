@@ -18,7 +18,8 @@ final class DefinitionMetrics {
         .gauge("ha_cluster_pacemaker_stonith_enabled", "1 if fencing is enabled.")
         .add(facts.fencing());
     MetricFamily attributes =
-        families.gauge("ha_cluster_pacemaker_node_attributes", "A node attribute; the value is always 1.");
+        families.gauge(
+            "ha_cluster_pacemaker_node_attributes", "A node attribute; the value is always 1.");
     facts
         .attributes()
         .forEach((node, values) ->
@@ -26,12 +27,12 @@ final class DefinitionMetrics {
                 attributes.add(1, "node", node.value(), "name", name, "value", value)));
     MetricFamily preferences =
         families.gauge(
-            "ha_cluster_pacemaker_location_constraints",
-            "Score of the location constraint.");
+            "ha_cluster_pacemaker_location_constraints", "Score of the location constraint.");
     facts.preferences().forEach(preference -> preference(preference, preferences));
     MetricFamily disks =
         families.gauge(
-            "ha_cluster_sbd_devices", "A shared disk that is used for fencing; the value is always 1.");
+            "ha_cluster_sbd_devices",
+            "A shared disk that is used for fencing; the value is always 1.");
     facts
         .fenceDisks()
         .forEach((device, path) ->

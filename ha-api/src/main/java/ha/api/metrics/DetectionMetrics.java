@@ -14,20 +14,26 @@ final class DetectionMetrics {
     MetricFamily times =
         families.gauge(
             "had_detection_seconds",
-            "Failure detection timeout: current (in_force), minimum (least), maximum (most) and proposed.");
+            "Failure detection timeout: current (in_force), minimum (least), maximum (most) and"
+                + " proposed.");
     times.add(seconds(detection.inForce()), "type", "in_force");
     times.add(seconds(detection.least()), "type", "least");
     times.add(seconds(detection.most()), "type", "most");
     detection.proposal().ifPresent(p -> times.add(seconds(p.detection()), "type", "proposed"));
     families
-        .gauge("had_lease_seconds", "Time for which a node may act after its membership was last confirmed.")
+        .gauge(
+            "had_lease_seconds",
+            "Time for which a node may act after its membership was last confirmed.")
         .add(seconds(detection.lease()));
     MetricFamily lengths =
         families.gauge(
             "had_silence_seconds",
-            "Heartbeat gap that caused the current detection timeout, or else the longest recorded gap.");
+            "Heartbeat gap that caused the current detection timeout, or else the longest recorded"
+                + " gap.");
     MetricFamily moments =
-        families.gauge("had_silence_timestamp_seconds", "Time at which that heartbeat gap ended, in Unix seconds.");
+        families.gauge(
+            "had_silence_timestamp_seconds",
+            "Time at which that heartbeat gap ended, in Unix seconds.");
     detection
         .cause()
         .or(() -> detection.silences().stream().max(Comparator.comparing(Silence::length)))

@@ -41,7 +41,8 @@ public final class Metrics {
         families.gauge(
             "ha_cluster_scrape_success", "1 if the metrics of the collector are complete.");
     MetricFamily duration =
-        families.gauge("ha_cluster_scrape_duration_seconds", "Time that was needed to collect the metrics.");
+        families.gauge(
+            "ha_cluster_scrape_duration_seconds", "Time that was needed to collect the metrics.");
     for (String part : List.of("pacemaker", "corosync", "drbd")) {
       success.add(known || !part.equals("pacemaker"), "collector", part);
       duration.add(MetricFamilies.seconds(took), "collector", part);

@@ -11,8 +11,7 @@ final class NodeMetrics {
 
   static void add(ClusterStatus status, MetricFamilies families) {
     MetricFamily nodes =
-        families.gauge(
-            "ha_cluster_pacemaker_nodes", "1 if the node has this status.");
+        families.gauge("ha_cluster_pacemaker_nodes", "1 if the node has this status.");
     status.nodes().forEach(node -> node(node, status, nodes));
     families
         .gauge(

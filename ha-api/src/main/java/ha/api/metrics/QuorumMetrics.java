@@ -10,9 +10,7 @@ final class QuorumMetrics {
 
   static void add(MetricFacts facts, MetricFamilies families) {
     QuorumStatus quorum = facts.quorum();
-    families
-        .gauge("ha_cluster_corosync_quorate", "1 if this node has quorum.")
-        .add(quorum.held());
+    families.gauge("ha_cluster_corosync_quorate", "1 if this node has quorum.").add(quorum.held());
     MetricFamily votes =
         families.gauge("ha_cluster_corosync_quorum_votes", "Vote counts, as seen by this node.");
     votes.add(quorum.total(), "type", "expected_votes");
@@ -34,7 +32,8 @@ final class QuorumMetrics {
   private static void links(MetricFacts facts, MetricFamilies families) {
     MetricFamily rings =
         families.gauge(
-            "ha_cluster_corosync_rings", "1 if the link reaches all nodes that are not powered off.");
+            "ha_cluster_corosync_rings",
+            "1 if the link reaches all nodes that are not powered off.");
     int faulty = 0;
     for (int number = 0; number < facts.addresses().size(); number++) {
       boolean healthy = isHealthy(number, facts);

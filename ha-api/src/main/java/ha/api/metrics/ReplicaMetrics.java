@@ -14,9 +14,11 @@ final class ReplicaMetrics {
 
   static void add(MetricFacts facts, MetricFamilies families) {
     MetricFamily resources =
-        families.gauge("ha_cluster_drbd_resources", "A DRBD replica on this node; the value is always 1.");
+        families.gauge(
+            "ha_cluster_drbd_resources", "A DRBD replica on this node; the value is always 1.");
     MetricFamily connections =
-        families.gauge("ha_cluster_drbd_connections", "A DRBD connection to a peer; the value is always 1.");
+        families.gauge(
+            "ha_cluster_drbd_connections", "A DRBD connection to a peer; the value is always 1.");
     MetricFamily splitBrain =
         families.gauge(
             "ha_cluster_drbd_split_brain",

@@ -34,15 +34,15 @@ final class ResourceMetrics {
             .collect(Collectors.toSet());
     resources =
         families.gauge(
-            "ha_cluster_pacemaker_resources",
-            "1 if the resource has this status on the node.");
+            "ha_cluster_pacemaker_resources", "1 if the resource has this status on the node.");
     failCounts =
         families.gauge(
             "ha_cluster_pacemaker_fail_count", "Number of failures of the resource on the node.");
     thresholds =
         families.gauge(
             "ha_cluster_pacemaker_migration_threshold",
-            "Number of failures after which the resource moves to another node; 1000000 means never.");
+            "Number of failures after which the resource moves to another node; 1000000 means"
+                + " never.");
   }
 
   void add() {

@@ -32,7 +32,8 @@ final class StatusMetrics {
     families
         .gauge("had_actions_pending", "Number of operations and fences in progress.")
         .add(pending(status));
-    MetricFamily problems = families.gauge("had_problems", "Number of problems that hactl status shows.");
+    MetricFamily problems =
+        families.gauge("had_problems", "Number of problems that hactl status shows.");
     for (Severity severity : Severity.values()) {
       problems.add(
           status.problems().stream().map(StatusProblem::severity).filter(severity::equals).count(),
@@ -40,7 +41,9 @@ final class StatusMetrics {
           severity.name().toLowerCase(Locale.ROOT));
     }
     MetricFamily down =
-        families.gauge("had_resource_down", "1 if the resource should run but is not known to run on any node.");
+        families.gauge(
+            "had_resource_down",
+            "1 if the resource should run but is not known to run on any node.");
     status.allResources().stream()
         .filter(resource -> !resource.instances().isEmpty())
         .forEach(resource -> down.add(isDown(resource), "resource", name(resource)));

@@ -1,23 +1,4 @@
 package ha.daemon.api;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.daemon.api.status.HistoryHandler;
-import ha.daemon.api.status.FenceHistoryBuilder;
-import ha.daemon.api.config.MissingPrerequisites;
-import ha.daemon.api.status.StatusBuilder;
-import ha.daemon.api.config.ResourcePrerequisites;
-import ha.daemon.api.replica.ReplicaHandler;
-import ha.daemon.api.view.PlanSummaries;
-import ha.daemon.api.request.OperatorRequestHandler;
-import ha.daemon.api.config.OperatorDryRun;
-import ha.daemon.api.status.MetricFactsBuilder;
-import ha.daemon.api.request.LeaderlessRequests;
-import ha.daemon.api.status.LastEndHandler;
-import ha.daemon.api.status.FenceView;
-import ha.daemon.api.status.DependencyPairs;
-import ha.daemon.api.replica.CurrentReplicas;
-import ha.daemon.api.config.ApplyHandler;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -28,7 +9,6 @@ import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.FencePeerRequest;
 import ha.api.Here;
-import ha.api.HistoryPage;
 import ha.api.LastEnd;
 import ha.api.NodeAttributes;
 import ha.api.NodeNeeds;
@@ -39,27 +19,42 @@ import ha.api.ProgressPage.ProgressEvent;
 import ha.api.Queries;
 import ha.api.QueryString;
 import ha.api.Refusal;
+import ha.api.RequestError;
 import ha.api.WhatIfRequest;
+import ha.daemon.api.config.ApplyHandler;
+import ha.daemon.api.config.MissingPrerequisites;
+import ha.daemon.api.config.OperatorDryRun;
+import ha.daemon.api.config.ResourcePrerequisites;
+import ha.daemon.api.replica.CurrentReplicas;
+import ha.daemon.api.replica.ReplicaHandler;
+import ha.daemon.api.request.LeaderlessRequests;
+import ha.daemon.api.request.OperatorRequestHandler;
+import ha.daemon.api.status.DependencyPairs;
+import ha.daemon.api.status.FenceHistoryBuilder;
+import ha.daemon.api.status.FenceView;
+import ha.daemon.api.status.HistoryHandler;
+import ha.daemon.api.status.LastEndHandler;
+import ha.daemon.api.status.MetricFactsBuilder;
+import ha.daemon.api.status.StatusBuilder;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.PlanSummaries;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.plan.Decider;
 import ha.daemon.controller.plan.PlanInputs;
 import ha.model.NodeName;
-import ha.model.ResourceId;
 import ha.model.definition.AccessRole;
 import ha.model.definition.Definitions;
-import ha.model.ledger.HistoryEvent;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Revision;
+import ha.model.message.Fix;
 import ha.model.plan.Plan;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -94,7 +89,11 @@ final class RequestDispatcher {
       e.printStackTrace(new PrintWriter(stack));
       String message = "internal error; nothing was changed: " + e;
       return new Considered.Answered(
-          ApiReply.failed(Kind.INTERNAL, RequestError.INTERNAL_ERROR, message, Fix.run("journalctl", "-u", "had")),
+          ApiReply.failed(
+              Kind.INTERNAL,
+              RequestError.INTERNAL_ERROR,
+              message,
+              Fix.run("journalctl", "-u", "had")),
           Optional.of("Bug in " + call.method() + " " + call.path() + ": " + stack));
     }
   }
@@ -141,7 +140,8 @@ final class RequestDispatcher {
       return new StatusBuilder(s).build();
     } else if (endpoint.equals(Endpoints.EXPLAIN)) {
       Queries.OfResource asked = QueryString.read(query, Queries.OfResource.class);
-      return new ExplainHandler(s, s.definitions().orElseThrow(s::noLeader)).answer(asked, lately, decider);
+      return new ExplainHandler(s, s.definitions().orElseThrow(s::noLeader))
+          .answer(asked, lately, decider);
     } else if (endpoint.equals(Endpoints.SITUATION)) {
       PlanInputs inputs = s.planInputs(s.whileLeading());
       return new ClusterSituation(s.at(), s.revision(), inputs.definitions(), inputs.snapshot());
@@ -176,7 +176,8 @@ final class RequestDispatcher {
   }
 
   static Refusal noNode(NodeName node) {
-    return new Refusal(Kind.NOT_FOUND, RequestError.NO_SUCH_NODE, "no node '" + node + "'", Fix.hactl("status"));
+    return new Refusal(
+        Kind.NOT_FOUND, RequestError.NO_SUCH_NODE, "no node '" + node + "'", Fix.hactl("status"));
   }
 
   /** The definitions, if they name that node. */
@@ -191,12 +192,15 @@ final class RequestDispatcher {
     return new LastEndHandler(s, node).answer();
   }
 
-
   private static Revision config(Optional<Long> number, ApiView s) throws Refusal {
     long wanted = number.orElse(s.revision());
     Refusal missing =
         number.isPresent()
-            ? new Refusal(Kind.NOT_FOUND, RequestError.NO_SUCH_REVISION, "revision " + wanted + " does not exist or is no longer kept", Fix.hactl("config", "history"))
+            ? new Refusal(
+                Kind.NOT_FOUND,
+                RequestError.NO_SUCH_REVISION,
+                "revision " + wanted + " does not exist or is no longer kept",
+                Fix.hactl("config", "history"))
             : noConfiguration(Kind.NOT_FOUND);
     return s.record().revisions().stream()
         .filter(r -> r.number() == wanted)
@@ -205,7 +209,11 @@ final class RequestDispatcher {
   }
 
   private static Refusal noConfiguration(Kind kind) {
-    return new Refusal(kind, RequestError.NO_CONFIGURATION, "no configuration has been applied yet", Fix.hactl("apply", "FILE"));
+    return new Refusal(
+        kind,
+        RequestError.NO_CONFIGURATION,
+        "no configuration has been applied yet",
+        Fix.hactl("apply", "FILE"));
   }
 
   private static ConfigRevisions revisions(ApiView s) {
@@ -223,15 +231,14 @@ final class RequestDispatcher {
     if (s.leading().isEmpty()) {
       return new LeaderlessRequests(s, author).take(order);
     }
-    Definitions definitions =
-        s.definitions()
-            .orElseThrow(() -> noConfiguration(Kind.REFUSED));
+    Definitions definitions = s.definitions().orElseThrow(() -> noConfiguration(Kind.REFUSED));
     return new OperatorRequestHandler(s, definitions, author).take(order);
   }
 
   private Considered preview(Order order, String author, ApiView s) throws Refusal {
     Definitions definitions = s.whileLeading();
-    List<LedgerEntry> entries = new OperatorRequestHandler(s, definitions, author).take(order).entries();
+    List<LedgerEntry> entries =
+        new OperatorRequestHandler(s, definitions, author).take(order).entries();
     Plan plan = PlanSummaries.planAfter(entries, definitions, s, decider);
     PlanSummary summary = PlanSummaries.of(plan, s);
     SortedMap<NodeName, NodeNeeds> needs = ResourcePrerequisites.of(plan, s);

@@ -1,18 +1,18 @@
 package ha.daemon.core;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.daemon.api.AccessControl;
-import ha.model.definition.Definitions;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.Endpoint;
+import ha.api.RequestError;
+import ha.daemon.api.AccessControl;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.message.Fix;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +52,8 @@ final class Calls {
     }
 
     /** Why the call is refused before anybody looks at its content; empty if it is not. */
-    Optional<ApiError> refusal(ApiCall call, NodeName cameIn, boolean witness, Optional<Definitions> definitions) {
+    Optional<ApiError> refusal(
+        ApiCall call, NodeName cameIn, boolean witness, Optional<Definitions> definitions) {
       return call.sizeError()
           .or(() -> falsehood(call))
           .or(() -> witness ? WitnessRights.refusal(call, cameIn, isHere()) : Optional.empty())
@@ -64,7 +65,10 @@ final class Calls {
       return from.filter(node -> !call.author().endsWith("@" + node))
           .map(node ->
               ApiError.of(
-                  Kind.DENIED, RequestError.PERMISSION_DENIED, node + " cannot forward a request of " + call.author(), Fix.hactl("status")));
+                  Kind.DENIED,
+                  RequestError.PERMISSION_DENIED,
+                  node + " cannot forward a request of " + call.author(),
+                  Fix.hactl("status")));
     }
   }
 
@@ -139,12 +143,18 @@ final class Calls {
   }
 
   private static ApiReply unanswered(Forwarded call) {
-    Fix remedy = Fix.hactl("status").after("before you retry, check whether the request took effect");
+    Fix remedy =
+        Fix.hactl("status").after("before you retry, check whether the request took effect");
     return call.leaderLost()
-        ? ApiReply.failed(Kind.NO_QUORUM, RequestError.LEADER_CHANGED, "the leader was lost while it processed the request", remedy)
+        ? ApiReply.failed(
+            Kind.NO_QUORUM,
+            RequestError.LEADER_CHANGED,
+            "the leader was lost while it processed the request",
+            remedy)
         : ApiReply.failed(
             Kind.TIMED_OUT,
-            RequestError.DAEMON_TIMEOUT, call.on() + " did not answer within " + PATIENCE.toSeconds() + " s",
+            RequestError.DAEMON_TIMEOUT,
+            call.on() + " did not answer within " + PATIENCE.toSeconds() + " s",
             remedy);
   }
 }

@@ -104,7 +104,8 @@ final class Fencings {
       if (returns
           && (unrecorded.contains(fenced.node()) || StaysOff.byAdministrator(record, fenced.node()))
           && keptOff.add(request)) {
-        out.add(new CoreEffect.BreakOffFence(request, "an administrator requested that it stays off"));
+        out.add(
+            new CoreEffect.BreakOffFence(request, "an administrator requested that it stays off"));
       }
     });
   }
@@ -140,7 +141,8 @@ final class Fencings {
     open.replaceAll((request, old) -> {
       boolean same = !isOfLeader(request) && old.wanted() && old.node().equals(e.node());
       if (same) {
-        out.add(new CoreEffect.CancelFence(request, Incarnation.UNKNOWN, "replaced by a new attempt"));
+        out.add(
+            new CoreEffect.CancelFence(request, Incarnation.UNKNOWN, "replaced by a new attempt"));
       }
       return same ? old.unwanted() : old;
     });

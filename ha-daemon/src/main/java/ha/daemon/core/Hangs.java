@@ -1,15 +1,14 @@
 package ha.daemon.core;
-import ha.model.message.Described;
-import ha.model.event.NodeEvents;
-import ha.model.ledger.NodeLoss;
 
 import ha.daemon.blackbox.FormerEnd;
 import ha.daemon.blackbox.Note;
 import ha.model.NodeName;
 import ha.model.detection.Silence;
+import ha.model.event.NodeEvents;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.FenceFact;
-import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.NodeLoss;
+import ha.model.message.Described;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,9 +26,14 @@ final class Hangs {
   /** Events that say nothing about why a node is fenced. */
   private static final List<Class<? extends Described>> UNRELATED =
       List.of(
-          NodeEvents.FenceStarted.class, NodeEvents.FenceFailed.class, NodeEvents.FenceConfirmed.class,
-          NodeEvents.NodeJoined.class, NodeEvents.NodePoweredOn.class, NodeEvents.NodeNotPoweredOn.class,
-          NodeEvents.LinkFailed.class, NodeEvents.LinkRestored.class);
+          NodeEvents.FenceStarted.class,
+          NodeEvents.FenceFailed.class,
+          NodeEvents.FenceConfirmed.class,
+          NodeEvents.NodeJoined.class,
+          NodeEvents.NodePoweredOn.class,
+          NodeEvents.NodeNotPoweredOn.class,
+          NodeEvents.LinkFailed.class,
+          NodeEvents.LinkRestored.class);
 
   /** What each node has said of its former daemon; each is judged once. */
   private final Map<NodeName, String> judged = new TreeMap<>();

@@ -1,10 +1,10 @@
 package ha.daemon.core;
-import ha.daemon.controller.event.CoreEvent;
-import ha.model.json.Json;
-import ha.daemon.controller.event.CoreEffect;
-import ha.daemon.call.Lane;
 
+import ha.daemon.call.Lane;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
 import ha.membership.agreement.AgreementEvent;
+import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
@@ -47,7 +47,10 @@ final class LedgerUpkeep {
   static CoreEffect snapshot(ClusterRecord record) {
     Position at = record.position();
     return new CoreEffect.Elsewhere(
-        Lane.SHORT, () -> new CoreEvent.ForAgreement(new AgreementEvent.RecordWritten(at.index(), at.term(), Json.text(record))));
+        Lane.SHORT,
+        () ->
+            new CoreEvent.ForAgreement(
+                new AgreementEvent.RecordWritten(at.index(), at.term(), Json.text(record))));
   }
 
   private static long revision(ClusterRecord record) {

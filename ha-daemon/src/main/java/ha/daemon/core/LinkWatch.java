@@ -1,27 +1,26 @@
 package ha.daemon.core;
-import ha.model.message.Described;
-import java.util.SortedMap;
-import java.util.Map;
-import ha.membership.agreement.AgreementEvent;
-import ha.model.Durations;
-import ha.model.event.NodeEvents;
-import java.util.Optional;
-import java.time.Instant;
-import ha.model.ledger.LedgerEntry;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.HashSet;
-import java.util.Set;
-import ha.model.NodeName;
-import java.time.Duration;
-import java.util.ArrayList;
 
 import ha.api.NodeStatus.LinkState;
 import ha.api.NodeStatus.LinkStatus;
+import ha.membership.agreement.AgreementEvent;
+import ha.model.Durations;
+import ha.model.NodeName;
+import ha.model.event.NodeEvents;
+import ha.model.ledger.LedgerEntry;
+import ha.model.message.Described;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 
 /**
- * Writes the outages of single links to the history. The leader reports its own links to
- * each node.
+ * Writes the outages of single links to the history. The leader reports its own links to each node.
  */
 final class LinkWatch {
   /** The links of a lost node do not all time out at the same moment. */
@@ -73,7 +72,9 @@ final class LinkWatch {
     suspected.keySet().removeAll(reported.keySet());
     List<LedgerEntry> due = List.copyOf(unwritten);
     unwritten.clear();
-    return leading && !due.isEmpty() ? Optional.of(new AgreementEvent.Append(TOKEN, due)) : Optional.empty();
+    return leading && !due.isEmpty()
+        ? Optional.of(new AgreementEvent.Append(TOKEN, due))
+        : Optional.empty();
   }
 
   private void restored(Link link, Instant now) {

@@ -1,18 +1,19 @@
 package ha.daemon.core;
-import ha.model.ledger.NodeLoss;
-import java.util.TreeMap;
-import ha.model.NodeName;
-import ha.model.snapshot.Standing;
-import java.util.Optional;
-import java.util.ArrayList;
-import ha.model.ledger.ClusterRecord;
-import java.time.Instant;
-import ha.daemon.controller.event.ControllerEvent;
-import java.util.function.UnaryOperator;
-import ha.model.ledger.LedgerEntry;
-import java.util.Map;
-import java.util.List;
+
 import ha.api.ClusterStatus.QuorumStatus;
+import ha.daemon.controller.event.ControllerEvent;
+import ha.model.NodeName;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.NodeLoss;
+import ha.model.snapshot.Standing;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Keeps the facts about lost nodes until a term records them. The survivor of two nodes cannot
@@ -24,22 +25,31 @@ final class LossWatch {
   private static final int FAILED_FENCES_KEPT = 20;
 
   private final Map<NodeName, LedgerEntry.NodeLost> losses = new TreeMap<>();
-  private final Map<NodeName, ControllerEvent.FenceProgress.OffConfirmed> confirmed = new TreeMap<>();
+  private final Map<NodeName, ControllerEvent.FenceProgress.OffConfirmed> confirmed =
+      new TreeMap<>();
 
   void lost(LedgerEntry.NodeLost entry) {
     losses.put(entry.node(), entry);
   }
 
   void fenceBegan(NodeName node, Instant at) {
-    change(node, loss ->
-        new NodeLoss(loss.cause(), loss.lastHeartbeat(), loss.detected(), loss.fenceBegan().or(() -> Optional.of(at)), loss.failedFences()));
+    change(
+        node,
+        loss ->
+            new NodeLoss(
+                loss.cause(),
+                loss.lastHeartbeat(),
+                loss.detected(),
+                loss.fenceBegan().or(() -> Optional.of(at)),
+                loss.failedFences()));
   }
 
   void fenceProgressed(NodeName node, ControllerEvent.FenceProgress progress, Instant at) {
     if (progress instanceof ControllerEvent.FenceProgress.OffConfirmed off) {
       confirmed.put(node, off);
     } else if (progress instanceof ControllerEvent.FenceProgress.Failed failed) {
-      change(node, loss -> with(loss, new NodeLoss.FailedFence(at, failed.device(), failed.cause())));
+      change(
+          node, loss -> with(loss, new NodeLoss.FailedFence(at, failed.device(), failed.cause())));
     }
   }
 
@@ -52,7 +62,8 @@ final class LossWatch {
   List<LedgerEntry> unrecorded(QuorumStatus quorum, ClusterRecord record) {
     List<NodeName> missing = quorum.waiting().map(waiting -> waiting.nodes()).orElse(List.of());
     return losses.values().stream()
-        .filter(lost -> missing.contains(lost.node()) && record.node(lost.node()).standing() == Standing.MEMBER)
+        .filter(lost ->
+            missing.contains(lost.node()) && record.node(lost.node()).standing() == Standing.MEMBER)
         .map(LedgerEntry.class::cast)
         .toList();
   }
@@ -61,24 +72,34 @@ final class LossWatch {
   LedgerEntry annotate(LedgerEntry entry) {
     if (entry instanceof LedgerEntry.NodeLost e) {
       LedgerEntry.NodeLost first = losses.get(e.node());
-      boolean same = first != null && first.incarnation().equals(e.incarnation()) && !wasHeardSince(first, e);
-      return first != null && same ? new LedgerEntry.NodeLost(e.at(), e.node(), e.incarnation(), first.how(), first.loss()) : e;
+      boolean same =
+          first != null && first.incarnation().equals(e.incarnation()) && !wasHeardSince(first, e);
+      return first != null && same
+          ? new LedgerEntry.NodeLost(e.at(), e.node(), e.incarnation(), first.how(), first.loss())
+          : e;
     }
     if (entry instanceof LedgerEntry.FenceConfirmed e) {
       var off = confirmed.get(e.node());
       return off != null && off.life().equals(e.incarnation()) && off.device().equals(e.device())
-          ? new LedgerEntry.FenceConfirmed(e.at(), e.node(), e.incarnation(), e.device(), e.author(), e.how(), off.poweredOff())
+          ? new LedgerEntry.FenceConfirmed(
+              e.at(), e.node(), e.incarnation(), e.device(), e.author(), e.how(), off.poweredOff())
           : e;
     }
     return entry;
   }
 
   private static boolean wasHeardSince(LedgerEntry.NodeLost first, LedgerEntry.NodeLost now) {
-    return now.loss().flatMap(NodeLoss::lastHeartbeat).filter(first.detected()::isBefore).isPresent();
+    return now.loss()
+        .flatMap(NodeLoss::lastHeartbeat)
+        .filter(first.detected()::isBefore)
+        .isPresent();
   }
 
   private void change(NodeName node, UnaryOperator<NodeLoss> change) {
-    losses.computeIfPresent(node, (_, e) -> new LedgerEntry.NodeLost(e.at(), node, e.incarnation(), e.how(), e.loss().map(change)));
+    losses.computeIfPresent(
+        node,
+        (_, e) ->
+            new LedgerEntry.NodeLost(e.at(), node, e.incarnation(), e.how(), e.loss().map(change)));
   }
 
   private static NodeLoss with(NodeLoss loss, NodeLoss.FailedFence attempt) {
@@ -87,6 +108,7 @@ final class LossWatch {
     if (attempts.size() > FAILED_FENCES_KEPT) {
       attempts.remove(1);
     }
-    return new NodeLoss(loss.cause(), loss.lastHeartbeat(), loss.detected(), loss.fenceBegan(), attempts);
+    return new NodeLoss(
+        loss.cause(), loss.lastHeartbeat(), loss.detected(), loss.fenceBegan(), attempts);
   }
 }

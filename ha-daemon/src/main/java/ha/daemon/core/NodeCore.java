@@ -3,11 +3,10 @@ package ha.daemon.core;
 import ha.api.ApiError;
 import ha.api.NodeStatus.LinkStatus;
 import ha.daemon.api.ApiHandler;
-import ha.daemon.api.view.ApiView;
 import ha.daemon.api.Precondition;
-import ha.daemon.api.view.LinkDiagnosis;
 import ha.daemon.api.replica.PeerFencing;
-import ha.daemon.api.AccessControl;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.LinkDiagnosis;
 import ha.daemon.blackbox.Note;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
@@ -31,12 +30,10 @@ import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
-import ha.model.json.Json;
 import ha.model.json.JsonText;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.EntryLimits;
 import ha.model.ledger.LedgerEntry;
-import ha.model.ledger.Position;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -199,16 +196,17 @@ public final class NodeCore {
       case CoreEvent.ForController e -> controller(e);
       case CoreEvent.Called e -> called(Calls.Origin.here(e.number()), e.call());
       case CoreEvent.CallConsidered e -> {
-        Precondition ground = new Precondition(controller.term(), controller.leader(), controller.record());
+        Precondition ground =
+            new Precondition(controller.term(), controller.leader(), controller.record());
         handler(handler.considered(e.number(), e.what(), ground, this::situation, now));
       }
       case CoreEvent.FactsGathered e -> calls.answer(e.number(), e.reply(), out);
       case CoreEvent.CallForwarded e -> called(Calls.Origin.of(e.from(), e.number()), e.call());
       case CoreEvent.CallAnswered e -> calls.answered(e, out);
       case CoreEvent.LinksSeen e -> {
- links = e.links();
- linkWatch.seen(links, wall);
-}
+        links = e.links();
+        linkWatch.seen(links, wall);
+      }
     }
   }
 
@@ -234,7 +232,9 @@ public final class NodeCore {
     switch (effect) {
       case AgreementEffect.Outward e -> out.add(new CoreEffect.OfAgreement(e));
       case AgreementEffect.FencePeer e ->
-          fencings.begin(e, peerFencing(), out).ifPresentOrElse(this::agreement, () -> losses.fenceBegan(e.node(), wall));
+          fencings
+              .begin(e, peerFencing(), out)
+              .ifPresentOrElse(this::agreement, () -> losses.fenceBegan(e.node(), wall));
       case AgreementEffect.RestorePeer e ->
           fencings.restore(e, peerFencing(), out).ifPresent(this::agreement);
       case AgreementEffect.CancelFence e -> fencings.cancel(e, controller.record(), out);
@@ -249,9 +249,9 @@ public final class NodeCore {
       case AgreementEffect.AppendFailed e -> appended(e.token(), false, e.why());
       case AgreementEffect.SilencesEnded e -> detectionReview.ended(e.silences());
       case AgreementEffect.PeerLost e -> {
- say(e.node() + " is lost: " + e.how());
- losses.lost(agreement.loss(e.node(), e.incarnation()));
-}
+        say(e.node() + " is lost: " + e.how());
+        losses.lost(agreement.loss(e.node(), e.incarnation()));
+      }
       case AgreementEffect.Left e -> out.add(new CoreEffect.Exit(e.recorded(), e.detail()));
     }
   }
@@ -472,8 +472,8 @@ public final class NodeCore {
   public ApiView situation() {
     Optional<LedgerOnDisk> held =
         onDisk.filter(_ -> !controller.isLeading() && controller.record().revision().isEmpty());
-    var quorum = QuorumText.of(
-            agreement.view(), suspendedSince, now.since(began), new LinkDiagnosis(links));
+    var quorum =
+        QuorumText.of(agreement.view(), suspendedSince, now.since(began), new LinkDiagnosis(links));
     return new ApiView(
         wall,
         self,

@@ -1,10 +1,9 @@
 package ha.daemon.core;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
+import ha.api.RequestError;
 import ha.daemon.api.ApiHandler;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.blackbox.FormerEnd;
@@ -19,6 +18,7 @@ import ha.membership.agreement.PeerMessage;
 import ha.model.NodeName;
 import ha.model.definition.AccessRole;
 import ha.model.json.JsonText;
+import ha.model.message.Fix;
 import ha.model.snapshot.Standing;
 import java.util.List;
 import java.util.Optional;
@@ -152,7 +152,8 @@ final class WitnessRights {
         : Optional.of(
             ApiError.of(
                 ApiError.Kind.DENIED,
-                RequestError.PERMISSION_DENIED, witness + " is a witness, which allows only read-only commands",
+                RequestError.PERMISSION_DENIED,
+                witness + " is a witness, which allows only read-only commands",
                 Fix.advice("run the command on a node that is not a witness")));
   }
 }

@@ -1,7 +1,4 @@
 package ha.daemon.api;
-import ha.model.plan.FencingProblems;
-import ha.daemon.api.view.ApiView;
-import ha.daemon.controller.state.LeaderView;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,8 +21,10 @@ import ha.api.ProgressPage.ProgressEvent;
 import ha.api.ResourceStatus.Instance;
 import ha.api.ResourceStatus.State;
 import ha.api.SituationAnswer;
-import ha.daemon.controller.state.FenceCheckResult;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.controller.plan.PlanInputs;
+import ha.daemon.controller.state.FenceCheckResult;
+import ha.daemon.controller.state.LeaderView;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
@@ -40,6 +39,7 @@ import ha.model.ledger.OperatorOverride;
 import ha.model.plan.Answer;
 import ha.model.plan.Answer.Cause;
 import ha.model.plan.Answer.Remedy;
+import ha.model.plan.FencingProblems;
 import ha.model.plan.Plan;
 import ha.model.plan.Problem;
 import ha.model.snapshot.Snapshot;
@@ -162,7 +162,8 @@ final class RequestDispatcherTest extends HandlerScene {
 
     Answer web = explained("web");
 
-    assertThat(web.headline()).isEqualTo("web keeps running on bob, where the daemon is not running");
+    assertThat(web.headline())
+        .isEqualTo("web keeps running on bob, where the daemon is not running");
     assertThat(web.places().getFirst())
         .isEqualTo(new Answer.Place("bob", Answer.Verdict.HERE, List.of()));
   }
@@ -386,7 +387,8 @@ final class RequestDispatcherTest extends HandlerScene {
     var bob = status.nodes().get(1);
     assertThat(bob.standing()).isEqualTo(Standing.LOST);
     assertThat(bob.pending()).isPresent();
-    assertThat(status.problems().getFirst().text()).contains("fencing of bob with pdu failed: no answer");
+    assertThat(status.problems().getFirst().text())
+        .contains("fencing of bob with pdu failed: no answer");
   }
 
   @Test
@@ -434,7 +436,8 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   private static Problem problem(Problem.Severity severity) {
-    return new Problem(severity, Optional.empty(), Optional.empty(), new FencingProblems.FencingNotConfigured());
+    return new Problem(
+        severity, Optional.empty(), Optional.empty(), new FencingProblems.FencingNotConfigured());
   }
 
   // ---- progress ------------------------------------------------------------------------------

@@ -1,9 +1,4 @@
 package ha.daemon.controller;
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.event.CoreEffect;
-import ha.daemon.controller.event.ControllerMessage;
-import ha.daemon.controller.event.ControllerEvent;
-import ha.daemon.controller.event.ControllerEffect;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
@@ -11,8 +6,13 @@ import static ha.daemon.controller.Samples.CAROL;
 import static ha.daemon.controller.Samples.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.controller.event.ControllerEffect;
+import ha.daemon.controller.event.ControllerEvent;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
+import ha.daemon.controller.event.ControllerMessage;
+import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEffect.Fence;
+import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.event.CoreEvent.FenceProgressed;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.Incarnation;
@@ -272,8 +272,8 @@ final class FencingTest {
         .filteredOn(LedgerEntry.Noted.class::isInstance)
         .extracting(entry -> ((LedgerEntry.Noted) entry).text())
         .contains(
-            "stop of web on alice: stop timed out; the stop is now forced. If that fails too, the node may be"
-                + " fenced, which interrupts db");
+            "stop of web on alice: stop timed out; the stop is now forced. If that fails too, the"
+                + " node may be fenced, which interrupts db");
   }
 
   private void report(OperationRecord result, long version) {

@@ -1,7 +1,4 @@
 package ha.daemon.controller;
-import ha.daemon.controller.state.OperationNote;
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.event.ControllerEffect;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
@@ -10,10 +7,13 @@ import static ha.daemon.controller.Samples.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.executor.OperationRequest;
+import ha.daemon.controller.event.ControllerEffect;
 import ha.daemon.controller.event.ControllerMessage.Change;
 import ha.daemon.controller.event.ControllerMessage.Report;
 import ha.daemon.controller.event.ControllerMessage.ReportReceived;
 import ha.daemon.controller.event.ControllerMessage.RunOperation;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.OperationNote;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.Incarnation;
 import ha.model.ResourceId;
@@ -123,7 +123,8 @@ final class ReportsTest {
     Report failed = report(1, Optional.of(order.commandId()), OcfExitCode.GENERIC_ERROR);
 
     assertThat(Stage.entries(alice.hear(BOB, failed)))
-        .hasExactlyElementsOfTypes(LedgerEntry.OperationFailed.class, LedgerEntry.ServicesChanged.class);
+        .hasExactlyElementsOfTypes(
+            LedgerEntry.OperationFailed.class, LedgerEntry.ServicesChanged.class);
     assertThat(Stage.entries(alice.hear(BOB, failed))).isEmpty();
     assertThat(alice.controller().record().failures()).hasSize(1);
   }

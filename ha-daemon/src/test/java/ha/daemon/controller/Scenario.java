@@ -1,14 +1,11 @@
 package ha.daemon.controller;
-import ha.model.outage.OutageLog;
-import ha.model.outage.Elapsed;
-import ha.model.outage.Outage;
-import ha.daemon.controller.state.OrphanedResource;
-import ha.daemon.controller.state.InterruptedOperation;
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.event.CoreEffect;
-import ha.daemon.controller.event.ControllerEvent;
 
+import ha.daemon.controller.event.ControllerEvent;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.InterruptedOperation;
+import ha.daemon.controller.state.OrphanedResource;
 import ha.membership.agreement.AgreementEffect;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -19,6 +16,9 @@ import ha.model.definition.AgentRef;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.Removal;
+import ha.model.outage.Elapsed;
+import ha.model.outage.Outage;
+import ha.model.outage.OutageLog;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
@@ -328,9 +328,14 @@ final class Scenario {
     OutageLog log = cluster.record().outages();
     log.services().forEach((name, service) -> say(name + " is recorded on " + service.nodes()));
     for (Outage outage : log.since(Instant.MIN)) {
-      String state = outage.ongoing() ? "ongoing" : outage.resumedOn().map(node -> "resumed on " + node).orElse("ended");
+      String state =
+          outage.ongoing()
+              ? "ongoing"
+              : outage.resumedOn().map(node -> "resumed on " + node).orElse("ended");
       String length = Elapsed.text(outage.duration(wall()));
-      say("%s: %s, %s, %s: %s".formatted(outage.service(), outage.cause(), length, state, outage.why()));
+      say(
+          "%s: %s, %s, %s: %s"
+              .formatted(outage.service(), outage.cause(), length, state, outage.why()));
     }
   }
 

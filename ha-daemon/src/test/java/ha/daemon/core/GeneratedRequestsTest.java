@@ -1,6 +1,4 @@
 package ha.daemon.core;
-import ha.api.Order;
-import ha.api.OrderRequest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +6,8 @@ import ha.api.ApiError;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.Here;
+import ha.api.Order;
+import ha.api.OrderRequest;
 import ha.api.Queries;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
@@ -147,7 +147,9 @@ final class GeneratedRequestsTest {
 
     /** This endpoint needs maintenance mode, which random requests rarely turn on. */
     private void restartDaemons() {
-      Order on = new Order.MaintenanceOrder(Optional.empty(), Optional.empty(), true, Optional.empty(), "");
+      Order on =
+          new Order.MaintenanceOrder(
+              Optional.empty(), Optional.empty(), true, Optional.empty(), "");
       bus.call(ALICE, Endpoints.ORDER, "", Json.text(new OrderRequest(on)));
       for (int i = 0; i < 20; i++) {
         send(Endpoints.RESTART_DAEMON);

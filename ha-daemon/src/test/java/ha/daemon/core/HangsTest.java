@@ -1,7 +1,4 @@
 package ha.daemon.core;
-import ha.model.ledger.NodeLoss;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,12 +10,15 @@ import ha.model.Term;
 import ha.model.detection.Silence;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.NodeLoss;
 import ha.model.ledger.Position;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Of all the ways in which a node comes to be fenced, only one may have been a pause. */
 final class HangsTest {
@@ -42,7 +42,8 @@ final class HangsTest {
     return after(new LedgerEntry.NodeLost(now(), BOB, LIFE, lost), off, Optional.empty(), lastNote);
   }
 
-  private List<Silence> after(LedgerEntry lost, String off, Optional<Boolean> poweredOff, Note.Kind lastNote) {
+  private List<Silence> after(
+      LedgerEntry lost, String off, Optional<Boolean> poweredOff, Note.Kind lastNote) {
     add(lost);
     add(new LedgerEntry.FenceOrdered(now(), BOB, LIFE, "it has to be"));
     add(new LedgerEntry.FenceConfirmed(now(), BOB, LIFE, "bob-bmc", "cluster", off, poweredOff));

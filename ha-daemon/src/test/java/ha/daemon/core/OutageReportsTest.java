@@ -1,40 +1,40 @@
 package ha.daemon.core;
-import ha.daemon.controller.event.CoreEvent;
-import ha.api.LastEnd;
-import ha.model.json.Json;
-import ha.model.ledger.ClusterRecord;
-import java.util.List;
-import ha.model.message.Described;
-import ha.membership.ledger.Durable;
-import ha.model.ledger.ClusterRecord.FenceFact;
-import ha.model.Incarnation;
-import java.time.Duration;
-import ha.api.Endpoint;
-import ha.model.outage.Availability;
-import ha.model.ledger.HistoryEvent;
-import java.util.Map;
-import ha.api.OrderRequest;
-import ha.api.Endpoints;
-import ha.model.NodeName;
-import java.util.TreeMap;
-import java.util.Optional;
-import ha.api.FenceHistory;
-import java.time.Instant;
-import ha.model.outage.Outage;
-import org.junit.jupiter.api.Test;
-import ha.model.event.NodeEvents;
-import ha.api.OutageReport;
-import ha.api.Order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import ha.api.Endpoint;
+import ha.api.Endpoints;
+import ha.api.FenceHistory;
 import ha.api.FenceHistory.FenceRecord;
+import ha.api.LastEnd;
 import ha.api.NodeStatus.LinkState;
 import ha.api.NodeStatus.LinkStatus;
+import ha.api.Order;
+import ha.api.OrderRequest;
+import ha.api.OutageReport;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
+import ha.daemon.controller.event.CoreEvent;
+import ha.membership.ledger.Durable;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.event.NodeEvents;
+import ha.model.json.Json;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ClusterRecord.FenceFact;
+import ha.model.ledger.HistoryEvent;
+import ha.model.message.Described;
+import ha.model.outage.Availability;
+import ha.model.outage.Outage;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.policy.Scheduler;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 
 /** What the API of two whole nodes reports about outages, fences and links. */
 final class OutageReportsTest {
@@ -75,7 +75,8 @@ final class OutageReportsTest {
   }
 
   private void report(FenceProgress progress) {
-    long request = bus.fenced.stream().filter(f -> f.node().equals(BOB)).toList().getLast().request();
+    long request =
+        bus.fenced.stream().filter(f -> f.node().equals(BOB)).toList().getLast().request();
     bus.step(ALICE, new CoreEvent.FenceProgressed(request, progress));
     bus.settle();
   }
@@ -90,7 +91,8 @@ final class OutageReportsTest {
     bus.silent.add(BOB);
     bus.pass(A_WHILE);
     assertThat(ask(Endpoints.FENCE_HISTORY, "").fencings())
-        .extracting(FenceRecord::outcome).containsExactly(FenceHistory.Outcome.UNDER_WAY);
+        .extracting(FenceRecord::outcome)
+        .containsExactly(FenceHistory.Outcome.UNDER_WAY);
     Instant failed = now();
     report(new FenceProgress.Failed("pdu", "no answer"));
     bus.pass(Duration.ofSeconds(10));
@@ -101,13 +103,20 @@ final class OutageReportsTest {
     assertThat(open.awaitsFencing()).isTrue();
     assertThat(open.began()).isBetween(cut.minusSeconds(1), cut);
     assertThat(ask(Endpoints.WHY_REBOOTED, "node=bob"))
-        .extracting(LastEnd::cause, LastEnd::at).containsExactly(LastEnd.Cause.LOST, Optional.of(open.began()));
+        .extracting(LastEnd::cause, LastEnd::at)
+        .containsExactly(LastEnd.Cause.LOST, Optional.of(open.began()));
     assertThat(ask(Endpoints.FENCE_HISTORY, "").fencings())
         .extracting(FenceRecord::outcome, FenceRecord::detail, FenceRecord::attempts)
         .containsExactly(tuple(FenceHistory.Outcome.FAILED, "no answer", 1));
-    assertThat(ask(Endpoints.METRIC_FACTS, "").availability()).extracting(Availability::down).containsExactly(true);
-    assertThat(events(NodeEvents.NodeLost.class)).extracting(HistoryEvent::at).containsExactly(open.began());
-    assertThat(events(NodeEvents.FenceFailed.class)).extracting(HistoryEvent::at).containsExactly(failed);
+    assertThat(ask(Endpoints.METRIC_FACTS, "").availability())
+        .extracting(Availability::down)
+        .containsExactly(true);
+    assertThat(events(NodeEvents.NodeLost.class))
+        .extracting(HistoryEvent::at)
+        .containsExactly(open.began());
+    assertThat(events(NodeEvents.FenceFailed.class))
+        .extracting(HistoryEvent::at)
+        .containsExactly(failed);
 
     Instant confirmed = now();
     order(new Order.FenceConfirmOrder(BOB, "unplugged"));
@@ -119,8 +128,12 @@ final class OutageReportsTest {
     assertThat(ended.detected()).isEqualTo(open.detected());
     assertThat(ended.fenced().orElseThrow()).isBetween(confirmed, now());
     assertThat(ended.resumedOn()).contains(ALICE);
-    assertThat(events(NodeEvents.NodeLost.class)).extracting(HistoryEvent::at).containsExactly(open.began());
-    assertThat(events(NodeEvents.FenceFailed.class)).extracting(HistoryEvent::at).containsExactly(failed);
+    assertThat(events(NodeEvents.NodeLost.class))
+        .extracting(HistoryEvent::at)
+        .containsExactly(open.began());
+    assertThat(events(NodeEvents.FenceFailed.class))
+        .extracting(HistoryEvent::at)
+        .containsExactly(failed);
     assertThat(ask(Endpoints.HISTORY, "").events()).extracting(HistoryEvent::at).isSorted();
     assertThat(ask(Endpoints.FENCE_HISTORY, "").fencings())
         .extracting(FenceRecord::outcome, FenceRecord::ordered, FenceRecord::attempts)
@@ -136,7 +149,9 @@ final class OutageReportsTest {
     report(new FenceProgress.OnEnded(true, ""));
     bus.pass(Duration.ofSeconds(1));
 
-    assertThat(bus.core(ALICE).controller().record().fences()).singleElement().matches(FenceFact::hadPower);
+    assertThat(bus.core(ALICE).controller().record().fences())
+        .singleElement()
+        .matches(FenceFact::hadPower);
     assertThat(ask(Endpoints.HISTORY, "node=bob").events())
         .extracting(HistoryEvent::text)
         .endsWith("bob is off: fenced by pdu", "bob was powered on again");
@@ -148,7 +163,9 @@ final class OutageReportsTest {
   void aRequestedFenceNamesItsAuthorAndHasNoOutcomeIfTheNodeRestartsFirst() {
     order(new Order.FenceOrder(BOB, FenceMode.REBOOT, "it hangs"));
     ClusterRecord record = bus.core(ALICE).controller().record();
-    assertThat(record.fences()).extracting(FenceFact::requestedBy).containsExactly(Optional.of("root@alice"));
+    assertThat(record.fences())
+        .extracting(FenceFact::requestedBy)
+        .containsExactly(Optional.of("root@alice"));
 
     report(new FenceProgress.Withdrawn("the node is back"));
     bus.boot(BOB, new Incarnation(2), Durable.fresh(new Incarnation(2)));
@@ -172,17 +189,30 @@ final class OutageReportsTest {
 
     assertThat(ask(Endpoints.HISTORY, "").events())
         .extracting(HistoryEvent::text)
-        .endsWith("link 1 between alice and bob failed", "link 1 between alice and bob works again after 5 s");
+        .endsWith(
+            "link 1 between alice and bob failed",
+            "link 1 between alice and bob works again after 5 s");
   }
 
   private void links(LinkState first, LinkState second, int seconds) {
-    bus.step(ALICE, new CoreEvent.LinksSeen(new TreeMap<>(Map.of(BOB, List.of(link(0, first), link(1, second))))));
+    bus.step(
+        ALICE,
+        new CoreEvent.LinksSeen(
+            new TreeMap<>(Map.of(BOB, List.of(link(0, first), link(1, second))))));
     bus.pass(Duration.ofSeconds(seconds));
   }
 
   private static LinkStatus link(int number, LinkState state) {
     return new LinkStatus(
-        number, "10.0.0.2", state, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
-        Optional.empty(), Optional.empty(), Optional.empty());
+        number,
+        "10.0.0.2",
+        state,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 }

@@ -89,7 +89,8 @@ final class WitnessRightsTest {
       if (endpoint.role() != AccessRole.VIEWER) {
         assertThat(passedOn(endpoint, "root@carol")).contains("carol is a witness");
       }
-      assertThat(passedOn(endpoint, "root@alice")).contains("carol cannot forward a request of root@alice");
+      assertThat(passedOn(endpoint, "root@alice"))
+          .contains("carol cannot forward a request of root@alice");
     }
     assertThat(bus.core(ALICE).controller().record().overrides()).isEmpty();
   }

@@ -1,6 +1,4 @@
 package ha.membership.agreement;
-import java.time.Instant;
-import ha.model.ledger.NodeLoss;
 
 import ha.membership.ledger.LastMan;
 import ha.membership.ledger.MembershipRecord;
@@ -9,7 +7,9 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.NodeLoss;
 import ha.model.snapshot.Standing;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,13 +61,20 @@ final class TermOpening {
    *
    * @param successor the incarnation that has joined in its place
    */
-  static LedgerEntry.NodeLost lost(AgreementState state, NodeName node, Incarnation life, Optional<Incarnation> successor) {
+  static LedgerEntry.NodeLost lost(
+      AgreementState state, NodeName node, Incarnation life, Optional<Incarnation> successor) {
     Peers.Peer peer = state.peers.of(node);
     NodeLoss.Cause cause = successor.isPresent() ? NodeLoss.Cause.RESTARTED : cause(state, node);
     Optional<Instant> lastHeartbeat =
-        Optional.ofNullable(peer.heardAt).filter(_ -> peer.incarnation.equals(life)).map(at -> state.wall.minus(state.now.since(at)));
+        Optional.ofNullable(peer.heardAt)
+            .filter(_ -> peer.incarnation.equals(life))
+            .map(at -> state.wall.minus(state.now.since(at)));
     return new LedgerEntry.NodeLost(
-        state.wall, node, life, how(state, cause), Optional.of(new NodeLoss(cause, lastHeartbeat, state.wall)));
+        state.wall,
+        node,
+        life,
+        how(state, cause),
+        Optional.of(new NodeLoss(cause, lastHeartbeat, state.wall)));
   }
 
   private static NodeLoss.Cause cause(AgreementState state, NodeName node) {
@@ -78,7 +85,10 @@ final class TermOpening {
       return NodeLoss.Cause.BAD_DISK;
     }
     return switch (state.peers.gone(node)) {
-      case NOTHING -> state.peers.of(node).portClosed ? NodeLoss.Cause.PORT_CLOSED : NodeLoss.Cause.NO_HEARTBEAT;
+      case NOTHING ->
+          state.peers.of(node).portClosed
+              ? NodeLoss.Cause.PORT_CLOSED
+              : NodeLoss.Cause.NO_HEARTBEAT;
       case POWER -> NodeLoss.Cause.POWER_OFF;
     };
   }
@@ -89,7 +99,8 @@ final class TermOpening {
       case RESTARTED -> "it rejoined after a crash or reset";
       case NOT_CONFIGURED -> "it is no longer configured";
       case BAD_DISK -> Peers.BAD_DISK;
-      case PORT_CLOSED -> state.self + " found its port closed, and got no heartbeat for " + detection;
+      case PORT_CLOSED ->
+          state.self + " found its port closed, and got no heartbeat for " + detection;
       case NO_HEARTBEAT -> state.self + " got no heartbeat from it for " + detection;
       case POWER_OFF -> "its fence device reported to " + state.self + " that its power is off";
     };

@@ -86,7 +86,9 @@ public final class Detection {
     String otherwise =
         learnt == 0
             ? "the initial value"
-            : learnt < 0 ? "lowered because heartbeats have been steady" : "decreasing while heartbeats are steady";
+            : learnt < 0
+                ? "lowered because heartbeats have been steady"
+                : "decreasing while heartbeats are steady";
     return cause().map(Silence::text).orElse(otherwise);
   }
 

@@ -1,7 +1,8 @@
 package ha.model.event;
-import java.time.Duration;
-import ha.model.message.Described;
+
 import ha.model.Durations;
+import ha.model.message.Described;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -15,7 +16,8 @@ public interface ClusterEvents {
   }
 
   /** The effect says in words what the override does, such as "bob is on standby". */
-  record OverrideSet(String key, String effect, Optional<Instant> expires, String reason) implements Described {
+  record OverrideSet(String key, String effect, Optional<Instant> expires, String reason)
+      implements Described {
     @Override
     public String text() {
       return effect + EventText.because(reason);

@@ -1,14 +1,15 @@
 package ha.model.event;
+
 import ha.model.NodeName;
-import java.util.List;
+import ha.model.ResourceId;
 import ha.model.Term;
-import java.time.Duration;
 import ha.model.message.Described;
 import ha.model.outage.Elapsed;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.stream.Collectors;
-import ha.model.ResourceId;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** History events about nodes, links and fencing. */
 public interface NodeEvents {
@@ -17,7 +18,8 @@ public interface NodeEvents {
     @Override
     public String text() {
       return "term %s began, leader %s, members %s"
-          .formatted(term, leader, members.stream().map(NodeName::value).collect(Collectors.joining(" ")));
+          .formatted(
+              term, leader, members.stream().map(NodeName::value).collect(Collectors.joining(" ")));
     }
   }
 
@@ -47,7 +49,8 @@ public interface NodeEvents {
     public String text() {
       return resources.isEmpty()
           ? node + " is leaving the cluster with no resource running"
-          : node + " is leaving the cluster; these resources keep running there: "
+          : node
+              + " is leaving the cluster; these resources keep running there: "
               + resources.stream().map(ResourceId::value).collect(Collectors.joining(", "));
     }
   }
@@ -57,7 +60,12 @@ public interface NodeEvents {
     @Override
     public String text() {
       return timeout
-          .map(time -> "the watchdog of " + node + " is active, with a timeout of " + time.toSeconds() + " s")
+          .map(time ->
+              "the watchdog of "
+                  + node
+                  + " is active, with a timeout of "
+                  + time.toSeconds()
+                  + " s")
           .orElse("the watchdog of " + node + " is no longer active");
     }
   }
@@ -67,7 +75,8 @@ public interface NodeEvents {
    *
    * @param cause a constant of {@code NodeLoss.Cause}; empty if an older version recorded the loss
    */
-  record NodeLost(NodeName node, String cause, String reason, Instant detected) implements Described {
+  record NodeLost(NodeName node, String cause, String reason, Instant detected)
+      implements Described {
     @Override
     public String text() {
       return node + " lost: " + reason;
@@ -81,18 +90,24 @@ public interface NodeEvents {
     }
   }
 
-  record LinkRestored(NodeName from, NodeName node, int link, Duration downtime) implements Described {
+  record LinkRestored(NodeName from, NodeName node, int link, Duration downtime)
+      implements Described {
     @Override
     public String text() {
-      return "link %d between %s and %s works again after %s".formatted(link, from, node, Elapsed.text(downtime));
+      return "link %d between %s and %s works again after %s"
+          .formatted(link, from, node, Elapsed.text(downtime));
     }
   }
 
-  record FenceRequested(NodeName node, boolean test, boolean stayOff, String reason) implements Described {
+  record FenceRequested(NodeName node, boolean test, boolean stayOff, String reason)
+      implements Described {
     @Override
     public String text() {
-      return (test ? "a fence test of " : "fencing of ") + node + " was requested"
-          + (stayOff ? ", without a power-on" : "") + EventText.because(reason);
+      return (test ? "a fence test of " : "fencing of ")
+          + node
+          + " was requested"
+          + (stayOff ? ", without a power-on" : "")
+          + EventText.because(reason);
     }
   }
 
@@ -114,14 +129,22 @@ public interface NodeEvents {
   record FenceFailed(NodeName node, String device, String reason) implements Described {
     @Override
     public String text() {
-      return "fencing " + node + " failed: " + reason + (device.isEmpty() ? "" : " (" + device + ")");
+      return "fencing "
+          + node
+          + " failed: "
+          + reason
+          + (device.isEmpty() ? "" : " (" + device + ")");
     }
   }
 
   record FenceAborted(NodeName node, String confirmedBy) implements Described {
     @Override
     public String text() {
-      return "the attempt to fence " + node + " was aborted: " + confirmedBy + " confirmed that it is off";
+      return "the attempt to fence "
+          + node
+          + " was aborted: "
+          + confirmedBy
+          + " confirmed that it is off";
     }
   }
 
@@ -138,9 +161,11 @@ public interface NodeEvents {
       if (device.isEmpty()) {
         return node + " is off: confirmed manually" + (detail.isEmpty() ? "" : " (" + detail + ")");
       }
-      return node + " is off: " + poweredOff
-          .map(off -> off ? "fenced by " + device : device + " reports that it was already off")
-          .orElse(detail + " (" + device + ")");
+      return node
+          + " is off: "
+          + poweredOff
+              .map(off -> off ? "fenced by " + device : device + " reports that it was already off")
+              .orElse(detail + " (" + device + ")");
     }
   }
 

@@ -1,19 +1,24 @@
 package ha.model.event;
+
 import ha.model.NodeName;
-import ha.model.plan.Decision;
-import java.time.Duration;
+import ha.model.ResourceId;
 import ha.model.message.Described;
 import ha.model.outage.Elapsed;
-import java.time.Instant;
-import ha.model.ResourceId;
 import ha.model.outage.Outage;
+import ha.model.plan.Decision;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /** History events about resources and their outages. */
 public interface ResourceEvents {
   /** The leader has planned a change. The action is a constant of {@link Decision.Kind}. */
   record ActionPlanned(
-      ResourceId resource, Decision.Kind action, Optional<NodeName> from, Optional<NodeName> to, String reason)
+      ResourceId resource,
+      Decision.Kind action,
+      Optional<NodeName> from,
+      Optional<NodeName> to,
+      String reason)
       implements Described {
     @Override
     public String text() {
@@ -64,7 +69,8 @@ public interface ResourceEvents {
   }
 
   /** Only for unplanned outages. */
-  record OutageBegan(ResourceId service, Outage.Cause cause, NodeName node, String detail) implements Described {
+  record OutageBegan(ResourceId service, Outage.Cause cause, NodeName node, String detail)
+      implements Described {
     @Override
     public String text() {
       return service + " is down: " + Outage.why(cause, node, detail);
@@ -85,13 +91,20 @@ public interface ResourceEvents {
       Instant end = ended.ended().orElseThrow();
       Outage.Phases phases = ended.phases(end);
       return new OutageEnded(
-          ended.service(), ended.cause(), ended.resumedOn(), ended.duration(end), phases.detection(), phases.fencing(), phases.start());
+          ended.service(),
+          ended.cause(),
+          ended.resumedOn(),
+          ended.duration(end),
+          phases.detection(),
+          phases.fencing(),
+          phases.start());
     }
 
     @Override
     public String text() {
       if (node.isEmpty()) {
-        return "%s was stopped or removed after it was down for %s".formatted(service, Elapsed.text(downtime));
+        return "%s was stopped or removed after it was down for %s"
+            .formatted(service, Elapsed.text(downtime));
       }
       String parts =
           start.equals(downtime)
@@ -99,43 +112,58 @@ public interface ResourceEvents {
               : " (detection %s, fencing %s, start %s)"
                   .formatted(Elapsed.text(detection), Elapsed.text(fencing), Elapsed.text(start));
       return "%s runs on %s again after %s%s"
-          .formatted(service, node.get(), Elapsed.text(downtime), cause.isPlanned() ? " (planned)" : parts);
+          .formatted(
+              service,
+              node.get(),
+              Elapsed.text(downtime),
+              cause.isPlanned() ? " (planned)" : parts);
     }
   }
 
-  record OperationFailed(ResourceId resource, NodeName node, String operation, int exitCode, String reason)
+  record OperationFailed(
+      ResourceId resource, NodeName node, String operation, int exitCode, String reason)
       implements Described {
     @Override
     public String text() {
-      return "%s of %s on %s failed (exit code %d)%s".formatted(operation, resource, node, exitCode, EventText.because(reason));
+      return "%s of %s on %s failed (exit code %d)%s"
+          .formatted(operation, resource, node, exitCode, EventText.because(reason));
     }
   }
 
-  record OperationNotice(ResourceId resource, NodeName node, String operation, String notice) implements Described {
+  record OperationNotice(ResourceId resource, NodeName node, String operation, String notice)
+      implements Described {
     @Override
     public String text() {
       return operation + " of " + resource + " on " + node + ": " + notice;
     }
   }
 
-  record FailureCausedFence(ResourceId resource, NodeName node, String operation) implements Described {
+  record FailureCausedFence(ResourceId resource, NodeName node, String operation)
+      implements Described {
     @Override
     public String text() {
-      return "%s is banned from %s until a cleanup: its failed %s requires fencing the node".formatted(resource, node, operation);
+      return "%s is banned from %s until a cleanup: its failed %s requires fencing the node"
+          .formatted(resource, node, operation);
     }
   }
 
   record MonitorTimedOut(ResourceId resource, NodeName node, String reason) implements Described {
     @Override
     public String text() {
-      return "monitor of %s on %s timed out and is retried%s".formatted(resource, node, EventText.because(reason));
+      return "monitor of %s on %s timed out and is retried%s"
+          .formatted(resource, node, EventText.because(reason));
     }
   }
 
-  record FailuresCleared(ResourceId resource, Optional<NodeName> node, String reason) implements Described {
+  record FailuresCleared(ResourceId resource, Optional<NodeName> node, String reason)
+      implements Described {
     @Override
     public String text() {
-      return "the failures of " + resource + node.map(n -> " on " + n).orElse("") + " were cleared" + EventText.because(reason);
+      return "the failures of "
+          + resource
+          + node.map(n -> " on " + n).orElse("")
+          + " were cleared"
+          + EventText.because(reason);
     }
   }
 }

@@ -1,7 +1,6 @@
 package ha.model.ledger;
-import ha.model.outage.OutageLog;
-import com.fasterxml.jackson.annotation.JsonInclude;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.FixedMap;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -9,6 +8,7 @@ import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.Term;
 import ha.model.detection.Experience;
+import ha.model.outage.OutageLog;
 import ha.model.snapshot.FailureBan;
 import ha.model.snapshot.NodeState.FailureCount;
 import ha.model.snapshot.Standing;
@@ -248,7 +248,9 @@ public record ClusterRecord(
     }
 
     private Optional<Boolean> confirmedPowerOff() {
-      return poweredOff.or(() -> LegacyText.poweredOff(detail)).filter(_ -> state == State.CONFIRMED);
+      return poweredOff
+          .or(() -> LegacyText.poweredOff(detail))
+          .filter(_ -> state == State.CONFIRMED);
     }
 
     /** How far it got. */

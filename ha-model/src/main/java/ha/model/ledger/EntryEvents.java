@@ -1,23 +1,23 @@
 package ha.model.ledger;
-import ha.model.plan.PlannedAction.FenceMode;
-import ha.model.event.ResourceEvents;
-import ha.model.message.Coded;
-import ha.model.NodeName;
-import java.util.List;
-import java.util.ArrayList;
-import ha.model.ledger.ClusterRecord.OverrideFact;
-import ha.model.message.Described;
-import ha.model.event.NodeEvents;
-import ha.model.event.ClusterEvents;
-import ha.model.outage.OutageUpdate;
+
 import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.event.ClusterEvents;
+import ha.model.event.NodeEvents;
+import ha.model.event.ResourceEvents;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.HistoryEvent.Gravity;
+import ha.model.message.Coded;
+import ha.model.message.Described;
+import ha.model.outage.Outage;
+import ha.model.outage.OutageUpdate;
+import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.Standing;
 import java.time.Instant;
-import ha.model.ResourceId;
-import ha.model.outage.Outage;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-
-import ha.model.ledger.HistoryEvent.Gravity;
 
 /** Collects the history events that one log entry causes. */
 final class EntryEvents implements OutageUpdate.Listener {
@@ -47,47 +47,75 @@ final class EntryEvents implements OutageUpdate.Listener {
       }
       case LedgerEntry.NodeLeft e when e.incarnation().equals(Incarnation.UNKNOWN) ->
           ofNode(Gravity.CHANGE, e.node(), new NodeEvents.NodeAdded(e.node()));
-      case LedgerEntry.NodeLeft e -> ofNode(Gravity.CHANGE, e.node(), new NodeEvents.NodeLeft(e.node()));
+      case LedgerEntry.NodeLeft e ->
+          ofNode(Gravity.CHANGE, e.node(), new NodeEvents.NodeLeft(e.node()));
       case LedgerEntry.NodeKeeps e ->
-          ofNode(Gravity.CHANGE, e.node(), new NodeEvents.ResourcesLeftRunning(e.node(), List.copyOf(e.resources())));
+          ofNode(
+              Gravity.CHANGE,
+              e.node(),
+              new NodeEvents.ResourcesLeftRunning(e.node(), List.copyOf(e.resources())));
       case LedgerEntry.NodeWatched e ->
-          ofNode(Gravity.ROUTINE, e.node(), new NodeEvents.WatchdogChanged(e.node(), e.resetWithin()));
+          ofNode(
+              Gravity.ROUTINE, e.node(), new NodeEvents.WatchdogChanged(e.node(), e.resetWithin()));
       case LedgerEntry.NodeLost e -> nodeLost(e);
-      case LedgerEntry.FenceOrdered e -> ofNode(Gravity.CHANGE, e.node(), new NodeEvents.FenceStarted(e.node(), e.reason()));
+      case LedgerEntry.FenceOrdered e ->
+          ofNode(Gravity.CHANGE, e.node(), new NodeEvents.FenceStarted(e.node(), e.reason()));
       case LedgerEntry.FenceConfirmed e -> fenceConfirmed(e);
-      case LedgerEntry.FenceFailed e -> fenceFailed(e.node(), new NodeLoss.FailedFence(e.at(), e.device(), e.cause()));
+      case LedgerEntry.FenceFailed e ->
+          fenceFailed(e.node(), new NodeLoss.FailedFence(e.at(), e.device(), e.cause()));
       case LedgerEntry.AttributeChanged e -> attributeChanged(e);
       case LedgerEntry.OperationFailed e -> operationFailed(e);
       case LedgerEntry.FailureCausedFence e ->
-          trouble(e.resource(), e.node(), new ResourceEvents.FailureCausedFence(e.resource(), e.node(), e.operation()));
+          trouble(
+              e.resource(),
+              e.node(),
+              new ResourceEvents.FailureCausedFence(e.resource(), e.node(), e.operation()));
       case LedgerEntry.MonitorTimedOut e ->
-          trouble(e.resource(), e.node(), new ResourceEvents.MonitorTimedOut(e.resource(), e.node(), e.reason()));
+          trouble(
+              e.resource(),
+              e.node(),
+              new ResourceEvents.MonitorTimedOut(e.resource(), e.node(), e.reason()));
       case LedgerEntry.FailuresCleared e -> failuresCleared(e);
       case LedgerEntry.OverrideSet e -> overrideSet(e);
       case LedgerEntry.OverrideLifted e -> overrideLifted(e);
-      case LedgerEntry.FormatRaised e -> ofCluster(Gravity.ROUTINE, new ClusterEvents.FormatRaised(e.format()));
+      case LedgerEntry.FormatRaised e ->
+          ofCluster(Gravity.ROUTINE, new ClusterEvents.FormatRaised(e.format()));
       case LedgerEntry.DetectionReviewed e when !e.from().equals(e.to()) ->
-          ofCluster(Gravity.CHANGE, new ClusterEvents.DetectionChanged(e.from(), e.to(), e.reason()));
+          ofCluster(
+              Gravity.CHANGE, new ClusterEvents.DetectionChanged(e.from(), e.to(), e.reason()));
       case LedgerEntry.Noted e -> noted(e);
       case LedgerEntry.DetectionReviewed _, LedgerEntry.ServicesChanged _ -> {}
     }
   }
 
   private void termBegan(LedgerEntry.TermBegan e) {
-    ofCluster(Gravity.CHANGE, new NodeEvents.TermBegan(e.term(), e.leader(), List.copyOf(e.members().keySet())));
-    e.members().forEach((node, incarnation) -> {
-      NodeFact known = before.node(node);
-      if (known.standing() != Standing.MEMBER || !known.incarnation().equals(incarnation)) {
-        ofNode(Gravity.CHANGE, node, new NodeEvents.NodeJoined(node));
-      }
-    });
+    ofCluster(
+        Gravity.CHANGE,
+        new NodeEvents.TermBegan(e.term(), e.leader(), List.copyOf(e.members().keySet())));
+    e.members()
+        .forEach((node, incarnation) -> {
+          NodeFact known = before.node(node);
+          if (known.standing() != Standing.MEMBER || !known.incarnation().equals(incarnation)) {
+            ofNode(Gravity.CHANGE, node, new NodeEvents.NodeJoined(node));
+          }
+        });
   }
 
   private void nodeLost(LedgerEntry.NodeLost e) {
-    boolean test = before.fenceRequest(e.node(), e.incarnation()).filter(OverrideFact::requestsFenceTest).isPresent();
-    String cause = e.loss().map(loss -> loss.cause().name()).orElseGet(() -> LegacyText.lossCause(e.how()));
+    boolean test =
+        before
+            .fenceRequest(e.node(), e.incarnation())
+            .filter(OverrideFact::requestsFenceTest)
+            .isPresent();
+    String cause =
+        e.loss().map(loss -> loss.cause().name()).orElseGet(() -> LegacyText.lossCause(e.how()));
     Described lost = new NodeEvents.NodeLost(e.node(), cause, e.how(), e.detected());
-    add(e.began(), test ? Gravity.CHANGE : Gravity.TROUBLE, Optional.empty(), Optional.of(e.node()), lost);
+    add(
+        e.began(),
+        test ? Gravity.CHANGE : Gravity.TROUBLE,
+        Optional.empty(),
+        Optional.of(e.node()),
+        lost);
     e.failedFences().forEach(attempt -> fenceFailed(e.node(), attempt));
   }
 
@@ -98,20 +126,28 @@ final class EntryEvents implements OutageUpdate.Listener {
 
   private void fenceConfirmed(LedgerEntry.FenceConfirmed e) {
     Optional<Boolean> poweredOff = e.poweredOff().or(() -> LegacyText.poweredOff(e.how()));
-    ofNode(Gravity.CHANGE, e.node(), new NodeEvents.FenceConfirmed(e.node(), e.device(), poweredOff, e.how()));
+    ofNode(
+        Gravity.CHANGE,
+        e.node(),
+        new NodeEvents.FenceConfirmed(e.node(), e.device(), poweredOff, e.how()));
   }
 
   private void attributeChanged(LedgerEntry.AttributeChanged e) {
     if (OwedPower.isEnd(e)) {
-      e.value().ifPresentOrElse(
-          why -> ofNode(Gravity.CHANGE, e.node(), new NodeEvents.NodeNotPoweredOn(e.node(), why)),
-          () -> ofNode(Gravity.ROUTINE, e.node(), new NodeEvents.NodePoweredOn(e.node())));
+      e.value()
+          .ifPresentOrElse(
+              why ->
+                  ofNode(Gravity.CHANGE, e.node(), new NodeEvents.NodeNotPoweredOn(e.node(), why)),
+              () -> ofNode(Gravity.ROUTINE, e.node(), new NodeEvents.NodePoweredOn(e.node())));
     }
   }
 
   private void operationFailed(LedgerEntry.OperationFailed e) {
-    trouble(e.resource(), e.node(),
-        new ResourceEvents.OperationFailed(e.resource(), e.node(), e.operation(), e.exitCode(), e.exitReason()));
+    trouble(
+        e.resource(),
+        e.node(),
+        new ResourceEvents.OperationFailed(
+            e.resource(), e.node(), e.operation(), e.exitCode(), e.exitReason()));
   }
 
   private void failuresCleared(LedgerEntry.FailuresCleared e) {
@@ -129,7 +165,8 @@ final class EntryEvents implements OutageUpdate.Listener {
                 new OverrideFact(override, e.at(), e.author(), e.reason()).requestsFenceTest(),
                 wanted.mode() == FenceMode.OFF,
                 LegacyText.withoutTestMark(e.reason(), wanted.node()))
-            : new ClusterEvents.OverrideSet(override.key(), OverrideText.set(override), override.expires(), e.reason()));
+            : new ClusterEvents.OverrideSet(
+                override.key(), OverrideText.set(override), override.expires(), e.reason()));
   }
 
   private void overrideLifted(LedgerEntry.OverrideLifted e) {
@@ -141,43 +178,72 @@ final class EntryEvents implements OutageUpdate.Listener {
     }
     boolean fulfilled =
         switch (override) {
-          case OperatorOverride.Move _, OperatorOverride.Restart _, OperatorOverride.FenceWanted _ ->
+          case OperatorOverride.Move _,
+              OperatorOverride.Restart _,
+              OperatorOverride.FenceWanted _ ->
               e.author().equals(LedgerEntry.CLUSTER) && override.isInForce(e.at());
           case OperatorOverride _ -> false;
         };
-    ofOverride(override, fulfilled ? completed : new ClusterEvents.OverrideLifted(e.key(), OverrideText.lifted(override), e.reason()));
+    ofOverride(
+        override,
+        fulfilled
+            ? completed
+            : new ClusterEvents.OverrideLifted(e.key(), OverrideText.lifted(override), e.reason()));
   }
 
   private void noted(LedgerEntry.Noted e) {
     boolean failure = e.code().equals(Optional.of(Coded.of(NodeEvents.LinkFailed.class)));
     Optional<Gravity> gravity = Optional.of(failure ? Gravity.TROUBLE : Gravity.ROUTINE);
-    events.add(new HistoryEvent(position, e.at(), e.text(), e.resource(), e.node(), author(), gravity, e.code(), e.fields()));
+    events.add(
+        new HistoryEvent(
+            position,
+            e.at(),
+            e.text(),
+            e.resource(),
+            e.node(),
+            author(),
+            gravity,
+            e.code(),
+            e.fields()));
   }
 
   @Override
   public void began(Outage o) {
     if (!o.cause().isPlanned()) {
-      Described began = new ResourceEvents.OutageBegan(o.service(), o.cause(), o.node(), o.detail());
+      Described began =
+          new ResourceEvents.OutageBegan(o.service(), o.cause(), o.node(), o.detail());
       ofService(o.began(), Gravity.TROUBLE, o.service(), Optional.of(o.node()), began);
     }
   }
 
   @Override
   public void ended(Outage o) {
-    ofService(o.ended().orElseThrow(), Gravity.CHANGE, o.service(), o.resumedOn(), ResourceEvents.OutageEnded.of(o));
+    ofService(
+        o.ended().orElseThrow(),
+        Gravity.CHANGE,
+        o.service(),
+        o.resumedOn(),
+        ResourceEvents.OutageEnded.of(o));
   }
 
   @Override
   public void runs(ResourceId service, NodeName node, Instant at) {
-    ofService(at, Gravity.ROUTINE, service, Optional.of(node), new ResourceEvents.ServiceStarted(service, node));
+    ofService(
+        at,
+        Gravity.ROUTINE,
+        service,
+        Optional.of(node),
+        new ResourceEvents.ServiceStarted(service, node));
   }
 
   @Override
   public void stopped(ResourceId service, Instant at) {
-    ofService(at, Gravity.ROUTINE, service, Optional.empty(), new ResourceEvents.ServiceStopped(service));
+    ofService(
+        at, Gravity.ROUTINE, service, Optional.empty(), new ResourceEvents.ServiceStopped(service));
   }
 
-  private void ofService(Instant at, Gravity gravity, ResourceId service, Optional<NodeName> node, Described event) {
+  private void ofService(
+      Instant at, Gravity gravity, ResourceId service, Optional<NodeName> node, Described event) {
     add(at, gravity, Optional.of(service), node, LedgerEntry.CLUSTER, event);
   }
 
@@ -190,21 +256,45 @@ final class EntryEvents implements OutageUpdate.Listener {
   }
 
   private void ofOverride(OperatorOverride override, Described event) {
-    add(entry.at(), Gravity.CHANGE, OverrideText.resource(override), OverrideText.node(override), event);
+    add(
+        entry.at(),
+        Gravity.CHANGE,
+        OverrideText.resource(override),
+        OverrideText.node(override),
+        event);
   }
 
   private void trouble(ResourceId resource, NodeName node, Described event) {
     add(entry.at(), Gravity.TROUBLE, Optional.of(resource), Optional.of(node), event);
   }
 
-  private void add(Instant at, Gravity gravity, Optional<ResourceId> resource, Optional<NodeName> node, Described event) {
+  private void add(
+      Instant at,
+      Gravity gravity,
+      Optional<ResourceId> resource,
+      Optional<NodeName> node,
+      Described event) {
     add(at, gravity, resource, node, author(), event);
   }
 
   private void add(
-      Instant at, Gravity gravity, Optional<ResourceId> resource, Optional<NodeName> node, String author, Described event) {
+      Instant at,
+      Gravity gravity,
+      Optional<ResourceId> resource,
+      Optional<NodeName> node,
+      String author,
+      Described event) {
     events.add(
-        new HistoryEvent(position, at, event.text(), resource, node, author, Optional.of(gravity), Optional.of(event.code()), event.fields()));
+        new HistoryEvent(
+            position,
+            at,
+            event.text(),
+            resource,
+            node,
+            author,
+            Optional.of(gravity),
+            Optional.of(event.code()),
+            event.fields()));
   }
 
   private String author() {

@@ -1,17 +1,18 @@
 package ha.model.ledger;
-import ha.model.message.Coded;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
-import ha.model.NodeName;
-import java.util.SortedMap;
 import ha.model.FixedMap;
-import java.util.TreeMap;
+import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.event.ClusterEvents;
 import ha.model.event.NodeEvents;
-import ha.model.message.Described;
 import ha.model.message.Code;
+import ha.model.message.Coded;
+import ha.model.message.Described;
 import java.time.Instant;
-import ha.model.ResourceId;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * One line of the history. One log entry can cause several, with the same position.
@@ -36,12 +37,19 @@ public record HistoryEvent(
 
   /** An event as older versions wrote it. */
   public HistoryEvent(
-      Position position, Instant at, String text, Optional<ResourceId> resource, Optional<NodeName> node, String author, Optional<Gravity> gravity) {
+      Position position,
+      Instant at,
+      String text,
+      Optional<ResourceId> resource,
+      Optional<NodeName> node,
+      String author,
+      Optional<Gravity> gravity) {
     this(position, at, text, resource, node, author, gravity, Optional.empty(), new TreeMap<>());
   }
 
   public HistoryEvent withoutGravity() {
-    return new HistoryEvent(position, at, text, resource, node, author, Optional.empty(), code, fields);
+    return new HistoryEvent(
+        position, at, text, resource, node, author, Optional.empty(), code, fields);
   }
 
   /** Whether the event is of this kind. */

@@ -1,16 +1,15 @@
 package ha.model.ledger;
-import com.fasterxml.jackson.annotation.JsonInclude;
-import ha.model.outage.ServiceChange;
-import java.util.TreeMap;
-import ha.model.message.Described;
-import ha.model.message.Code;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.FixedMap;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.detection.Experience;
+import ha.model.message.Code;
+import ha.model.message.Described;
+import ha.model.outage.ServiceChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -130,7 +130,12 @@ public sealed interface LedgerEntry {
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> poweredOff)
       implements LedgerEntry {
     public FenceConfirmed(
-        Instant at, NodeName node, Incarnation incarnation, String device, String author, String how) {
+        Instant at,
+        NodeName node,
+        Incarnation incarnation,
+        String device,
+        String author,
+        String how) {
       this(at, node, incarnation, device, author, how, Optional.empty());
     }
   }
@@ -290,7 +295,8 @@ public sealed interface LedgerEntry {
       this(at, text, resource, node, Optional.empty(), new TreeMap<>());
     }
 
-    public static Noted of(Instant at, Described event, Optional<ResourceId> resource, Optional<NodeName> node) {
+    public static Noted of(
+        Instant at, Described event, Optional<ResourceId> resource, Optional<NodeName> node) {
       return new Noted(at, event.text(), resource, node, Optional.of(event.code()), event.fields());
     }
   }

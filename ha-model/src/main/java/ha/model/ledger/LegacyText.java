@@ -1,12 +1,13 @@
 package ha.model.ledger;
-import java.util.TreeMap;
-import ha.model.message.Coded;
-import ha.model.event.NodeEvents;
+
 import ha.model.NodeName;
-import java.util.Map;
-import ha.model.message.Described;
+import ha.model.event.NodeEvents;
 import ha.model.message.Code;
+import ha.model.message.Coded;
+import ha.model.message.Described;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Reads the facts that released versions recorded only as text. These texts are a frozen format.
@@ -40,7 +41,9 @@ public final class LegacyText {
   /** The reason of a fence request without the words that mark it as a test. */
   static String withoutTestMark(String reason, NodeName node) {
     String mark = FENCE_TEST + node;
-    return reason.startsWith(mark) ? reason.substring(mark.length()).replaceFirst("^: ", "") : reason;
+    return reason.startsWith(mark)
+        ? reason.substring(mark.length()).replaceFirst("^: ", "")
+        : reason;
   }
 
   static String lossCause(String how) {
@@ -56,17 +59,28 @@ public final class LegacyText {
     Optional<Code> code = kind(e, fields).map(Coded::of);
     return code.isEmpty()
         ? e
-        : new HistoryEvent(e.position(), e.at(), e.text(), e.resource(), e.node(), e.author(), e.gravity(), code, fields);
+        : new HistoryEvent(
+            e.position(),
+            e.at(),
+            e.text(),
+            e.resource(),
+            e.node(),
+            e.author(),
+            e.gravity(),
+            code,
+            fields);
   }
 
-  private static Optional<Class<? extends Described>> kind(HistoryEvent e, Map<String, String> fields) {
+  private static Optional<Class<? extends Described>> kind(
+      HistoryEvent e, Map<String, String> fields) {
     String text = e.text();
     String node = e.node().map(NodeName::value).orElse("");
     String members = ", members ";
     String lost = node + " lost: ";
     String asks = node + " asks to be fenced: ";
     if (node.isEmpty() && text.startsWith("term ") && text.contains(members)) {
-      fields.put("members", text.substring(text.indexOf(members) + members.length()).replace(' ', ','));
+      fields.put(
+          "members", text.substring(text.indexOf(members) + members.length()).replace(' ', ','));
       return Optional.of(NodeEvents.TermBegan.class);
     }
     if (node.isEmpty()) {
@@ -87,6 +101,8 @@ public final class LegacyText {
     if (text.startsWith("fencing " + node)) {
       return Optional.of(NodeEvents.FenceStarted.class);
     }
-    return text.startsWith(node + " is off: ") ? Optional.of(NodeEvents.FenceConfirmed.class) : Optional.empty();
+    return text.startsWith(node + " is off: ")
+        ? Optional.of(NodeEvents.FenceConfirmed.class)
+        : Optional.empty();
   }
 }

@@ -1,7 +1,8 @@
 package ha.model.ledger;
+
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.time.Instant;
 
 /**
  * The facts of the loss of a node. The survivor of two nodes can record the loss only after the
@@ -12,7 +13,11 @@ import java.time.Instant;
  * @param failedFences attempts that failed while there was no leader, oldest first
  */
 public record NodeLoss(
-    Cause cause, Optional<Instant> lastHeartbeat, Instant detected, Optional<Instant> fenceBegan, List<FailedFence> failedFences) {
+    Cause cause,
+    Optional<Instant> lastHeartbeat,
+    Instant detected,
+    Optional<Instant> fenceBegan,
+    List<FailedFence> failedFences) {
   public NodeLoss {
     failedFences = List.copyOf(failedFences);
   }

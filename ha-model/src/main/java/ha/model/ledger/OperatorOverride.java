@@ -1,6 +1,6 @@
 package ha.model.ledger;
-import com.fasterxml.jackson.annotation.JsonInclude;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -155,7 +155,8 @@ public sealed interface OperatorOverride {
     /** Released daemons recognize a test by this start of its reason. */
     public static final String TEST = LegacyText.FENCE_TEST;
 
-    public FenceWanted(NodeName node, Optional<Incarnation> life, FenceMode mode, Optional<Instant> expires) {
+    public FenceWanted(
+        NodeName node, Optional<Incarnation> life, FenceMode mode, Optional<Instant> expires) {
       this(node, life, mode, expires, Optional.empty());
     }
 

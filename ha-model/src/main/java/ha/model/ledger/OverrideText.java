@@ -1,8 +1,9 @@
 package ha.model.ledger;
+
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import java.util.Optional;
 import java.util.Locale;
+import java.util.Optional;
 
 /** What it means for users that an override is set or lifted. */
 final class OverrideText {
@@ -13,14 +14,22 @@ final class OverrideText {
       case OperatorOverride.Standby o -> o.node() + " was put on standby";
       case OperatorOverride.NodeMaintenance o -> "maintenance mode was turned on for " + o.node();
       case OperatorOverride.Unmanaged o -> "maintenance mode was turned on for " + o.resource();
-      case OperatorOverride.ClusterMaintenance _ -> "maintenance mode was turned on for the cluster";
+      case OperatorOverride.ClusterMaintenance _ ->
+          "maintenance mode was turned on for the cluster";
       case OperatorOverride.TargetRole o ->
-          "the target role of " + o.resource() + " was set to " + o.role().name().toLowerCase(Locale.ROOT);
+          "the target role of "
+              + o.resource()
+              + " was set to "
+              + o.role().name().toLowerCase(Locale.ROOT);
       case OperatorOverride.Move o ->
-          "a move of " + o.resource() + o.to().map(node -> " to " + node).orElse("") + " was requested";
+          "a move of "
+              + o.resource()
+              + o.to().map(node -> " to " + node).orElse("")
+              + " was requested";
       case OperatorOverride.Restart o -> "a restart of " + o.resource() + " was requested";
       case OperatorOverride.ReplicaBehind o -> replica(o) + " was marked as outdated";
-      case OperatorOverride.Ticket o -> "ticket " + o.ticket() + (o.standby() ? " was put on standby" : " was granted");
+      case OperatorOverride.Ticket o ->
+          "ticket " + o.ticket() + (o.standby() ? " was put on standby" : " was granted");
       case OperatorOverride.FenceWanted o -> "fencing of " + o.node() + " was requested";
     };
   }
@@ -30,7 +39,8 @@ final class OverrideText {
       case OperatorOverride.Standby o -> o.node() + " is no longer on standby";
       case OperatorOverride.NodeMaintenance o -> "maintenance mode was turned off for " + o.node();
       case OperatorOverride.Unmanaged o -> "maintenance mode was turned off for " + o.resource();
-      case OperatorOverride.ClusterMaintenance _ -> "maintenance mode was turned off for the cluster";
+      case OperatorOverride.ClusterMaintenance _ ->
+          "maintenance mode was turned off for the cluster";
       case OperatorOverride.TargetRole o -> o.resource() + " has its configured target role again";
       case OperatorOverride.Move o -> "the request to move " + o.resource() + " was canceled";
       case OperatorOverride.Restart o -> "the request to restart " + o.resource() + " was canceled";

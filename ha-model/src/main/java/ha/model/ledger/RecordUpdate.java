@@ -1,5 +1,4 @@
 package ha.model.ledger;
-import ha.model.outage.OutageLog;
 
 import ha.model.FixedMap;
 import ha.model.Incarnation;
@@ -12,6 +11,7 @@ import ha.model.ledger.ClusterRecord.FailureFact;
 import ha.model.ledger.ClusterRecord.FenceFact;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.ClusterRecord.TimeoutFact;
+import ha.model.outage.OutageLog;
 import ha.model.snapshot.Standing;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -235,11 +235,20 @@ final class RecordUpdate {
     fenceTried(before, FenceFact.State.FAILED, e.at(), e.device(), e.cause(), Optional.empty());
   }
 
-  private FenceFact ordered(
-      NodeName node, Incarnation incarnation, Instant at, String reason) {
+  private FenceFact ordered(NodeName node, Incarnation incarnation, Instant at, String reason) {
     Optional<String> requestedBy = former.fenceRequest(node, incarnation).map(OverrideFact::author);
     return new FenceFact(
-        node, incarnation, reason, at, FenceFact.State.ORDERED, at, "", "", 0, requestedBy, Optional.empty());
+        node,
+        incarnation,
+        reason,
+        at,
+        FenceFact.State.ORDERED,
+        at,
+        "",
+        "",
+        0,
+        requestedBy,
+        Optional.empty());
   }
 
   private FenceFact openFence(NodeName node, Incarnation incarnation, Instant at, String reason) {
@@ -251,7 +260,12 @@ final class RecordUpdate {
 
   /** One more attempt at a fencing that was under way. */
   private void fenceTried(
-      FenceFact before, FenceFact.State state, Instant at, String by, String how, Optional<Boolean> poweredOff) {
+      FenceFact before,
+      FenceFact.State state,
+      Instant at,
+      String by,
+      String how,
+      Optional<Boolean> poweredOff) {
     fences =
         without(
             fences,

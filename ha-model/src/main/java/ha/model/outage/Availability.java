@@ -1,11 +1,12 @@
 package ha.model.outage;
-import java.util.stream.Collectors;
-import java.time.Duration;
-import java.util.Map;
-import java.util.List;
-import java.util.ArrayList;
+
 import ha.model.ResourceId;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * How available a service was during a period.
@@ -36,14 +37,22 @@ public record Availability(
   /** One for each service, by name. */
   public static List<Availability> of(OutageLog log, Instant since, Instant now) {
     Instant from = later(since, log.droppedUntil().orElse(since));
-    Map<ResourceId, List<Outage>> outages = log.since(from).stream().collect(Collectors.groupingBy(Outage::service));
+    Map<ResourceId, List<Outage>> outages =
+        log.since(from).stream().collect(Collectors.groupingBy(Outage::service));
     List<Availability> all = new ArrayList<>();
-    log.services().forEach((name, service) ->
-        all.add(of(name, outages.getOrDefault(name, List.of()), later(from, service.trackedSince()), now)));
+    log.services()
+        .forEach((name, service) ->
+            all.add(
+                of(
+                    name,
+                    outages.getOrDefault(name, List.of()),
+                    later(from, service.trackedSince()),
+                    now)));
     return all;
   }
 
-  private static Availability of(ResourceId service, List<Outage> outages, Instant from, Instant now) {
+  private static Availability of(
+      ResourceId service, List<Outage> outages, Instant from, Instant now) {
     List<Outage> failures = outages.stream().filter(o -> !o.cause().isPlanned()).toList();
     List<Outage> planned = outages.stream().filter(o -> o.cause().isPlanned()).toList();
     return new Availability(

@@ -1,6 +1,7 @@
 package ha.model.outage;
-import java.time.Duration;
+
 import ha.model.Durations;
+import java.time.Duration;
 
 /** The length of an outage or of a part of it, for people. */
 public final class Elapsed {

@@ -1,10 +1,11 @@
 package ha.model.outage;
-import java.time.Duration;
-import ha.model.NodeName;
+
 import ha.model.Durations;
+import ha.model.NodeName;
 import ha.model.ResourceId;
-import java.util.Optional;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * A period during which a service did not run. A service is a primitive resource. A clone is down
@@ -59,8 +60,18 @@ public record Outage(
   public record Phases(Duration detection, Duration fencing, Duration start) {}
 
   /** An outage that has just begun. */
-  public static Outage open(ResourceId service, Cause cause, NodeName node, String detail, Instant began) {
-    return new Outage(service, cause, node, detail, began, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+  public static Outage open(
+      ResourceId service, Cause cause, NodeName node, String detail, Instant began) {
+    return new Outage(
+        service,
+        cause,
+        node,
+        detail,
+        began,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   public boolean ongoing() {
@@ -112,7 +123,8 @@ public record Outage(
   }
 
   Outage fencedAt(Instant at) {
-    return new Outage(service, cause, node, detail, began, detected, Optional.of(at), ended, resumedOn);
+    return new Outage(
+        service, cause, node, detail, began, detected, Optional.of(at), ended, resumedOn);
   }
 
   Outage endedAt(Instant at, Optional<NodeName> on) {

@@ -1,14 +1,15 @@
 package ha.model.outage;
-import java.util.TreeMap;
-import java.util.Comparator;
-import java.util.stream.Stream;
-import ha.model.NodeName;
-import java.util.SortedMap;
-import java.util.List;
-import ha.model.ResourceId;
+
 import ha.model.FixedMap;
-import java.util.Optional;
+import ha.model.NodeName;
+import ha.model.ResourceId;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Where each service runs, and its outages. This is part of the cluster state from format 5 on.

@@ -1,12 +1,13 @@
 package ha.model.outage;
-import java.util.TreeMap;
-import java.util.Set;
+
 import ha.model.NodeName;
-import java.util.List;
-import java.util.ArrayList;
 import ha.model.ResourceId;
-import java.util.Optional;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /** Changes an {@link OutageLog}, and tells a listener what people should find in the history. */
 public final class OutageUpdate {
@@ -52,7 +53,8 @@ public final class OutageUpdate {
     ResourceId service = change.service();
     switch (change) {
       case ServiceChange.Running c -> running(c);
-      case ServiceChange.Down c -> begin(Outage.open(service, c.cause(), c.node(), shortened(c.detail()), c.at()));
+      case ServiceChange.Down c ->
+          begin(Outage.open(service, c.cause(), c.node(), shortened(c.detail()), c.at()));
       case ServiceChange.Stopped c -> {
         if (!end(service, c.at(), Optional.empty()) && !nodes(service).isEmpty()) {
           listener.stopped(service, c.at());
@@ -72,7 +74,12 @@ public final class OutageUpdate {
    * @param detected when the node was declared lost; absent if no fencing is waited for
    */
   public void nodeGone(
-      NodeName node, Set<ResourceId> keeps, Outage.Cause cause, String detail, Instant at, Optional<Instant> detected) {
+      NodeName node,
+      Set<ResourceId> keeps,
+      Outage.Cause cause,
+      String detail,
+      Instant at,
+      Optional<Instant> detected) {
     for (ResourceId service : List.copyOf(services.keySet())) {
       if (nodes(service).contains(node) && !keeps.contains(service)) {
         List<NodeName> rest = nodes(service).stream().filter(n -> !n.equals(node)).toList();
@@ -109,7 +116,10 @@ public final class OutageUpdate {
       return;
     }
     OutageLog.Service known = services.get(service);
-    Outage next = known != null && outage.began().isBefore(known.changedAt()) ? outage.beganAt(known.changedAt()) : outage;
+    Outage next =
+        known != null && outage.began().isBefore(known.changedAt())
+            ? outage.beganAt(known.changedAt())
+            : outage;
     if (open != null) {
       ended.add(open.endedAt(next.began(), Optional.empty()));
     }
@@ -134,7 +144,8 @@ public final class OutageUpdate {
 
   private void place(ResourceId service, List<NodeName> nodes, Instant at) {
     OutageLog.Service known = services.get(service);
-    services.put(service, new OutageLog.Service(nodes, known == null ? at : known.trackedSince(), at));
+    services.put(
+        service, new OutageLog.Service(nodes, known == null ? at : known.trackedSince(), at));
   }
 
   private static String shortened(String detail) {

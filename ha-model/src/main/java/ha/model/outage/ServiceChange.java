@@ -1,17 +1,16 @@
 package ha.model.outage;
+
 import ha.model.NodeName;
-import java.util.List;
 import ha.model.ResourceId;
-import java.util.Optional;
 import java.time.Instant;
+import java.util.List;
 
 /** A change in the state of a service that the leader has observed. */
 public sealed interface ServiceChange {
   ResourceId service();
 
   /** The service runs on these nodes. */
-  record Running(ResourceId service, Instant at, List<NodeName> nodes)
-      implements ServiceChange {
+  record Running(ResourceId service, Instant at, List<NodeName> nodes) implements ServiceChange {
     public Running {
       nodes = List.copyOf(nodes);
     }

@@ -1,23 +1,23 @@
 package ha.model.ledger;
-import java.util.ArrayList;
-import ha.model.json.Json;
-import java.util.List;
-import ha.model.Incarnation;
-import java.time.Duration;
-import ha.model.ResourceId;
-import ha.model.outage.Availability;
-import ha.model.Term;
-import ha.model.NodeName;
-import java.util.Optional;
-import java.time.Instant;
-import org.junit.jupiter.api.Test;
-import ha.model.outage.Outage;
-import ha.model.event.NodeEvents;
-import ha.model.outage.ServiceChange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Term;
+import ha.model.event.NodeEvents;
+import ha.model.json.Json;
+import ha.model.outage.Availability;
+import ha.model.outage.Outage;
+import ha.model.outage.ServiceChange;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 /** Outages and typed events in the cluster state. */
 final class OutageRecordsTest {
@@ -52,7 +52,13 @@ final class OutageRecordsTest {
   void aLateRecordOfALossHasItsRealTimesAndOpensNoFence() {
     add(List.of(runs(0, ALICE)));
     var failed = new NodeLoss.FailedFence(at(160), "bmc", "no answer");
-    var loss = new NodeLoss(NodeLoss.Cause.NO_HEARTBEAT, Optional.of(at(100)), at(101), Optional.of(at(101)), List.of(failed));
+    var loss =
+        new NodeLoss(
+            NodeLoss.Cause.NO_HEARTBEAT,
+            Optional.of(at(100)),
+            at(101),
+            Optional.of(at(101)),
+            List.of(failed));
     add(new LedgerEntry.NodeLost(at(190), ALICE, LIFE, "no heartbeat", Optional.of(loss)));
     assertThat(record.fences()).isEmpty();
     add(new LedgerEntry.FenceConfirmed(at(190), ALICE, LIFE, "", "root@bob", "unplugged"));
@@ -66,19 +72,35 @@ final class OutageRecordsTest {
             tuple(at(160), "fencing alice failed: no answer (bmc)"),
             tuple(at(100), "web is down: node alice was lost"),
             tuple(at(190), "alice is off: confirmed manually (unplugged)"),
-            tuple(at(192), "web runs on bob again after 92 s (detection 1 s, fencing 89 s, start 2 s)"));
+            tuple(
+                at(192),
+                "web runs on bob again after 92 s (detection 1 s, fencing 89 s, start 2 s)"));
     assertThat(Json.read(Json.text(record), ClusterRecord.class)).isEqualTo(record);
   }
 
   @Test
   void availabilityCountsOnlyFailuresWithinThePeriod() {
-    add(List.of(
-        runs(0, ALICE), down(90, Outage.Cause.RESOURCE_FAILED), runs(110, ALICE),
-        down(150, Outage.Cause.PLANNED_STOP), runs(153, ALICE), down(195, Outage.Cause.RESOURCE_FAILED)));
+    add(
+        List.of(
+            runs(0, ALICE),
+            down(90, Outage.Cause.RESOURCE_FAILED),
+            runs(110, ALICE),
+            down(150, Outage.Cause.PLANNED_STOP),
+            runs(153, ALICE),
+            down(195, Outage.Cause.RESOURCE_FAILED)));
 
     Availability web = Availability.of(record.outages(), at(100), at(200)).getFirst();
 
-    assertThat(web).isEqualTo(new Availability(WEB, true, Duration.ofSeconds(100), 2, Duration.ofSeconds(15), 1, Duration.ofSeconds(3)));
+    assertThat(web)
+        .isEqualTo(
+            new Availability(
+                WEB,
+                true,
+                Duration.ofSeconds(100),
+                2,
+                Duration.ofSeconds(15),
+                1,
+                Duration.ofSeconds(3)));
     assertThat(web.ratio()).isEqualTo(0.85);
   }
 
@@ -94,7 +116,7 @@ final class OutageRecordsTest {
     assertThat(record.outages().ended()).hasSize(2000);
     assertThat(Availability.of(record.outages(), at(0), at(30_051)).getFirst())
         .extracting(Availability::observed, Availability::failures)
-        .containsExactly(Duration.ofSeconds(30_000), 2000);
+        .containsExactly(Duration.ofMinutes(500), 2000);
   }
 
   @Test

@@ -1,9 +1,4 @@
 package ha.cli.command.fence;
-import ha.cli.command.support.Verdict;
-import ha.cli.command.support.RequestRunner;
-import ha.cli.command.support.RequestOutcome;
-import ha.cli.command.support.RequestOptions;
-import ha.cli.command.support.CommandGroup;
 
 import ha.api.ClusterStatus;
 import ha.api.ClusterStatus.Waiting;
@@ -16,6 +11,11 @@ import ha.api.OrderAccepted;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
+import ha.cli.command.support.CommandGroup;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.command.support.RequestOutcome;
+import ha.cli.command.support.RequestRunner;
+import ha.cli.command.support.Verdict;
 import ha.cli.text.Line;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
@@ -60,7 +60,9 @@ public record FenceCommands(Context context) {
   }
 
   /** {@code hactl fence history}. */
-  @Command(name = "history", description = "List fencing operations with their time, reason, device and result.")
+  @Command(
+      name = "history",
+      description = "List fencing operations with their time, reason, device and result.")
   private final class History implements Callable<Integer> {
     @Override
     public Integer call() {
@@ -90,7 +92,10 @@ public record FenceCommands(Context context) {
       return switch (fencing.outcome()) {
         case UNDER_WAY -> Line.of(Tone.WARNING, "◐ in progress" + by);
         case CONFIRMED -> Line.GOOD.plus("off" + by + took(fencing));
-        case FAILED -> fencing.outcomeUnknown().orElse(false) ? Line.of(Tone.WARNING, "▲ outcome unknown") : Line.of(Tone.BAD, "✖ failed" + by);
+        case FAILED ->
+            fencing.outcomeUnknown().orElse(false)
+                ? Line.of(Tone.WARNING, "▲ outcome unknown")
+                : Line.of(Tone.BAD, "✖ failed" + by);
       };
     }
 
@@ -110,7 +115,8 @@ public record FenceCommands(Context context) {
   @Command(
       name = "confirm",
       description =
-          "Confirm manually that a lost node is powered off, when no fence device can. Its resources then start on other nodes.")
+          "Confirm manually that a lost node is powered off, when no fence device can. Its"
+              + " resources then start on other nodes.")
   private final class Confirm implements Callable<Integer> {
     private static final Duration TO_LEAD = Duration.ofSeconds(10);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
@@ -127,7 +133,9 @@ public record FenceCommands(Context context) {
       runner.confirm(
           List.of(
               "After your confirmation, the resources of " + node + " start on other nodes.",
-              "If " + node + " is still running, two nodes write to the same disks and data is lost.",
+              "If "
+                  + node
+                  + " is still running, two nodes write to the same disks and data is lost.",
               "Make sure that it is powered off, not just unresponsive."),
           "Is " + node + " definitely powered off?");
       OrderAccepted accepted = runner.session().order(new Order.FenceConfirmOrder(node, reason));
@@ -173,7 +181,8 @@ public record FenceCommands(Context context) {
   @Command(
       name = "clear",
       description =
-          "Allow a node's fence devices again after they were suspected of controlling another server.")
+          "Allow a node's fence devices again after they were suspected of controlling another"
+              + " server.")
   private final class Clear implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 

@@ -1,9 +1,4 @@
 package ha.cli.command.fence;
-import ha.model.message.Fix;
-import ha.cli.CommandError;
-import ha.cli.command.support.Verdict;
-import ha.cli.command.support.RequestRunner;
-import ha.cli.command.support.RequestOptions;
 
 import ha.api.ApiError.Kind;
 import ha.api.Endpoints;
@@ -15,12 +10,17 @@ import ha.api.FenceIdentity.Proof;
 import ha.api.NodeStatus.CheckState;
 import ha.api.Order;
 import ha.api.Queries;
+import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.command.support.RequestRunner;
+import ha.cli.command.support.Verdict;
 import ha.cli.text.Times;
 import ha.model.NodeName;
 import ha.model.ledger.OperatorOverride.FenceWanted;
+import ha.model.message.Fix;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +38,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Check that every other member can use each fence device of a node.",
       "The power is not changed, unless you add --power-cycle.",
-      "A power cycle proves that the devices belong to the node, and measures their power-off latency."
+      "A power cycle proves that the devices belong to the node, and measures their power-off"
+          + " latency."
     })
 final class FenceTestCommand implements Callable<Integer> {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
@@ -75,7 +76,11 @@ final class FenceTestCommand implements Callable<Integer> {
       show(checks);
     }
     if (!good) {
-      throw new CommandFailure(Kind.REFUSED, CommandError.FENCE_TEST_FAILED, node + " cannot be fenced by every other member, so the power cycle was not started", Fix.hactl("fence", "test", node).after("fix the failed check, then run"));
+      throw new CommandFailure(
+          Kind.REFUSED,
+          CommandError.FENCE_TEST_FAILED,
+          node + " cannot be fenced by every other member, so the power cycle was not started",
+          Fix.hactl("fence", "test", node).after("fix the failed check, then run"));
     }
     return switchOffAndOn(runner, checks);
   }

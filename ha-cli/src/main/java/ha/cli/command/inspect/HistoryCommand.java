@@ -1,6 +1,4 @@
 package ha.cli.command.inspect;
-import ha.cli.command.support.TimeArguments;
-import ha.cli.command.support.SimilarNames;
 
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
@@ -9,6 +7,8 @@ import ha.api.Queries;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
+import ha.cli.command.support.SimilarNames;
+import ha.cli.command.support.TimeArguments;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Times;
@@ -26,7 +26,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code hactl history}. */
-@Command(name = "history", description = "Show the cluster's events: failures, outages, fences and changes.")
+@Command(
+    name = "history",
+    description = "Show the cluster's events: failures, outages, fences and changes.")
 public final class HistoryCommand implements Callable<Integer> {
 
   private final Context context;
@@ -73,7 +75,9 @@ public final class HistoryCommand implements Callable<Integer> {
 
   private void show(Page page, HistoryPage history) {
     List<HistoryEvent> events =
-        history.events().stream().filter(event -> context.wide() || !event.describesInternals()).toList();
+        history.events().stream()
+            .filter(event -> context.wide() || !event.describesInternals())
+            .toList();
     if (events.isEmpty()) {
       page.remark("No events.");
     }

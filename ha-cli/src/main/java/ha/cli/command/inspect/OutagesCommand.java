@@ -1,29 +1,29 @@
 package ha.cli.command.inspect;
-import java.util.concurrent.Callable;
+
+import ha.api.ClusterStatus;
+import ha.api.Endpoints;
+import ha.api.OutageReport;
+import ha.api.Queries;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.cli.command.support.SimilarNames;
+import ha.cli.command.support.TimeArguments;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.cli.text.Table;
+import ha.cli.text.Times;
+import ha.cli.text.Tone;
+import ha.model.ResourceId;
 import ha.model.outage.Availability;
 import ha.model.outage.Elapsed;
 import ha.model.outage.Outage;
-import ha.api.Endpoints;
-import java.util.Optional;
 import java.time.Instant;
-import java.util.Locale;
-import ha.model.ResourceId;
-import ha.api.ClusterStatus;
-import ha.api.Queries;
 import java.util.Arrays;
-import ha.cli.command.support.SimilarNames;
-import ha.api.OutageReport;
-import ha.cli.command.support.TimeArguments;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import ha.cli.text.Times;
-import ha.cli.text.Table;
-import ha.cli.text.Page;
-import ha.cli.text.Tone;
-import ha.cli.text.Line;
-import ha.cli.ExitCode;
-import ha.cli.Context;
-import ha.cli.Session;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -33,7 +33,10 @@ import picocli.CommandLine.Parameters;
 public final class OutagesCommand implements Callable<Integer> {
   private final Context context;
 
-  @Parameters(arity = "0..1", paramLabel = "RESOURCE", description = "Show only this resource, group or clone.")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "RESOURCE",
+      description = "Show only this resource, group or clone.")
   private @Nullable ResourceId service;
 
   @Option(
@@ -49,8 +52,10 @@ public final class OutagesCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Session session = new Session(context);
-    Optional<Instant> from = Optional.ofNullable(since).map(text -> TimeArguments.back(text, context));
-    OutageReport report = session.ask(Endpoints.OUTAGES, new Queries.OfOutages(Optional.ofNullable(service), from));
+    Optional<Instant> from =
+        Optional.ofNullable(since).map(text -> TimeArguments.back(text, context));
+    OutageReport report =
+        session.ask(Endpoints.OUTAGES, new Queries.OfOutages(Optional.ofNullable(service), from));
     if (service != null && report.services().isEmpty() && report.outages().isEmpty()) {
       ClusterStatus status = session.status();
       if (!SimilarNames.resources(status).contains(service.value())) {
@@ -71,7 +76,9 @@ public final class OutagesCommand implements Callable<Integer> {
       return;
     }
     page.heading("Availability since " + Times.minute(report.since(), context.zone()));
-    Table services = Table.of(6).row(titles("service", "availability", "failures", "downtime", "planned", "observed"));
+    Table services =
+        Table.of(6)
+            .row(titles("service", "availability", "failures", "downtime", "planned", "observed"));
     report.services().forEach(one -> services.row(cells(one)));
     services.onto(page, 2);
     page.heading("Outages");
@@ -83,7 +90,8 @@ public final class OutagesCommand implements Callable<Integer> {
       outages.onto(page, 2);
     }
     if (report.provisional()) {
-      page.remark("This node has no leader. Ongoing outages are derived from the last known placement.");
+      page.remark(
+          "This node has no leader. Ongoing outages are derived from the last known placement.");
     }
   }
 
@@ -99,7 +107,10 @@ public final class OutagesCommand implements Callable<Integer> {
       Line.of(String.format(Locale.ROOT, "%.3f%%", percent)),
       Line.of(Integer.toString(one.failures())),
       Line.of(one.failures() == 0 ? "-" : Elapsed.text(one.downtime())),
-      Line.of(one.interruptions() == 0 ? "-" : one.interruptions() + " (" + Elapsed.text(one.plannedDowntime()) + ")"),
+      Line.of(
+          one.interruptions() == 0
+              ? "-"
+              : one.interruptions() + " (" + Elapsed.text(one.plannedDowntime()) + ")"),
       Line.of(Times.rough(one.observed()))
     };
   }
@@ -107,7 +118,9 @@ public final class OutagesCommand implements Callable<Integer> {
   private Line[] cells(OutageReport.Item item) {
     Outage outage = item.outage();
     String duration = Elapsed.text(item.duration());
-    String began = Times.minute(outage.began(), context.zone()) + Times.clock(outage.began(), context.zone()).substring(5);
+    String began =
+        Times.minute(outage.began(), context.zone())
+            + Times.clock(outage.began(), context.zone()).substring(5);
     return new Line[] {
       Line.of(Tone.FAINT, began),
       Line.of(outage.service().value()),
@@ -126,6 +139,10 @@ public final class OutagesCommand implements Callable<Integer> {
     return outage.detected().isEmpty()
         ? resumed
         : "%s (detection %s, fencing %s, start %s)"
-            .formatted(resumed, Elapsed.text(phases.detection()), Elapsed.text(phases.fencing()), Elapsed.text(phases.start()));
+            .formatted(
+                resumed,
+                Elapsed.text(phases.detection()),
+                Elapsed.text(phases.fencing()),
+                Elapsed.text(phases.start()));
   }
 }

@@ -50,7 +50,9 @@ public final class WhyRebootedCommand implements Callable<Integer> {
             for (Known known : end.known()) {
               table.row(
                   Line.of(Tone.FAINT, Times.moment(known.at(), context.zone())),
-                  Line.of(Tone.FAINT, known.source().equals(Known.CLUSTER_LOG) ? "history" : known.source()),
+                  Line.of(
+                      Tone.FAINT,
+                      known.source().equals(Known.CLUSTER_LOG) ? "history" : known.source()),
                   Line.of(known.text()));
             }
             table.onto(page, 2);

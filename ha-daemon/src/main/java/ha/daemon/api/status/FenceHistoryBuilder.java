@@ -1,20 +1,20 @@
 package ha.daemon.api.status;
-import ha.model.snapshot.Standing;
-import ha.daemon.api.view.ApiView;
-import java.util.Optional;
-import ha.daemon.api.view.CurrentState;
-import java.time.Instant;
-import ha.model.ledger.LedgerEntry;
-import java.util.List;
-import ha.model.ledger.ClusterRecord.FenceFact;
-import ha.model.ledger.ClusterRecord;
-import ha.api.FenceHistory;
-import ha.model.ledger.NodeLoss;
-import java.util.ArrayList;
-import ha.model.ledger.NodeFact;
 
+import ha.api.FenceHistory;
 import ha.api.FenceHistory.FenceRecord;
 import ha.api.FenceHistory.Outcome;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.CurrentState;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ClusterRecord.FenceFact;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.NodeFact;
+import ha.model.ledger.NodeLoss;
+import ha.model.snapshot.Standing;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** The fences of the cluster state, with the attempts that were made while there was no leader. */
 public final class FenceHistoryBuilder {
@@ -28,17 +28,22 @@ public final class FenceHistoryBuilder {
 
   public FenceHistory build() {
     List<LedgerEntry.NodeLost> leaderless =
-        new ArrayList<>(record.losses().stream().filter(lost -> fenceBegan(lost).isPresent()).toList());
+        new ArrayList<>(
+            record.losses().stream().filter(lost -> fenceBegan(lost).isPresent()).toList());
     List<FenceRecord> all = new ArrayList<>();
     for (FenceFact fence : record.fences().reversed()) {
       Optional<LedgerEntry.NodeLost> lost = record.loss(fence.node(), fence.incarnation());
-      boolean continues = lost.isPresent() && !fence.changedAt().isBefore(lost.get().at()) && leaderless.remove(lost.get());
+      boolean continues =
+          lost.isPresent()
+              && !fence.changedAt().isBefore(lost.get().at())
+              && leaderless.remove(lost.get());
       all.add(recorded(fence, lost.filter(_ -> continues)));
     }
     for (LedgerEntry.NodeLost lost : leaderless) {
       if (isWaitedFor(lost) || !lost.failedFences().isEmpty()) {
         FenceRecord fence = unconfirmed(lost);
-        all.add((int) all.stream().takeWhile(f -> f.ordered().isAfter(fence.ordered())).count(), fence);
+        all.add(
+            (int) all.stream().takeWhile(f -> f.ordered().isAfter(fence.ordered())).count(), fence);
       }
     }
     return new FenceHistory(all);
@@ -49,7 +54,9 @@ public final class FenceHistoryBuilder {
     return new FenceRecord(
         fence.node(),
         fence.incarnation(),
-        lost.flatMap(FenceHistoryBuilder::fenceBegan).filter(fence.orderedAt()::isAfter).orElse(fence.orderedAt()),
+        lost.flatMap(FenceHistoryBuilder::fenceBegan)
+            .filter(fence.orderedAt()::isAfter)
+            .orElse(fence.orderedAt()),
         Optional.of(fence.changedAt()).filter(_ -> fence.state() == FenceFact.State.CONFIRMED),
         switch (fence.state()) {
           case ORDERED -> unknown ? Outcome.FAILED : Outcome.UNDER_WAY;
@@ -58,8 +65,12 @@ public final class FenceHistoryBuilder {
         },
         fence.by(),
         fence.requestedBy().orElse(LedgerEntry.CLUSTER),
-        lost.filter(_ -> fence.reason().equals(fence.detail())).map(LedgerEntry.NodeLost::how).orElse(fence.reason()),
-        unknown ? "the fence was interrupted or canceled before a device reported a result" : fence.detail(),
+        lost.filter(_ -> fence.reason().equals(fence.detail()))
+            .map(LedgerEntry.NodeLost::how)
+            .orElse(fence.reason()),
+        unknown
+            ? "the fence was interrupted or canceled before a device reported a result"
+            : fence.detail(),
         fence.attempts() + lost.map(one -> one.failedFences().size()).orElse(0),
         Optional.of(true).filter(_ -> unknown));
   }
@@ -89,7 +100,9 @@ public final class FenceHistoryBuilder {
   private boolean isOver(FenceFact fence) {
     NodeFact node = record.node(fence.node());
     return node.incarnation().newerThan(fence.incarnation())
-        || (node.standing() == Standing.LEFT && node.keeps().isEmpty() && !view.isToBeFenced(fence.node()))
+        || (node.standing() == Standing.LEFT
+            && node.keeps().isEmpty()
+            && !view.isToBeFenced(fence.node()))
         || FenceView.isCanceled(view, fence.node());
   }
 

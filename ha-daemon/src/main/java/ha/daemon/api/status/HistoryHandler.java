@@ -1,33 +1,38 @@
 package ha.daemon.api.status;
-import ha.model.outage.Availability;
-import ha.model.message.Described;
+
 import ha.api.HistoryPage;
+import ha.api.OutageReport;
+import ha.api.Queries;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.CurrentState;
+import ha.model.ResourceId;
 import ha.model.event.NodeEvents;
 import ha.model.event.ResourceEvents;
-import ha.model.ledger.HistoryEvent;
-import ha.daemon.api.view.ApiView;
-import java.util.Optional;
-import ha.daemon.api.view.CurrentState;
-import java.time.Instant;
-import java.util.function.Predicate;
-import java.util.List;
-import java.util.HashSet;
-import java.util.Set;
 import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.HistoryEvent;
+import ha.model.message.Described;
+import ha.model.outage.Availability;
 import ha.model.outage.OutageLog;
-import ha.model.ResourceId;
-import ha.api.Queries;
+import java.time.Instant;
 import java.util.ArrayList;
-import ha.api.OutageReport;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Answers the requests for the history and for outages. */
 public final class HistoryHandler {
   /** Events that are recorded after they happened. */
   private static final List<Class<? extends Described>> BACKDATED =
       List.of(
-          NodeEvents.NodeLost.class, NodeEvents.FenceFailed.class, NodeEvents.LinkFailed.class,
-          ResourceEvents.OutageBegan.class, ResourceEvents.OutageEnded.class,
-          ResourceEvents.ServiceStarted.class, ResourceEvents.ServiceStopped.class);
+          NodeEvents.NodeLost.class,
+          NodeEvents.FenceFailed.class,
+          NodeEvents.LinkFailed.class,
+          ResourceEvents.OutageBegan.class,
+          ResourceEvents.OutageEnded.class,
+          ResourceEvents.ServiceStarted.class,
+          ResourceEvents.ServiceStopped.class);
 
   private final ApiView view;
   private final ClusterRecord record;
@@ -59,8 +64,13 @@ public final class HistoryHandler {
         since,
         view.format() >= OutageLog.FORMAT,
         view.leader().isEmpty(),
-        Availability.of(log, since, now).stream().filter(one -> wanted.test(one.service())).toList(),
-        log.since(since).stream().filter(outage -> wanted.test(outage.service())).map(outage -> OutageReport.Item.of(outage, now)).toList());
+        Availability.of(log, since, now).stream()
+            .filter(one -> wanted.test(one.service()))
+            .toList(),
+        log.since(since).stream()
+            .filter(outage -> wanted.test(outage.service()))
+            .map(outage -> OutageReport.Item.of(outage, now))
+            .toList());
   }
 
   /** The log's order is kept for all other events, because a clock may have been set back. */

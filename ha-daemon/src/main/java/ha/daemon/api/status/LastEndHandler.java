@@ -1,19 +1,18 @@
 package ha.daemon.api.status;
-import ha.daemon.api.view.CurrentState;
-import ha.model.ledger.LedgerEntry;
-import ha.model.ledger.ClusterRecord;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.LastEnd;
 import ha.api.LastEnd.Cause;
 import ha.api.LastEnd.Known;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.CurrentState;
 import ha.daemon.blackbox.FormerEnd;
 import ha.daemon.blackbox.Note;
-import ha.daemon.controller.leader.LossCause;
 import ha.daemon.identity.FatalOrder;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.FenceFact;
+import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,7 +112,9 @@ public final class LastEndHandler {
             ? record.loss(node, f.incarnation()).map(LedgerEntry.NodeLost::how)
             : Optional.of(f.reason());
     String verdict =
-        node + " was fenced by " + f.by()
+        node
+            + " was fenced by "
+            + f.by()
             + f.requestedBy().map(author -> " at the request of " + author).orElse("")
             + reason.map(why -> ": " + why).orElse("");
     String own =
@@ -157,13 +158,17 @@ public final class LastEndHandler {
             fence
                 .map(this::offBefore)
                 .orElse(
-                    node + " stopped after this last heartbeat, with no clean shutdown and no recorded fence: probably a power failure or a kernel crash"));
+                    node
+                        + " stopped after this last heartbeat, with no clean shutdown and no"
+                        + " recorded fence: probably a power failure or a kernel crash"));
   }
 
   private String offBefore(FenceFact f) {
     return f.isConfirmedByPerson()
-        ? "%s was confirmed off by %s (%s); the cluster did not power it off".formatted(node, f.by(), f.detail())
-        : "%s was already off when %s checked it: it lost power or was powered off manually".formatted(node, f.by());
+        ? "%s was confirmed off by %s (%s); the cluster did not power it off"
+            .formatted(node, f.by(), f.detail())
+        : "%s was already off when %s checked it: it lost power or was powered off manually"
+            .formatted(node, f.by());
   }
 
   /** The watchdog was left hungry, and not fed again before the end. */
@@ -193,7 +198,10 @@ public final class LastEndHandler {
           answer(
               Cause.NONE,
               Optional.empty(),
-              node + " was online when this node last had a leader; run this command on " + node + " or on the leader");
+              node
+                  + " was online when this node last had a leader; run this command on "
+                  + node
+                  + " or on the leader");
       case UNSEEN -> answer(Cause.NONE, Optional.empty(), node + " has never joined the cluster");
       case JOINING, LEAVING ->
           answer(Cause.NONE, Optional.empty(), node + " is joining or leaving the cluster");
@@ -201,11 +209,13 @@ public final class LastEndHandler {
   }
 
   private LastEnd lost() {
-    Instant since = record.loss(node, fact.incarnation()).map(LedgerEntry.NodeLost::began).orElse(fact.since());
+    Instant since =
+        record.loss(node, fact.incarnation()).map(LedgerEntry.NodeLost::began).orElse(fact.since());
     return answer(
         Cause.LOST,
         Optional.of(since),
-        "%s is lost and not confirmed off: %s. Its black box will show the cause when it is back".formatted(node, fact.detail()));
+        "%s is lost and not confirmed off: %s. Its black box will show the cause when it is back"
+            .formatted(node, fact.detail()));
   }
 
   private LastEnd answer(Cause cause, Optional<Instant> at, String verdict) {
@@ -220,7 +230,8 @@ public final class LastEndHandler {
             .orElse(fact.since());
     Instant from = fence.map(FenceFact::orderedAt).filter(t -> t.isBefore(end)).orElse(end);
     record.history().stream()
-        .filter(e -> e.node().equals(Optional.of(node)) && e.resource().isEmpty() && !e.describesInternals())
+        .filter(e ->
+            e.node().equals(Optional.of(node)) && e.resource().isEmpty() && !e.describesInternals())
         .filter(e -> e.at().isAfter(from.minus(BEFORE)))
         .forEach(e -> all.add(new Known(e.at(), Known.CLUSTER_LOG, e.text())));
     box.ifPresent(b -> {

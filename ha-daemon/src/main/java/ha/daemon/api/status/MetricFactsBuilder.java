@@ -1,13 +1,11 @@
 package ha.daemon.api.status;
 
-import ha.model.definition.DeviceTrait;import ha.model.outage.Availability;
-import ha.daemon.api.view.CurrentState;
-import ha.daemon.api.view.ApiView;
-
 import ha.api.FenceChecks;
 import ha.api.MetricFacts;
 import ha.api.MetricFacts.NodePreference;
 import ha.api.MetricFacts.RunTime;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.CurrentState;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -17,8 +15,10 @@ import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Preference;
 import ha.model.definition.Constraint.Selector;
 import ha.model.definition.Definitions;
+import ha.model.definition.DeviceTrait;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.OptionNames;
+import ha.model.outage.Availability;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -59,7 +59,10 @@ public final class MetricFactsBuilder {
         runTimes(),
         situation.counts(),
         AlertFailures.nodes(situation),
-        Availability.of(CurrentState.of(situation).outages(), situation.at().minus(Availability.DEFAULT_PERIOD), situation.at()));
+        Availability.of(
+            CurrentState.of(situation).outages(),
+            situation.at().minus(Availability.DEFAULT_PERIOD),
+            situation.at()));
   }
 
   private static boolean fences(Definitions definitions) {

@@ -1,23 +1,24 @@
 package ha.daemon.api.view;
-import ha.model.history.InstanceState;
-import java.util.Comparator;
-import java.util.Map;
-import java.util.List;
-import ha.model.outage.ServiceChange;
-import java.util.ArrayList;
-import ha.model.ledger.ClusterRecord;
+
 import ha.daemon.controller.state.FailureRules;
-import java.util.TreeMap;
-import ha.model.ledger.Position;
-import java.time.Duration;
-import ha.model.snapshot.Standing;
-import ha.model.snapshot.OperationRecord;
-import java.util.stream.Collectors;
 import ha.model.ResourceId;
 import ha.model.Role;
-import ha.model.outage.Outage;
-import java.util.Optional;
+import ha.model.history.InstanceState;
+import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.Position;
+import ha.model.outage.Outage;
+import ha.model.outage.ServiceChange;
+import ha.model.snapshot.OperationRecord;
+import ha.model.snapshot.Standing;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The cluster state for reports. A node without a leader cannot write to the log, so this adds what
@@ -53,25 +54,37 @@ public final class CurrentState {
       record = record.apply(position, entry);
     }
     List<ServiceChange> stopped = stoppedHere(view, record);
-    return stopped.isEmpty() ? record : record.apply(position, new LedgerEntry.ServicesChanged(view.at(), stopped));
+    return stopped.isEmpty()
+        ? record
+        : record.apply(position, new LedgerEntry.ServicesChanged(view.at(), stopped));
   }
 
   /** Members that this daemon has waited for since it started. */
   private static List<LedgerEntry> neverHeard(ApiView view, ClusterRecord record) {
-    return view.quorum().waiting().filter(waiting -> waiting.since().plus(STARTUP).isBefore(view.at())).stream()
+    return view
+        .quorum()
+        .waiting()
+        .filter(waiting -> waiting.since().plus(STARTUP).isBefore(view.at()))
+        .stream()
         .flatMap(waiting ->
             waiting.nodes().stream()
                 .filter(node -> record.node(node).standing() == Standing.MEMBER)
                 .<LedgerEntry>map(node ->
                     new LedgerEntry.NodeLost(
-                        waiting.since(), node, record.node(node).incarnation(), view.self() + " cannot reach it")))
+                        waiting.since(),
+                        node,
+                        record.node(node).incarnation(),
+                        view.self() + " cannot reach it")))
         .toList();
   }
 
   /** Services that ran only on this node, and that it has stopped or seen fail. */
   private static List<ServiceChange> stoppedHere(ApiView view, ClusterRecord record) {
     Map<ResourceId, List<OperationRecord>> results =
-        view.own().history().stream().collect(Collectors.groupingBy(OperationRecord::resource, TreeMap::new, Collectors.toList()));
+        view.own().history().stream()
+            .collect(
+                Collectors.groupingBy(
+                    OperationRecord::resource, TreeMap::new, Collectors.toList()));
     List<ServiceChange> changes = new ArrayList<>();
     results.forEach((service, history) -> {
       InstanceState state = InstanceState.of(history);

@@ -29,7 +29,8 @@ public sealed interface ControllerEvent
      * @param returns whether it is to be switched on again
      * @param poweredOff whether the fence cut the power; false if the node was off already
      */
-    record OffConfirmed(String device, String how, Incarnation life, boolean returns, Optional<Boolean> poweredOff)
+    record OffConfirmed(
+        String device, String how, Incarnation life, boolean returns, Optional<Boolean> poweredOff)
         implements FenceProgress {
       public OffConfirmed(String device, String how, Incarnation life, boolean returns) {
         this(device, how, life, returns, Optional.empty());

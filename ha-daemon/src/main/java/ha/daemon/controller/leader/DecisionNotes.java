@@ -1,18 +1,19 @@
 package ha.daemon.controller.leader;
-import ha.model.ledger.ClusterRecord;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.TreeMap;
-import ha.model.event.ResourceEvents;
+
 import ha.model.NodeName;
-import ha.model.message.Described;
-import java.util.Optional;
-import java.time.Instant;
 import ha.model.ResourceId;
+import ha.model.event.ResourceEvents;
+import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
-import java.util.Map;
-import ha.model.plan.Plan;
+import ha.model.message.Described;
 import ha.model.plan.Decision;
+import ha.model.plan.Plan;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Writes each planned change of a resource to the history once. Plans are made repeatedly while a
@@ -25,7 +26,9 @@ final class DecisionNotes {
   List<LedgerEntry> of(Plan plan, Instant now) {
     List<Decision> news = new ArrayList<>();
     for (Decision d : plan.decisions()) {
-      if (d.blocked() || d.kind() == Decision.Kind.STAY || d.kind() == Decision.Kind.REMAIN_STOPPED) {
+      if (d.blocked()
+          || d.kind() == Decision.Kind.STAY
+          || d.kind() == Decision.Kind.REMAIN_STOPPED) {
         told.remove(d.resource());
       } else if (!d.to().equals(told.get(d.resource()))) {
         told.put(d.resource(), d.to());
@@ -33,12 +36,16 @@ final class DecisionNotes {
       }
     }
     // The history would drop the others immediately.
-    return news.stream().skip(Math.max(0, news.size() - ClusterRecord.HISTORY_KEPT)).map(d -> entry(d, now)).toList();
+    return news.stream()
+        .skip(Math.max(0, news.size() - ClusterRecord.HISTORY_KEPT))
+        .map(d -> entry(d, now))
+        .toList();
   }
 
   private static LedgerEntry entry(Decision d, Instant now) {
     String why = d.reasons().isEmpty() ? "" : d.reasons().getFirst().text();
-    Described planned = new ResourceEvents.ActionPlanned(d.resource(), d.kind(), d.from(), d.to(), why);
+    Described planned =
+        new ResourceEvents.ActionPlanned(d.resource(), d.kind(), d.from(), d.to(), why);
     return LedgerEntry.Noted.of(now, planned, Optional.of(d.resource()), d.to().or(d::from));
   }
 }

@@ -1,19 +1,18 @@
 package ha.daemon.controller.leader;
-import ha.model.message.Fix;
-import ha.daemon.controller.state.ControllerView;
-import ha.daemon.controller.plan.Transition;
-import ha.daemon.controller.event.Step;
-import ha.daemon.controller.state.ResultText;
-import ha.daemon.controller.plan.PreparedPlan;
-import ha.daemon.controller.state.Now;
-import ha.daemon.controller.state.InFlight;
-import ha.daemon.controller.state.DeferredAction;
-import ha.daemon.controller.event.ControllerMessage;
-import ha.daemon.controller.event.ControllerEffect;
-import ha.daemon.controller.state.IncomingMigration;
-import ha.daemon.controller.state.FenceRequests;
 
 import ha.api.ProgressPage.Kind;
+import ha.daemon.controller.event.ControllerEffect;
+import ha.daemon.controller.event.ControllerMessage;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.plan.Transition;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.state.DeferredAction;
+import ha.daemon.controller.state.FenceRequests;
+import ha.daemon.controller.state.InFlight;
+import ha.daemon.controller.state.IncomingMigration;
+import ha.daemon.controller.state.Now;
+import ha.daemon.controller.state.ResultText;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.Build;
@@ -27,6 +26,7 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.StaysOff;
+import ha.model.message.Fix;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.PlannedAction.FenceMode;
@@ -202,7 +202,8 @@ final class Execution {
   }
 
   /** Returns whether the action began or is done; false leaves it waiting. */
-  private boolean begin(int index, ControllerView view, StartPreconditions preconditions, Step step) {
+  private boolean begin(
+      int index, ControllerView view, StartPreconditions preconditions, Step step) {
     switch (transition.action(index)) {
       case PlannedAction.Operation o -> {
         return operate(index, o, view, preconditions, step);
@@ -256,7 +257,8 @@ final class Execution {
     if (member.isAwaited(action.resource())) {
       return false;
     }
-    Optional<DeferredAction> objection = notReady(action, view).or(() -> preconditions.objection(action));
+    Optional<DeferredAction> objection =
+        notReady(action, view).or(() -> preconditions.objection(action));
     objection.ifPresent(held::add);
     if (objection.isPresent() || !isExpected(action, member, step)) {
       return false;
@@ -287,13 +289,16 @@ final class Execution {
     }
     if (fences.mayGoOff(where)) {
       return Optional.of(
-          new DeferredAction(action, "a fence of " + where + " is still in progress", Fix.hactl("status")));
+          new DeferredAction(
+              action, "a fence of " + where + " is still in progress", Fix.hactl("status")));
     }
     return Unfenced.is(where, member.incarnation(), view.definitions(), view.record())
         ? Optional.empty()
         : Optional.of(
             new DeferredAction(
-                action, where + " has no access to its disks yet (unfencing)", Fix.hactl("fence", "test", where)));
+                action,
+                where + " has no access to its disks yet (unfencing)",
+                Fix.hactl("fence", "test", where)));
   }
 
   /** Whether the target of a migration, if it is one, was told and has forgotten what it knew. */
@@ -324,7 +329,9 @@ final class Execution {
     members.forEach((node, member) -> {
       boolean waits = member.isLeaving() && !released.containsKey(node);
       if (waits && !transition.awaits(node) && isOwnedUp(node, view, step)) {
-        step.say(node + " may leave; resources that must not or could not be stopped keep running there");
+        step.say(
+            node
+                + " may leave; resources that must not or could not be stopped keep running there");
         release(node, step);
       }
     });
@@ -399,7 +406,8 @@ final class Execution {
     if (!areCausesRecorded(node, view, step)) {
       return false;
     }
-    Optional<String> lost = LossCause.why(node, view.record(), step.wall()).filter(_ -> fence.isNodeLost());
+    Optional<String> lost =
+        LossCause.why(node, view.record(), step.wall()).filter(_ -> fence.isNodeLost());
     String reason = lost.orElse(fence.cause()) + price(fence);
     if (node.equals(self)) {
       boolean said = LossCause.askedFor(node, view.record()).isPresent();

@@ -1,23 +1,23 @@
 package ha.daemon.controller.leader;
-import ha.model.message.Described;
-import ha.model.event.NodeEvents;
-import ha.daemon.controller.state.ControllerView;
-import ha.daemon.controller.event.Step;
-import ha.daemon.controller.state.Now;
-import ha.daemon.controller.event.CoreEffect;
 
 import ha.api.ProgressPage.Kind;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.state.Now;
 import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.definition.OptionNames;
+import ha.model.event.NodeEvents;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OwedPower;
 import ha.model.ledger.StaysOff;
+import ha.model.message.Described;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import java.time.Instant;
@@ -146,7 +146,8 @@ public final class LeaderFencings {
       Described aborted = new NodeEvents.FenceAborted(node, word.author());
       step.add(new CoreEffect.BreakOffFence(fencing.request, aborted.text()));
       step.say(aborted.text());
-      entries.append(LedgerEntry.Noted.of(step.wall(), aborted, Optional.empty(), Optional.of(node)), step);
+      entries.append(
+          LedgerEntry.Noted.of(step.wall(), aborted, Optional.empty(), Optional.of(node)), step);
     }
   }
 
@@ -246,7 +247,13 @@ public final class LeaderFencings {
       Fencing fencing, FenceProgress.OffConfirmed off, Instant at) {
     LedgerEntry confirmed =
         new LedgerEntry.FenceConfirmed(
-            at, fencing.node, fencing.incarnation, off.device(), "cluster", off.how(), off.poweredOff());
+            at,
+            fencing.node,
+            fencing.incarnation,
+            off.device(),
+            "cluster",
+            off.how(),
+            off.poweredOff());
     return off.returns()
         ? List.of(confirmed, OwedPower.begins(at, fencing.node))
         : List.of(confirmed);

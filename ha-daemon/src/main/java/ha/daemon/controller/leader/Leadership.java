@@ -1,23 +1,22 @@
 package ha.daemon.controller.leader;
-import ha.daemon.controller.state.WatchdogReport;
-import ha.daemon.controller.state.ControllerView;
-import ha.daemon.controller.event.Step;
-import ha.daemon.controller.state.ResultText;
-import ha.daemon.controller.plan.PreparedPlan;
-import ha.daemon.controller.plan.PlanInputs;
+
+import ha.daemon.controller.event.ControllerMessage;
+import ha.daemon.controller.event.ControllerMessage.Change;
 import ha.daemon.controller.event.PendingPlans;
-import ha.daemon.controller.state.OperationNote;
-import ha.daemon.controller.state.Now;
-import ha.daemon.controller.state.NodeReport;
-import ha.daemon.controller.state.MemberFacts;
-import ha.daemon.controller.state.InFlight;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.plan.PlanInputs;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.state.CrashLoops;
 import ha.daemon.controller.state.DeferredAction;
 import ha.daemon.controller.state.FailureRules;
-import ha.daemon.controller.state.CrashLoops;
-import ha.daemon.controller.event.ControllerMessage;
+import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.IncomingMigration;
-
-import ha.daemon.controller.event.ControllerMessage.Change;
+import ha.daemon.controller.state.MemberFacts;
+import ha.daemon.controller.state.NodeReport;
+import ha.daemon.controller.state.Now;
+import ha.daemon.controller.state.ResultText;
+import ha.daemon.controller.state.WatchdogReport;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.Build;
 import ha.model.NodeName;
@@ -214,7 +213,8 @@ public final class Leadership {
    * out as it was meant before it is judged by what came after. So it is used, too, however much
    * happens all the time.
    */
-  public void reported(NodeName from, ControllerMessage.Report report, ControllerView view, Step step) {
+  public void reported(
+      NodeName from, ControllerMessage.Report report, ControllerView view, Step step) {
     if (isHearingNobody(step.now())) {
       said.add(new Said(from, report));
       return;
@@ -232,7 +232,8 @@ public final class Leadership {
     step.send(from, new ControllerMessage.ReportReceived(term, member.version()));
   }
 
-  private void changed(NodeName from, MemberState member, Change change, ControllerView view, Step step) {
+  private void changed(
+      NodeName from, MemberState member, Change change, ControllerView view, Step step) {
     switch (change) {
       case Change.OperationEnded c -> operationEnded(from, member, c, view, step);
       case Change.Remarked c -> entries.append(c.remark().entry(from, step.wall()), step);
@@ -246,8 +247,7 @@ public final class Leadership {
       case Change.AttributeOrdered c when members.containsKey(c.node()) || isKnown(c, view) ->
           attributes.record(view.record(), c.node(), c.attribute(), c.value(), step);
       case Change.AttributeOrdered c ->
-          step.say(
-              "cannot set attribute " + c.attribute() + ": " + c.node() + " is not a member");
+          step.say("cannot set attribute " + c.attribute() + ": " + c.node() + " is not a member");
       case Change.LeaveAsked ignored -> {
         member.leave();
         dirty = true;
@@ -262,9 +262,12 @@ public final class Leadership {
         && view.definitions().nodes().containsKey(order.node());
   }
 
-
   private void operationEnded(
-      NodeName from, MemberState member, Change.OperationEnded ended, ControllerView view, Step step) {
+      NodeName from,
+      MemberState member,
+      Change.OperationEnded ended,
+      ControllerView view,
+      Step step) {
     OperationRecord result = ended.result();
     Optional<InFlight> commanded = ended.operationId().flatMap(member::inFlight);
     ended.operationId().ifPresent(member::ended);
@@ -275,7 +278,14 @@ public final class Leadership {
     }
     migrationEnded(result, step);
     RemovedResources.stopped(result, member, view, step);
-    step.say(result.operation() + " of " + result.resource() + " on " + from + ": " + ResultText.describe(result));
+    step.say(
+        result.operation()
+            + " of "
+            + result.resource()
+            + " on "
+            + from
+            + ": "
+            + ResultText.describe(result));
     boolean asPlanned = execution.ended(from, result, commanded);
     dirty |= !asPlanned;
     if (!asPlanned && view.isDefined()) {

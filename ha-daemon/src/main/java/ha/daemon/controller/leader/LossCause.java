@@ -1,13 +1,14 @@
 package ha.daemon.controller.leader;
-import java.util.List;
-import ha.model.event.NodeEvents;
+
 import ha.model.NodeName;
-import ha.model.ledger.HistoryEvent;
-import ha.model.snapshot.Standing;
-import java.util.Optional;
+import ha.model.event.NodeEvents;
 import ha.model.ledger.ClusterRecord;
-import java.time.Instant;
+import ha.model.ledger.HistoryEvent;
 import ha.model.ledger.LedgerEntry;
+import ha.model.snapshot.Standing;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /** Why a node was lost. The plan only knows that it was; the history has the reason. */
 public final class LossCause {
@@ -29,7 +30,8 @@ public final class LossCause {
    * it, the other nodes would know only that it was lost.
    */
   static LedgerEntry asking(NodeName self, String why, Instant at) {
-    return LedgerEntry.Noted.of(at, new NodeEvents.LeaderAsksForFence(self, why), Optional.empty(), Optional.of(self));
+    return LedgerEntry.Noted.of(
+        at, new NodeEvents.LeaderAsksForFence(self, why), Optional.empty(), Optional.of(self));
   }
 
   /** Why the node asked to be fenced, unless it has been fenced or joined a term since. */
@@ -38,7 +40,8 @@ public final class LossCause {
       return Optional.empty();
     }
     for (HistoryEvent event : record.typedHistory().reversed()) {
-      if (event.is(NodeEvents.TermBegan.class) && List.of(event.field("members").split(",", -1)).contains(node.value())) {
+      if (event.is(NodeEvents.TermBegan.class)
+          && List.of(event.field("members").split(",", -1)).contains(node.value())) {
         return Optional.empty();
       }
       if (event.is(NodeEvents.LeaderAsksForFence.class) && event.node().equals(Optional.of(node))) {

@@ -1,31 +1,25 @@
 package ha.daemon.controller.leader;
-import ha.daemon.controller.state.ControllerView;
-import ha.daemon.controller.event.Step;
-import ha.daemon.controller.plan.PreparedPlan;
-import ha.daemon.controller.plan.PlanInputs;
+
 import ha.daemon.controller.event.PendingPlans;
-import ha.daemon.controller.state.Now;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.plan.PlanInputs;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.state.ControllerView;
 import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.FenceRequests;
-
+import ha.daemon.controller.state.Now;
 import ha.membership.ledger.Electorate;
-import ha.model.Incarnation;
-import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.ResourceDefinition.Primitive;
-import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LedgerEntry;
-import ha.model.ledger.NodeFact;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.Position;
 import ha.model.plan.Decision;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
-import ha.model.snapshot.Standing;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +33,8 @@ public final class OverrideExpiry {
   /** What a judgement on moves rests on; while it is the same, so is the judgement. */
   private record Seen(Term term, long decisions, Position position) {}
 
-  public void keep(Leadership leadership, ControllerView view, PendingPlans pendingPlans, Step step) {
+  public void keep(
+      Leadership leadership, ControllerView view, PendingPlans pendingPlans, Step step) {
     if (pendingPlans.isWaiting(this)
         || !view.isDefined()
         || !step.mayAct()
@@ -110,7 +105,8 @@ public final class OverrideExpiry {
           leadership.areStopsSettled() && isStopped(restart.resource(), leadership.prepared(), view)
               ? Optional.of("stopped everywhere, starting again")
               : Optional.empty();
-      case OperatorOverride.FenceWanted _ when FenceRequests.isInterruptedTest(view.record(), fact, now.wall()) ->
+      case OperatorOverride.FenceWanted _
+          when FenceRequests.isInterruptedTest(view.record(), fact, now.wall()) ->
           Optional.of("another node was lost or has joined during the test");
       case OperatorOverride.FenceWanted wanted when isImpossible(wanted, leadership, view) ->
           Optional.of("the other nodes have no quorum without " + wanted.node());
@@ -150,7 +146,8 @@ public final class OverrideExpiry {
 
   private static String arrived(OperatorOverride.Move move, Plan plan) {
     if (plan.placement().stream().noneMatch(p -> isOf(move.resource(), p))) {
-      return move.resource() + " stays in place without the override"; // A group has no place of its own.
+      return move.resource()
+          + " stays in place without the override"; // A group has no place of its own.
     }
     return plan.placement().stream()
         .filter(p -> isOf(move.resource(), p) && p.role().isActive())

@@ -1,6 +1,6 @@
 package ha.daemon.controller.leader;
-import ha.daemon.controller.state.IndexedDefinitions;
 
+import ha.daemon.controller.state.IndexedDefinitions;
 import ha.model.definition.AgentRef;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;

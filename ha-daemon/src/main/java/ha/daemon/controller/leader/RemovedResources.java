@@ -1,16 +1,16 @@
 package ha.daemon.controller.leader;
-import ha.model.message.Fix;
-import ha.daemon.controller.state.ControllerView;
-import ha.daemon.controller.event.Step;
-import ha.daemon.controller.state.DeferredAction;
-import ha.daemon.controller.state.DaemonAbsence;
 
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.state.DaemonAbsence;
+import ha.daemon.controller.state.DeferredAction;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.OptionNames;
 import ha.model.history.OperationOutcome;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.Removal;
+import ha.model.message.Fix;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.Fingerprint;
 import ha.model.snapshot.OperationRecord;
@@ -143,12 +143,15 @@ final class RemovedResources {
 
   private Fix remedy(Orphan orphan) {
     if (!members.containsKey(orphan.node())) {
-      return Fix.hactl("fence", "confirm", orphan.node(), "--reason", "REASON").after("start had on " + orphan.node() + "; or, if the node is off");
+      return Fix.hactl("fence", "confirm", orphan.node(), "--reason", "REASON")
+          .after("start had on " + orphan.node() + "; or, if the node is off");
     }
     if (!orphan.history().isEmpty() && orphan.history().getLast().operation().equals("stop")) {
-      return Fix.hactl("cleanup", orphan.resource().base()).after("fix the cause of the failed stop, then run");
+      return Fix.hactl("cleanup", orphan.resource().base())
+          .after("fix the cause of the failed stop, then run");
     }
     String first = stopsOrphans() ? "end the maintenance" : "set stop-orphan-resources: true";
-    return Fix.hactl("config", "rollback").after(first + " so that " + orphan.resource() + " is stopped, or restore its name");
+    return Fix.hactl("config", "rollback")
+        .after(first + " so that " + orphan.resource() + " is stopped, or restore its name");
   }
 }

@@ -1,19 +1,19 @@
 package ha.daemon.controller.leader;
-import ha.model.ledger.OperatorOverride;
-import java.util.List;
-import ha.model.definition.OptionNames;
-import java.time.Instant;
-import ha.model.ResourceId;
-import ha.model.ledger.ClusterRecord.OverrideFact;
-import ha.model.definition.AttributeSet;
-import java.util.HashMap;
-import java.util.Optional;
-import java.util.Map;
-import ha.model.definition.ResourceDefinition;
-import ha.daemon.controller.state.ControllerView;
 
+import ha.daemon.controller.state.ControllerView;
+import ha.model.ResourceId;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.OperatorOverride;
 import ha.policy.options.AttributeSets;
 import ha.policy.options.RuleContext;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * What the configuration and the overrides want of a service, for the outage records.
@@ -27,7 +27,10 @@ record ServiceGoal(boolean promoted, boolean stopped, boolean managed, boolean r
 
   /** Empty if the service is not configured. The cost does not grow with the number of services. */
   static Optional<ServiceGoal> of(ResourceId service, ControllerView view, Instant at) {
-    return view.indexed().orElseThrow().topLevel(service).map(top -> new Lookup(view, at).goal(service, top));
+    return view.indexed()
+        .orElseThrow()
+        .topLevel(service)
+        .map(top -> new Lookup(view, at).goal(service, top));
   }
 
   private record Lookup(ControllerView view, Instant at) {
@@ -62,7 +65,8 @@ record ServiceGoal(boolean promoted, boolean stopped, boolean managed, boolean r
       return new ServiceGoal(promoted, stopped, managed, options.containsKey(RESTART));
     }
 
-    private Map<String, String> options(ResourceDefinition resource, Map<String, String> inherited) {
+    private Map<String, String> options(
+        ResourceDefinition resource, Map<String, String> inherited) {
       Map<String, String> options = overrides(resource.id());
       values(resource.options()).forEach(options::putIfAbsent);
       inherited.forEach(options::putIfAbsent);
@@ -76,8 +80,10 @@ record ServiceGoal(boolean promoted, boolean stopped, boolean managed, boolean r
           case OperatorOverride o when !o.isInForce(at) -> {}
           case OperatorOverride.TargetRole o when o.resource().equals(resource) ->
               options.put(OptionNames.Resource.TARGET_ROLE, o.role().name());
-          case OperatorOverride.Unmanaged o when o.resource().equals(resource) -> options.put(OptionNames.Resource.MANAGED, "false");
-          case OperatorOverride.Restart o when o.resource().equals(resource) -> options.put(RESTART, "");
+          case OperatorOverride.Unmanaged o when o.resource().equals(resource) ->
+              options.put(OptionNames.Resource.MANAGED, "false");
+          case OperatorOverride.Restart o when o.resource().equals(resource) ->
+              options.put(RESTART, "");
           case OperatorOverride _ -> {}
         }
       }

@@ -1,43 +1,40 @@
 package ha.daemon.controller.leader;
-import java.util.stream.Stream;
-import java.util.Collections;
-import java.util.Iterator;
-import java.util.TreeSet;
-import ha.model.snapshot.Standing;
-import ha.model.outage.ServiceChange;
-import java.util.SortedMap;
-import ha.daemon.controller.state.FailureRules;
-import ha.model.history.OperationOutcome;
-import java.util.Map;
-import ha.model.plan.Plan;
-import ha.model.outage.Outage;
-import java.util.Objects;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import ha.model.ledger.ClusterRecord.OverrideFact;
-import java.util.Optional;
-import ha.model.Role;
-import java.time.Instant;
-import java.util.function.Supplier;
-import ha.model.ledger.LedgerEntry;
-import ha.daemon.controller.state.InFlight;
-import ha.daemon.controller.state.ControllerView;
-import ha.daemon.controller.event.Step;
-import ha.daemon.blackbox.FormerEnd;
-import java.util.List;
-import java.util.Set;
-import ha.model.NodeName;
-import java.time.Duration;
-import ha.model.ledger.ClusterRecord;
-import ha.model.outage.OutageLog;
-import ha.model.ResourceId;
-import java.util.HashMap;
-import ha.model.history.InstanceState;
-import java.util.ArrayList;
-import ha.model.snapshot.OperationRecord;
-import ha.model.plan.Decision;
-import ha.daemon.controller.state.IndexedDefinitions;
 
+import ha.daemon.blackbox.FormerEnd;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.state.FailureRules;
+import ha.daemon.controller.state.InFlight;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.history.InstanceState;
+import ha.model.history.OperationOutcome;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.outage.Outage;
+import ha.model.outage.OutageLog;
+import ha.model.outage.ServiceChange;
+import ha.model.plan.Decision;
+import ha.model.plan.Plan;
+import ha.model.snapshot.OperationRecord;
+import ha.model.snapshot.Standing;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Records where each service runs and when it goes down, from the results that the members report.
@@ -73,7 +70,11 @@ final class ServiceTracker {
   /** An operation that has just ended: when it took effect, and why it was planned. */
   private record Trigger(Instant at, String reason) {}
 
-  ServiceTracker(int format, SortedMap<NodeName, MemberState> members, PendingEntries entries, Supplier<Plan> plan) {
+  ServiceTracker(
+      int format,
+      SortedMap<NodeName, MemberState> members,
+      PendingEntries entries,
+      Supplier<Plan> plan) {
     this.enabled = format >= OutageLog.FORMAT;
     this.members = members;
     this.entries = entries;
@@ -92,12 +93,14 @@ final class ServiceTracker {
     }
   }
 
-  void operationEnded(OperationRecord result, Optional<InFlight> commanded, ControllerView view, Step step) {
+  void operationEnded(
+      OperationRecord result, Optional<InFlight> commanded, ControllerView view, Step step) {
     if (!enabled || !view.isDefined()) {
       return;
     }
     // The leader's clock is used, so that an outage does not depend on the clocks of two members.
-    Duration took = isStop(result) ? result.timing().executionTime().orElse(Duration.ZERO) : Duration.ZERO;
+    Duration took =
+        isStop(result) ? result.timing().executionTime().orElse(Duration.ZERO) : Duration.ZERO;
     String reason = commanded.map(operation -> operation.action().reason().text()).orElse("");
     ResourceId service = new ResourceId(result.resource().base());
     observe(service, Optional.of(new Trigger(step.wall().minus(took), reason)), view, step);
@@ -123,7 +126,8 @@ final class ServiceTracker {
   /** Changes are collected, because each entry costs every member a write to its disk. */
   void write(Step step) {
     if (!unwritten.isEmpty() && step.mayAct()) {
-      List<ServiceChange> next = unwritten.subList(0, Math.min(unwritten.size(), CHANGES_PER_ENTRY));
+      List<ServiceChange> next =
+          unwritten.subList(0, Math.min(unwritten.size(), CHANGES_PER_ENTRY));
       entries.note(List.of(new LedgerEntry.ServicesChanged(step.wall(), next)), step);
       next.clear();
     }
@@ -134,15 +138,20 @@ final class ServiceTracker {
     Set<String> configured = view.indexed().orElseThrow().names();
     return Stream.concat(
             configured.stream().map(ResourceId::new),
-            view.record().outages().services().keySet().stream().filter(id -> !configured.contains(id.value())))
+            view.record().outages().services().keySet().stream()
+                .filter(id -> !configured.contains(id.value())))
         .iterator();
   }
 
-  private void observe(ResourceId service, Optional<Trigger> trigger, ControllerView view, Step step) {
+  private void observe(
+      ResourceId service, Optional<Trigger> trigger, ControllerView view, Step step) {
     ServiceGoal goal = ServiceGoal.of(service, view, step.wall()).orElse(null);
     ServiceChange last = newest.get(service);
     if (goal == null) {
-      boolean tracked = last == null ? view.record().outages().services().containsKey(service) : !(last instanceof ServiceChange.Removed);
+      boolean tracked =
+          last == null
+              ? view.record().outages().services().containsKey(service)
+              : !(last instanceof ServiceChange.Removed);
       if (tracked) {
         report(new ServiceChange.Removed(service, step.wall()));
       }
@@ -160,7 +169,10 @@ final class ServiceTracker {
       }
     } else if (outage(service, view.record()).map(Outage.Cause::isPlanned).orElse(true)) {
       failure(service, before, trigger, step.wall())
-          .or(() -> before.stream().findFirst().map(node -> stopped(service, goal, node, trigger, view, step.wall())))
+          .or(() ->
+              before.stream()
+                  .findFirst()
+                  .map(node -> stopped(service, goal, node, trigger, view, step.wall())))
           .ifPresent(this::report);
     }
   }
@@ -179,7 +191,9 @@ final class ServiceTracker {
           case ServiceChange _ -> List.of();
         };
     return nodes.stream()
-        .filter(node -> record.node(node).standing() == Standing.MEMBER || record.node(node).keeps().contains(service))
+        .filter(node ->
+            record.node(node).standing() == Standing.MEMBER
+                || record.node(node).keeps().contains(service))
         .toList();
   }
 
@@ -187,12 +201,18 @@ final class ServiceTracker {
   private Optional<Outage.Cause> outage(ResourceId service, ClusterRecord record) {
     return newest.get(service) instanceof ServiceChange.Down down
         ? Optional.of(down.cause())
-        : Optional.ofNullable(record.outages().ongoing().get(service)).map(Outage::cause)
+        : Optional.ofNullable(record.outages().ongoing().get(service))
+            .map(Outage::cause)
             .filter(_ -> knownNodes(service, record).isEmpty());
   }
 
   /** A node that has no result for the service, for example before a probe, counts as before. */
-  private List<NodeName> runningOn(ResourceId service, ServiceGoal goal, List<NodeName> before, ControllerView view, Instant now) {
+  private List<NodeName> runningOn(
+      ResourceId service,
+      ServiceGoal goal,
+      List<NodeName> before,
+      ControllerView view,
+      Instant now) {
     SortedSet<NodeName> nodes = new TreeSet<>(before);
     members.forEach((node, member) -> {
       List<InstanceState> states = member.history().states(service);
@@ -208,16 +228,22 @@ final class ServiceTracker {
   }
 
   /** A VM keeps running during a live migration, also after its source has sent it. */
-  private static boolean provides(InstanceState state, ServiceGoal goal, ControllerView view, Instant now) {
+  private static boolean provides(
+      InstanceState state, ServiceGoal goal, ControllerView view, Instant now) {
     boolean failed =
-        state.failure()
-            .filter(op -> !FailureRules.reaction(op, view.indexed().orElseThrow(), now).equals(Optional.of("ignore")))
+        state
+            .failure()
+            .filter(op ->
+                !FailureRules.reaction(op, view.indexed().orElseThrow(), now)
+                    .equals(Optional.of("ignore")))
             .isPresent();
-    return !failed && (goal.promoted() ? state.role().equals(Optional.of(Role.PROMOTED)) : state.mayRun());
+    return !failed
+        && (goal.promoted() ? state.role().equals(Optional.of(Role.PROMOTED)) : state.mayRun());
   }
 
   /** A failed probe of a node on which the service did not run is no outage. */
-  private Optional<ServiceChange> failure(ResourceId service, List<NodeName> before, Optional<Trigger> trigger, Instant now) {
+  private Optional<ServiceChange> failure(
+      ResourceId service, List<NodeName> before, Optional<Trigger> trigger, Instant now) {
     return members.entrySet().stream()
         .flatMap(member ->
             member.getValue().history().states(service).stream()
@@ -225,37 +251,58 @@ final class ServiceTracker {
                 .filter(op -> !op.key().probes() || before.contains(member.getKey()))
                 .<ServiceChange>map(op ->
                     new ServiceChange.Down(
-                        service, time(op, trigger, now), Outage.Cause.RESOURCE_FAILED, member.getKey(), FailureRules.cause(op))))
+                        service,
+                        time(op, trigger, now),
+                        Outage.Cause.RESOURCE_FAILED,
+                        member.getKey(),
+                        FailureRules.cause(op))))
         .findFirst();
   }
 
   /** The service ran on the node and no longer does, although no operation has failed. */
   private ServiceChange stopped(
-      ResourceId service, ServiceGoal goal, NodeName node, Optional<Trigger> trigger, ControllerView view, Instant now) {
+      ResourceId service,
+      ServiceGoal goal,
+      NodeName node,
+      Optional<Trigger> trigger,
+      ControllerView view,
+      Instant now) {
     ClusterRecord record = view.record();
-    OperationRecord last = Objects.requireNonNull(members.get(node)).history().newest(service).orElseThrow();
+    OperationRecord last =
+        Objects.requireNonNull(members.get(node)).history().newest(service).orElseThrow();
     Instant at = time(last, trigger, now);
     if (isStop(last) && trigger.isEmpty()) {
       return new ServiceChange.Down(service, at, Outage.Cause.NO_QUORUM, node, "");
     }
     if (isStop(last)) {
       return recovered(record)
-          .map(other -> new ServiceChange.Down(service, at, Outage.Cause.RECOVERY, node, other.value()))
-          .orElseGet(() -> new ServiceChange.Down(service, at, Outage.Cause.PLANNED_STOP, node, goal.restarting() ? "a restart was requested" : trigger.orElseThrow().reason()));
+          .map(other ->
+              new ServiceChange.Down(service, at, Outage.Cause.RECOVERY, node, other.value()))
+          .orElseGet(() ->
+              new ServiceChange.Down(
+                  service,
+                  at,
+                  Outage.Cause.PLANNED_STOP,
+                  node,
+                  goal.restarting() ? "a restart was requested" : trigger.orElseThrow().reason()));
     }
     Optional<LedgerEntry.NodeLost> lost = lossSinceStart(service, node, record);
     if (lost.isPresent()) {
-      return new ServiceChange.Down(service, lastSign(lost.get(), record), Outage.Cause.NODE_LOST, node, lost.get().how());
+      return new ServiceChange.Down(
+          service, lastSign(lost.get(), record), Outage.Cause.NODE_LOST, node, lost.get().how());
     }
     return goal.managed() && record.override("maintenance/" + node).isEmpty()
-        ? new ServiceChange.Down(service, at, Outage.Cause.RESOURCE_FAILED, node, "it was found stopped")
+        ? new ServiceChange.Down(
+            service, at, Outage.Cause.RESOURCE_FAILED, node, "it was found stopped")
         : new ServiceChange.Stopped(service, at);
   }
 
-  private static Optional<LedgerEntry.NodeLost> lossSinceStart(ResourceId service, NodeName node, ClusterRecord record) {
+  private static Optional<LedgerEntry.NodeLost> lossSinceStart(
+      ResourceId service, NodeName node, ClusterRecord record) {
     OutageLog.Service known = record.outages().services().get(service);
     return record.losses().reversed().stream()
-        .filter(lost -> lost.node().equals(node) && known != null && !lost.at().isBefore(known.changedAt()))
+        .filter(lost ->
+            lost.node().equals(node) && known != null && !lost.at().isBefore(known.changedAt()))
         .filter(lost -> !lost.at().isBefore(record.node(node).since()))
         .findFirst();
   }
@@ -276,10 +323,15 @@ final class ServiceTracker {
       recoveredIsKnown = true;
       recovered =
           plan.get().decisions().stream()
-              .filter(d -> !d.blocked() && d.kind() != Decision.Kind.STAY && d.kind() != Decision.Kind.REMAIN_STOPPED)
+              .filter(d ->
+                  !d.blocked()
+                      && d.kind() != Decision.Kind.STAY
+                      && d.kind() != Decision.Kind.REMAIN_STOPPED)
               .filter(d ->
                   d.kind() == Decision.Kind.RECOVER
-                      || outage(d.base(), record).filter(c -> !c.isPlanned() && c != Outage.Cause.RECOVERY).isPresent())
+                      || outage(d.base(), record)
+                          .filter(c -> !c.isPlanned() && c != Outage.Cause.RECOVERY)
+                          .isPresent())
               .map(Decision::base)
               .findFirst();
     }

@@ -1,15 +1,15 @@
 package ha.daemon.controller.leader;
-import ha.model.message.Fix;
-import ha.daemon.controller.state.ControllerView;
-import ha.daemon.controller.plan.Transition;
-import ha.daemon.controller.state.IndexedDefinitions;
-import ha.daemon.controller.state.InFlight;
-import ha.daemon.controller.state.DeferredAction;
-import ha.daemon.controller.state.IncomingMigration;
 
+import ha.daemon.controller.plan.Transition;
 import ha.daemon.controller.plan.Transition.Progress;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.state.DeferredAction;
+import ha.daemon.controller.state.InFlight;
+import ha.daemon.controller.state.IncomingMigration;
+import ha.daemon.controller.state.IndexedDefinitions;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
+import ha.model.message.Fix;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.Standing;
 import java.util.List;
@@ -34,7 +34,8 @@ final class StartPreconditions {
 
   private boolean looked;
 
-  StartPreconditions(ControllerView view, Transition transition, SortedMap<NodeName, MemberState> members) {
+  StartPreconditions(
+      ControllerView view, Transition transition, SortedMap<NodeName, MemberState> members) {
     this.indexed = view.indexed().orElseThrow();
     this.removed = new RemovedResources(view, members);
     this.record = view.record();
@@ -45,7 +46,10 @@ final class StartPreconditions {
   /** Why it must not begin yet; empty if it may. */
   Optional<DeferredAction> objection(PlannedAction.Operation action) {
     // A stop only waits for a live migration, which a cleanup would not end.
-    Fix remedy = action.operation().equals("stop") ? Fix.hactl("status") : Fix.hactl("cleanup", action.base().base());
+    Fix remedy =
+        action.operation().equals("stop")
+            ? Fix.hactl("status")
+            : Fix.hactl("cleanup", action.base().base());
     return why(action)
         .map(why -> new DeferredAction(action, why, remedy))
         .or(() -> removed.objection(action));
@@ -58,7 +62,10 @@ final class StartPreconditions {
       case "promote" -> unplanned().or(() -> unseen(action)).or(() -> tooMany(action));
       case "migrate_to" -> unplanned();
       case "stop" -> stillArriving(action);
-      case "monitor" -> isStill(action) ? Optional.empty() : Optional.of("another operation on it is in progress");
+      case "monitor" ->
+          isStill(action)
+              ? Optional.empty()
+              : Optional.of("another operation on it is in progress");
       case String ignored -> Optional.empty();
     };
   }

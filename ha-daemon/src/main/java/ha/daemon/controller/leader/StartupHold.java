@@ -1,7 +1,7 @@
 package ha.daemon.controller.leader;
-import ha.daemon.controller.state.ControllerView;
-import ha.daemon.controller.event.Step;
 
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.state.ControllerView;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.snapshot.Standing;

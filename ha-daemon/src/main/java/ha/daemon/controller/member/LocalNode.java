@@ -1,23 +1,23 @@
 package ha.daemon.controller.member;
-import ha.daemon.controller.event.Step;
-import ha.daemon.controller.state.ResultText;
-import ha.daemon.controller.state.OperationNote;
-import ha.daemon.controller.state.Now;
-import ha.daemon.controller.state.NodeReport;
-import ha.daemon.controller.state.NodeHistory;
-import ha.daemon.controller.state.OrphanTracker;
-import ha.daemon.controller.state.OrphanedResource;
-import ha.daemon.controller.state.InterruptedOperation;
-import ha.daemon.controller.state.IndexedDefinitions;
-import ha.daemon.controller.state.InFlight;
-import ha.daemon.controller.state.NodeActivity;
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.event.CoreEffect;
-import ha.daemon.controller.event.ControllerMessage;
-import ha.daemon.controller.state.IncomingMigrations;
 
 import ha.agents.executor.OperationRequest;
+import ha.daemon.controller.event.ControllerMessage;
 import ha.daemon.controller.event.ControllerMessage.Change;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.state.InFlight;
+import ha.daemon.controller.state.IncomingMigrations;
+import ha.daemon.controller.state.IndexedDefinitions;
+import ha.daemon.controller.state.InterruptedOperation;
+import ha.daemon.controller.state.NodeActivity;
+import ha.daemon.controller.state.NodeHistory;
+import ha.daemon.controller.state.NodeReport;
+import ha.daemon.controller.state.Now;
+import ha.daemon.controller.state.OperationNote;
+import ha.daemon.controller.state.OrphanTracker;
+import ha.daemon.controller.state.OrphanedResource;
+import ha.daemon.controller.state.ResultText;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -127,7 +127,8 @@ public final class LocalNode {
     for (ResourceId resource : history.active()) {
       OperationRecord last = history.latest(resource).getLast();
       if (InterruptedOperation.needsStop(last)) {
-        unresolved.add(new InterruptedOperation(resource, last.agent(), last.operation()).asFailedProbe());
+        unresolved.add(
+            new InterruptedOperation(resource, last.agent(), last.operation()).asFailedProbe());
       } else if (InterruptedOperation.isRecordedBy(last)) {
         unresolved.add(last);
       } else {

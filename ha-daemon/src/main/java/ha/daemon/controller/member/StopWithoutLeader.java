@@ -1,22 +1,20 @@
 package ha.daemon.controller.member;
-import ha.daemon.controller.state.ControllerView;
-import ha.daemon.controller.plan.Transition;
-import ha.daemon.controller.event.Step;
-import ha.daemon.controller.plan.SnapshotBuilder;
-import ha.daemon.controller.plan.PreparedPlan;
-import ha.daemon.controller.plan.PlanInputs;
-import ha.daemon.controller.event.PendingPlans;
-import ha.daemon.controller.plan.EffectiveConfig;
-import ha.daemon.controller.state.Now;
-import ha.daemon.controller.event.ControllerEffect;
-import ha.daemon.controller.plan.NoQuorumPolicy;
 
+import ha.daemon.controller.event.ControllerEffect;
+import ha.daemon.controller.event.PendingPlans;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.plan.EffectiveConfig;
+import ha.daemon.controller.plan.NoQuorumPolicy;
+import ha.daemon.controller.plan.PlanInputs;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.plan.SnapshotBuilder;
+import ha.daemon.controller.plan.Transition;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.state.Now;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
-import ha.model.definition.OptionNames;
 import ha.model.detection.Detection;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.NodeState;
@@ -77,9 +75,12 @@ public final class StopWithoutLeader {
     return left ? Collections.emptySortedSet() : local.activeOrExpected();
   }
 
-  public void consider(LocalNode local, ControllerView view, NodeName self, PendingPlans pendingPlans, Step step) {
+  public void consider(
+      LocalNode local, ControllerView view, NodeName self, PendingPlans pendingPlans, Step step) {
     boolean wanted =
-        local.isLeaving() || (isOverdue(view, step.mono()) && NoQuorumPolicy.releasesResources(view.definitions()));
+        local.isLeaving()
+            || (isOverdue(view, step.mono())
+                && NoQuorumPolicy.releasesResources(view.definitions()));
     if (!wanted || left || !local.isIdle() || step.mono().before(nextLook)) {
       return;
     }

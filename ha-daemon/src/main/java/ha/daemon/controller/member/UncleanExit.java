@@ -1,7 +1,7 @@
 package ha.daemon.controller.member;
-import ha.daemon.controller.event.Step;
-import ha.daemon.controller.event.CoreEffect;
 
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.Step;
 import ha.model.MonoTime;
 import ha.model.ResourceId;
 import java.time.Duration;
@@ -31,7 +31,8 @@ public final class UncleanExit {
    *     way
    * @param ledByOthers the leader is another node, or there are others to lead
    */
-  public void consider(LocalNode local, SortedSet<ResourceId> stuck, boolean ledByOthers, Step step) {
+  public void consider(
+      LocalNode local, SortedSet<ResourceId> stuck, boolean ledByOthers, Step step) {
     if (over || !local.isIdle() || stuck.isEmpty()) {
       since = Optional.empty();
       return;

@@ -49,7 +49,8 @@ public final class EffectiveConfig {
   }
 
   /** {@code definitions} as the overrides in force at {@code at} change them. */
-  public static Definitions apply(Definitions definitions, List<OverrideFact> overrides, Instant at) {
+  public static Definitions apply(
+      Definitions definitions, List<OverrideFact> overrides, Instant at) {
     EffectiveConfig overlay = new EffectiveConfig(definitions);
     overrides.stream()
         .filter(fact -> fact.override().isInForce(at))

@@ -1,6 +1,6 @@
 package ha.daemon.controller.state;
-import ha.model.message.Fix;
 
+import ha.model.message.Fix;
 import ha.model.plan.PlannedAction;
 
 /**

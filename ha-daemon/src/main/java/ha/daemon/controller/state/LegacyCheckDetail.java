@@ -1,4 +1,5 @@
 package ha.daemon.controller.state;
+
 import ha.fencing.device.Cause;
 
 /**

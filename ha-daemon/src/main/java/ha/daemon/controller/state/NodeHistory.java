@@ -1,10 +1,9 @@
 package ha.daemon.controller.state;
-import ha.model.history.InstanceState;
-import java.util.Optional;
 
 import ha.model.OperationKey;
 import ha.model.ResourceId;
 import ha.model.history.InstanceHistory;
+import ha.model.history.InstanceState;
 import ha.model.history.OperationOutcome;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
@@ -14,6 +13,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;

@@ -1,22 +1,24 @@
 package ha.daemon.controller.state;
-import ha.model.event.ResourceEvents;
-import ha.model.NodeName;
-import java.util.Optional;
-import java.time.Instant;
-import ha.model.ledger.LedgerEntry;
 
+import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.event.ResourceEvents;
+import ha.model.ledger.LedgerEntry;
+import java.time.Instant;
+import java.util.Optional;
 
 /** What people should hear of an operation beside its result. */
 public sealed interface OperationNote {
   /** The log entry for this note of that node. */
   default LedgerEntry entry(NodeName node, Instant at) {
     return switch (this) {
-      case TimedOut note -> new LedgerEntry.MonitorTimedOut(at, note.resource(), node, note.reason());
+      case TimedOut note ->
+          new LedgerEntry.MonitorTimedOut(at, note.resource(), node, note.reason());
       case Unusual note ->
           LedgerEntry.Noted.of(
               at,
-              new ResourceEvents.OperationNotice(note.resource(), node, note.operation(), note.text()),
+              new ResourceEvents.OperationNotice(
+                  note.resource(), node, note.operation(), note.text()),
               Optional.of(note.resource()),
               Optional.of(node));
     };

@@ -1,6 +1,4 @@
 package ha.daemon.api.status;
-import ha.daemon.api.HandlerScene;
-import ha.daemon.api.view.ApiView;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +6,8 @@ import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.LastEnd;
 import ha.api.LastEnd.Cause;
+import ha.daemon.api.HandlerScene;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.blackbox.FormerEnd;
 import ha.daemon.blackbox.Note;
 import ha.model.Incarnation;
@@ -142,7 +142,8 @@ final class LastEndHandlerTest extends HandlerScene {
     assertThat(last.at()).contains(LAST);
     assertThat(last.verdict())
         .isEqualTo(
-            "bob stopped after this last heartbeat, with no clean shutdown and no recorded fence: probably a power failure or a kernel crash");
+            "bob stopped after this last heartbeat, with no clean shutdown and no recorded fence:"
+                + " probably a power failure or a kernel crash");
   }
 
   @Test
