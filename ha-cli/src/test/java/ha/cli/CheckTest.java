@@ -75,7 +75,7 @@ class CheckTest {
 
     assertThat(run.out())
         .contains("warning: every fence device of node 'alice' loses power")
-        .doesNotContain("fence node 'bob'");
+        .doesNotContain("fence device of node 'bob'");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
   }
 

@@ -99,7 +99,7 @@ class CommandLineTest {
     assertThat(run().hactl("fence").code()).isEqualTo(ExitCode.USAGE);
     assertThat(run().hactl("migrate").code()).isEqualTo(ExitCode.USAGE);
     assertThat(run().hactl("status", "-o", "xml").code()).isEqualTo(ExitCode.USAGE);
-    assertThat(run().hactl("migrate", "a b").err()).contains("allowed are letters");
+    assertThat(run().hactl("migrate", "a b").err()).contains("only letters, digits and");
   }
 
   @Test
