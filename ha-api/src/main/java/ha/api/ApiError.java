@@ -28,11 +28,6 @@ public record ApiError(
     fixes = List.copyOf(fixes);
   }
 
-  /** An error without a code. */
-  public ApiError(Kind kind, String message, String where, String expected, String remedy) {
-    this(kind, message, where, expected, remedy, Optional.empty(), List.of());
-  }
-
   /** What sort of failure; decides the HTTP status and the exit code of {@code hactl}. */
   public enum Kind {
     /** The request cannot be understood. */
@@ -93,10 +88,5 @@ public record ApiError(
 
   public boolean is(Coded other) {
     return code.equals(Optional.of(other.code()));
-  }
-
-  /** An error that needs no more than a sentence and a way out. */
-  public static ApiError of(Kind kind, String message, String remedy) {
-    return new ApiError(kind, message, "", "", remedy);
   }
 }

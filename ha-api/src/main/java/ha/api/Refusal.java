@@ -12,10 +12,6 @@ public final class Refusal extends Exception {
     this.error = error;
   }
 
-  public Refusal(ApiError.Kind kind, String message, String remedy) {
-    this(ApiError.of(kind, message, remedy));
-  }
-
   public Refusal(ApiError.Kind kind, Coded code, String message, Fix... fixes) {
     this(ApiError.of(kind, code, message, fixes));
   }

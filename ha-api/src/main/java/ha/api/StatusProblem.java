@@ -43,32 +43,6 @@ public record StatusProblem(
     fixes = List.copyOf(fixes);
   }
 
-  /** A problem without a code. */
-  public StatusProblem(
-      Problem.Severity severity,
-      Optional<ResourceId> resource,
-      Optional<NodeName> node,
-      String text,
-      Optional<Instant> since,
-      String next,
-      Optional<Instant> nextAt,
-      String remedy) {
-    this(
-        severity,
-        resource,
-        node,
-        text,
-        since,
-        next,
-        nextAt,
-        remedy,
-        Optional.empty(),
-        new TreeMap<>(),
-        List.of(),
-        Optional.empty(),
-        Optional.empty());
-  }
-
   public static StatusProblem of(
       Problem.Severity severity,
       Optional<ResourceId> resource,

@@ -21,16 +21,6 @@ public final class CommandFailure extends RuntimeException {
     this(ApiError.of(kind, code, message, fixes));
   }
 
-  /** Ends the command with a sentence and a way out. */
-  public CommandFailure(Kind kind, String message, String remedy) {
-    this(ApiError.of(kind, message, remedy));
-  }
-
-  /** Ends the command with all parts of an {@link ApiError}. */
-  public CommandFailure(Kind kind, String message, String where, String expected, String remedy) {
-    this(new ApiError(kind, message, where, expected, remedy));
-  }
-
   public ApiError error() {
     return error;
   }

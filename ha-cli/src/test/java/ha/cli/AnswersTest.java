@@ -1,4 +1,5 @@
 package ha.cli;
+import java.util.TreeMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -86,7 +87,7 @@ class AnswersTest extends CommandTest {
                         Answer.Verdict.NO,
                         List.of(
                             new Cause(
-                                "it is on standby, ordered by root@alice: new disk",
+                                "the node is on standby, requested by root@alice: new disk",
                                 SourcePosition.NONE,
                                 List.of(Remedy.hactl("unstandby", "bob")))))))),
         List.of(),
@@ -114,7 +115,7 @@ class AnswersTest extends CommandTest {
             """
             2026-03-04 11:55:00.000  alice is lost: no beats on any link
             2026-03-04 11:56:00.000  web to be stopped: restore  by root@bob
-            There is more before that: --limit N, --until TIME
+            Older events are not shown. Use --limit N or --until TIME to see them.
             """);
     assertThat(daemon().received(Queries.OfHistory.class))
         .containsExactly(
@@ -236,7 +237,7 @@ class AnswersTest extends CommandTest {
         .contains("\nha_cluster_pacemaker_nodes{node=\"alice\",type=\"member\",status=\"dc\"} 1\n")
         .contains("\nha_cluster_corosync_quorate 1\n");
 
-    daemon().fail(Endpoints.STATUS, ApiError.of(ApiError.Kind.NO_QUORUM, "nobody leads", ""));
+    daemon().fail(Endpoints.STATUS, new ApiError(ApiError.Kind.NO_QUORUM, "nobody leads", "", "", "", Optional.empty(), List.of()));
     assertThat(run().hactl("metrics").out())
         .contains("\nha_cluster_scrape_success{collector=\"pacemaker\"} 0\n");
   }
@@ -358,7 +359,7 @@ class AnswersTest extends CommandTest {
                     Optional.empty(),
                     "",
                     Optional.empty(),
-                    ""))));
+                    "", Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty()))));
 
     assertThat(run().hactl("status").out())
         .contains("\uFFFD[2J\uFFFDgone\uFFFD second\uFFFD line")

@@ -1,4 +1,6 @@
 package ha.cli;
+import ha.api.ApiError;
+import java.util.TreeMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -102,7 +104,7 @@ class ApplyTest extends CommandTest {
             new SourcePosition("ha.yaml", 2, 3),
             "'web' cannot run on bob: no such user",
             "",
-            "");
+            "", Optional.empty());
     ApplyAnswer answer =
         new ApplyAnswer(
             12, List.of(lack), "", PlanSummary.EMPTY, Optional.empty(), Optional.empty());
@@ -161,7 +163,7 @@ class ApplyTest extends CommandTest {
                             new SourcePosition("ha.yaml", 2, 8),
                             "unknown key 'agant'",
                             "one of agent, with, clone",
-                            "agent")),
+                            "agent", Optional.empty())),
                     "",
                     PlanSummary.EMPTY,
                     Optional.empty(),
@@ -209,7 +211,7 @@ class ApplyTest extends CommandTest {
             Optional.empty(),
             "it is tried there again",
             Optional.empty(),
-            "mend the cause, then: hactl cleanup mail");
+            "mend the cause, then: hactl cleanup mail", Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty());
     ClusterStatus after =
         Samples.cluster(
             before.quorum(),
@@ -259,7 +261,7 @@ class ApplyTest extends CommandTest {
             Optional.empty(),
             "",
             Optional.empty(),
-            "");
+            "", Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty());
     clusterIs(
         Samples.cluster(
             healthy.quorum(),

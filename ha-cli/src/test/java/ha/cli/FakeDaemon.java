@@ -1,4 +1,6 @@
 package ha.cli;
+import java.util.TreeMap;
+import java.util.Optional;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -107,7 +109,7 @@ final class FakeDaemon implements AutoCloseable {
   }
 
   private static Reply<?> failed(Kind kind, String message) {
-    return new Reply.Failed<>(ApiError.of(kind, message, ""));
+    return new Reply.Failed<>(new ApiError(kind, message, "", "", "", Optional.empty(), List.of()));
   }
 
   private static byte[] read(SocketChannel client) throws IOException {

@@ -1,4 +1,6 @@
 package ha.cli;
+import ha.api.ApiError;
+import java.util.TreeMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -121,7 +123,7 @@ class FenceTestTest extends CommandTest {
                 Optional.empty(),
                 "",
                 Optional.empty(),
-                "set fence-delay"));
+                "set fence-delay", Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty()));
     return List.of(fence);
   }
 

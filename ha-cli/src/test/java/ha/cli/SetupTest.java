@@ -1,4 +1,7 @@
 package ha.cli;
+import java.util.TreeMap;
+import java.util.Optional;
+import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,8 +19,7 @@ class SetupTest extends CommandTest {
     daemon()
         .fail(
             Endpoints.CONFIG,
-            new ApiError(
-                Kind.NOT_FOUND, "no definitions were applied yet", "", "", "hactl config history"));
+            new ApiError(Kind.NOT_FOUND, "no definitions were applied yet", "", "", "hactl config history", Optional.empty(), List.of()));
     String config = directory().resolve("had.yaml").toString();
     Run run = run().hactl((command + " --config " + config).split(" "));
     assertThat(run.err())

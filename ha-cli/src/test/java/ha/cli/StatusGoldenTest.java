@@ -1,4 +1,6 @@
 package ha.cli;
+import ha.api.ApiError;
+import java.util.TreeMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -207,7 +209,7 @@ class StatusGoldenTest {
             Optional.empty(),
             "it is tried there again",
             Optional.of(at),
-            "hactl cleanup vip --node alice");
+            "hactl cleanup vip --node alice", Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty());
     ClusterStatus s = Samples.healthy();
     ClusterStatus status =
         Samples.cluster(

@@ -31,11 +31,6 @@ public record ApiReply(int status, String body) {
     return failed(ApiError.of(kind, code, message, fixes));
   }
 
-  /** As {@link #failed(ApiError)}, with a sentence and a way out. */
-  public static ApiReply failed(ApiError.Kind kind, String message, String remedy) {
-    return failed(ApiError.of(kind, message, remedy));
-  }
-
   /** The answer to a call whose query or body cannot be read. */
   public static ApiReply malformed(IllegalArgumentException why) {
     return failed(

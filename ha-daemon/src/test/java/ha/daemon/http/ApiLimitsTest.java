@@ -1,4 +1,6 @@
 package ha.daemon.http;
+import ha.api.ApiError;
+import java.util.TreeMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -71,7 +73,7 @@ final class ApiLimitsTest {
     return CompletableFuture.completedFuture(
         role.isPresent()
             ? ApiReply.ok(new ConfigRevisions(0, List.of()))
-            : ApiReply.failed(Kind.DENIED, call.user() + " has no role", ""));
+            : ApiReply.failed(new ApiError(Kind.DENIED, call.user() + " has no role", "", "", "", Optional.empty(), List.of())));
   }
 
   private Reply<ConfigRevisions> ask() {

@@ -216,7 +216,7 @@ class KeyChangeTest {
   @Test
   void anOlderDaemonIsNamedBeforeAnythingIsChanged() {
     ApiReply unknown =
-        ApiReply.failed(ApiError.Kind.NOT_FOUND, "no such endpoint: POST /v1/node-secrets", "");
+        ApiReply.failed(new ApiError(ApiError.Kind.NOT_FOUND, "no such endpoint: POST /v1/node-secrets", "", "", "", Optional.empty(), List.of()));
     SecretCalls calls =
         alice(call ->
             call.query().contains("bob")

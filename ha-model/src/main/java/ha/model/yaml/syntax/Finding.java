@@ -46,12 +46,6 @@ public record Finding(
     this(severity, position, message, expected, fix, Optional.of(kind.code()));
   }
 
-  /** Without a code. */
-  public Finding(
-      Severity severity, SourcePosition position, String message, String expected, String fix) {
-    this(severity, position, message, expected, fix, Optional.empty());
-  }
-
   /** The error for a file that is not text. */
   public static Finding of(String file, NotText e) {
     return new Finding(
