@@ -55,7 +55,8 @@ public final class Tools {
     return outcome instanceof CommandOutcome.Exited exited
         ? exited.code() == 0
             ? AgentResult.OK
-            : AgentResult.failed(command + " exited with code " + exited.code() + said(exited.output()))
+            : AgentResult.failed(
+                command + " exited with code " + exited.code() + said(exited.output()))
         : unfinished(call, command, outcome);
   }
 

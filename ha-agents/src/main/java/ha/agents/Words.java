@@ -38,7 +38,8 @@ public final class Words {
     for (String word : of(text)) {
       int equals = word.indexOf('=');
       if (equals < 1) {
-        throw new IllegalArgumentException("word " + (variables.size() + 1) + " is not in the form NAME=VALUE");
+        throw new IllegalArgumentException(
+            "word " + (variables.size() + 1) + " is not in the form NAME=VALUE");
       }
       variables.put(word.substring(0, equals), word.substring(equals + 1));
     }

@@ -1,6 +1,7 @@
 package ha.api;
-import ha.model.message.Fix;
+
 import ha.model.message.Coded;
+import ha.model.message.Fix;
 
 /** Carries why something is not done to the one who asked for it. */
 public final class Refusal extends Exception {

@@ -1,9 +1,9 @@
 package ha.cli;
-import ha.model.message.Fix;
-import ha.model.message.Coded;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.model.message.Coded;
+import ha.model.message.Fix;
 
 /** Ends a command; {@link Hactl} shows the error and exits with the code of its kind. */
 public final class CommandFailure extends RuntimeException {

@@ -1,9 +1,9 @@
 package ha.cli;
-import ha.model.message.Fix;
 
 import ha.api.ApiError.Kind;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
+import ha.model.message.Fix;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -40,11 +40,16 @@ public record Consent(Context context, boolean given) {
       context.print(page.gap());
     }
     if (!canAsk()) {
-      throw new CommandFailure(Kind.REFUSED, CommandError.CONFIRMATION_REQUIRED, "this command needs a confirmation, but there is no terminal", Fix.advice("review the consequences, then repeat the command with --yes"));
+      throw new CommandFailure(
+          Kind.REFUSED,
+          CommandError.CONFIRMATION_REQUIRED,
+          "this command needs a confirmation, but there is no terminal",
+          Fix.advice("review the consequences, then repeat the command with --yes"));
     }
     String answer = context.ask(question + " [y/N] ");
     if (!answer.equalsIgnoreCase("y") && !answer.equalsIgnoreCase("yes")) {
-      throw new CommandFailure(Kind.REFUSED, CommandError.NOT_CONFIRMED, "not confirmed; nothing was changed");
+      throw new CommandFailure(
+          Kind.REFUSED, CommandError.NOT_CONFIRMED, "not confirmed; nothing was changed");
     }
   }
 }

@@ -1,13 +1,13 @@
 package ha.cli;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.ApiSocket;
+import ha.api.RequestError;
 import ha.cli.text.Page;
 import ha.cli.text.Style;
 import ha.model.Durations;
 import ha.model.json.Json;
+import ha.model.message.Fix;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,7 +66,11 @@ public record Context(
     return Durations.read(given)
         .filter(Duration::isPositive)
         .orElseThrow(() ->
-            new CommandFailure(ApiError.Kind.USAGE, RequestError.INVALID_ARGUMENT, "HACTL_ANSWER is '" + given + "', which is not a duration", Fix.advice("use a value such as 30s, or unset the variable")));
+            new CommandFailure(
+                ApiError.Kind.USAGE,
+                RequestError.INVALID_ARGUMENT,
+                "HACTL_ANSWER is '" + given + "', which is not a duration",
+                Fix.advice("use a value such as 30s, or unset the variable")));
   }
 
   /** What a plan for thousands of resources may take beyond that, unless the time was given. */

@@ -1,14 +1,14 @@
 package ha.cli;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.api.RequestError;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Style;
 import ha.cli.text.Tone;
 import ha.model.json.Json;
+import ha.model.message.Fix;
 import ha.setup.SetupFailure;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -42,7 +42,13 @@ record Failures(Context context) {
       }
     }
     show(
-        ApiError.of(Kind.USAGE, CommandError.INVALID_COMMAND, String.valueOf(failure.getMessage()), Fix.run((Object[]) command.getCommandSpec().qualifiedName().split(" ", -1)).with("--help")).at("", expected.isEmpty() ? "" : "perhaps " + expected));
+        ApiError.of(
+                Kind.USAGE,
+                CommandError.INVALID_COMMAND,
+                String.valueOf(failure.getMessage()),
+                Fix.run((Object[]) command.getCommandSpec().qualifiedName().split(" ", -1))
+                    .with("--help"))
+            .at("", expected.isEmpty() ? "" : "perhaps " + expected));
     return ExitCode.USAGE;
   }
 
@@ -53,12 +59,17 @@ record Failures(Context context) {
             && command.subcommands().isEmpty()
             && more.stream().noneMatch(argument -> argument.startsWith("-"))
         ? Optional.of(
-            ApiError.of(Kind.USAGE, CommandError.INVALID_COMMAND, command.qualifiedName()
-                    + " takes one "
-                    + taken.getFirst().paramLabel()
-                    + ", and '"
-                    + String.join("', '", more)
-                    + "' is one too many", Fix.advice(instead(more.getFirst(), command))).at("", ""))
+            ApiError.of(
+                    Kind.USAGE,
+                    CommandError.INVALID_COMMAND,
+                    command.qualifiedName()
+                        + " takes one "
+                        + taken.getFirst().paramLabel()
+                        + ", and '"
+                        + String.join("', '", more)
+                        + "' is one too many",
+                    Fix.advice(instead(more.getFirst(), command)))
+                .at("", ""))
         : Optional.empty();
   }
 
@@ -95,7 +106,12 @@ record Failures(Context context) {
       return ExitCode.REFUSED;
     }
     show(
-        ApiError.of(Kind.INTERNAL, RequestError.INTERNAL_ERROR, "this is a bug in hactl: " + failure, Fix.advice("report it with the stack trace below")).at("", ""));
+        ApiError.of(
+                Kind.INTERNAL,
+                RequestError.INTERNAL_ERROR,
+                "this is a bug in hactl: " + failure,
+                Fix.advice("report it with the stack trace below"))
+            .at("", ""));
     failure.printStackTrace(context.err());
     return ExitCode.FAILED;
   }
@@ -109,7 +125,10 @@ record Failures(Context context) {
         new Page(
             Style.of(context.environment(), context.surroundings().outputIsTerminal()),
             context.surroundings().width().getAsInt());
-    page.add(Line.of(Tone.BAD, "error: "), Line.of("       "), Line.of(error.message() + error.code().map(code -> " [" + code + "]").orElse("")));
+    page.add(
+        Line.of(Tone.BAD, "error: "),
+        Line.of("       "),
+        Line.of(error.message() + error.code().map(code -> " [" + code + "]").orElse("")));
     page.detail("where:", Line.of(error.where()));
     page.detail("expected:", Line.of(error.expected()));
     page.detail("do:", Line.of(Tone.COMMAND, error.remedy()));

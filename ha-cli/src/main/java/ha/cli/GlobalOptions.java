@@ -38,7 +38,8 @@ final class GlobalOptions {
           .paramLabel("FORMAT")
           .completionCandidates(() -> Stream.of(Output.values()).map(Output::toString).iterator())
           .description(
-              "Output format: text, wide (more columns) or json. For import and report: the file to write.")
+              "Output format: text, wide (more columns) or json. For import and report: the file to"
+                  + " write.")
           .scopeType(ScopeType.INHERIT)
           .build();
 

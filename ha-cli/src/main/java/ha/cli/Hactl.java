@@ -159,7 +159,9 @@ public final class Hactl {
     if (!file && options.format().isEmpty()) {
       throw new ParameterException(
           parsed.commandSpec().commandLine(),
-          "'" + options.written() + "' is not a valid format for --output; expected text, wide or json");
+          "'"
+              + options.written()
+              + "' is not a valid format for --output; expected text, wide or json");
     }
   }
 }

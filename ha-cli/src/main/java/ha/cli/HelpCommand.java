@@ -1,8 +1,8 @@
 package ha.cli;
-import ha.model.message.Fix;
 
 import ha.api.ApiError;
 import ha.model.Phrases;
+import ha.model.message.Fix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -32,7 +32,13 @@ final class HelpCommand implements Callable<Integer> {
       }
       CommandLine named = line.getSubcommands().get(name);
       if (named == null) {
-        throw new CommandFailure(ApiError.of(ApiError.Kind.USAGE, CommandError.INVALID_COMMAND, "there is no command '" + name + "'", Fix.hactl("--help")).at("", Phrases.perhaps(name, line.getSubcommands().keySet(), "")));
+        throw new CommandFailure(
+            ApiError.of(
+                    ApiError.Kind.USAGE,
+                    CommandError.INVALID_COMMAND,
+                    "there is no command '" + name + "'",
+                    Fix.hactl("--help"))
+                .at("", Phrases.perhaps(name, line.getSubcommands().keySet(), "")));
       }
       line = named;
     }

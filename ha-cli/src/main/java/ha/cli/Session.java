@@ -1,5 +1,4 @@
 package ha.cli;
-import ha.model.message.Fix;
 
 import ha.api.ApiClient;
 import ha.api.ApiError;
@@ -14,6 +13,7 @@ import ha.api.Reply;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.ledger.Revision;
+import ha.model.message.Fix;
 import ha.model.yaml.YamlReader;
 import java.time.Duration;
 import java.util.List;
@@ -101,7 +101,11 @@ public final class Session {
     String yaml = revision(Optional.empty()).yaml();
     return YamlReader.definitionsIn("the current configuration", yaml)
         .orElseThrow(() ->
-            new CommandFailure(ApiError.Kind.INVALID, CommandError.INVALID_INPUT_FILE, "the current configuration has errors", Fix.hactl("config", "show")));
+            new CommandFailure(
+                ApiError.Kind.INVALID,
+                CommandError.INVALID_INPUT_FILE,
+                "the current configuration has errors",
+                Fix.hactl("config", "show")));
   }
 
   /** The cluster at this moment. */

@@ -1,5 +1,4 @@
 package ha.cli;
-import java.util.TreeMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,6 +37,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Commands that only ask. */
@@ -237,7 +237,11 @@ class AnswersTest extends CommandTest {
         .contains("\nha_cluster_pacemaker_nodes{node=\"alice\",type=\"member\",status=\"dc\"} 1\n")
         .contains("\nha_cluster_corosync_quorate 1\n");
 
-    daemon().fail(Endpoints.STATUS, new ApiError(ApiError.Kind.NO_QUORUM, "nobody leads", "", "", "", Optional.empty(), List.of()));
+    daemon()
+        .fail(
+            Endpoints.STATUS,
+            new ApiError(
+                ApiError.Kind.NO_QUORUM, "nobody leads", "", "", "", Optional.empty(), List.of()));
     assertThat(run().hactl("metrics").out())
         .contains("\nha_cluster_scrape_success{collector=\"pacemaker\"} 0\n");
   }
@@ -359,7 +363,12 @@ class AnswersTest extends CommandTest {
                     Optional.empty(),
                     "",
                     Optional.empty(),
-                    "", Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty()))));
+                    "",
+                    Optional.empty(),
+                    new TreeMap<>(),
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty()))));
 
     assertThat(run().hactl("status").out())
         .contains("\uFFFD[2J\uFFFDgone\uFFFD second\uFFFD line")

@@ -1,6 +1,4 @@
 package ha.cli;
-import ha.api.ApiError;
-import java.util.TreeMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -25,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -104,7 +103,8 @@ class ApplyTest extends CommandTest {
             new SourcePosition("ha.yaml", 2, 3),
             "'web' cannot run on bob: no such user",
             "",
-            "", Optional.empty());
+            "",
+            Optional.empty());
     ApplyAnswer answer =
         new ApplyAnswer(
             12, List.of(lack), "", PlanSummary.EMPTY, Optional.empty(), Optional.empty());
@@ -163,7 +163,8 @@ class ApplyTest extends CommandTest {
                             new SourcePosition("ha.yaml", 2, 8),
                             "unknown key 'agant'",
                             "one of agent, with, clone",
-                            "agent", Optional.empty())),
+                            "agent",
+                            Optional.empty())),
                     "",
                     PlanSummary.EMPTY,
                     Optional.empty(),
@@ -211,7 +212,12 @@ class ApplyTest extends CommandTest {
             Optional.empty(),
             "it is tried there again",
             Optional.empty(),
-            "mend the cause, then: hactl cleanup mail", Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty());
+            "mend the cause, then: hactl cleanup mail",
+            Optional.empty(),
+            new TreeMap<>(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty());
     ClusterStatus after =
         Samples.cluster(
             before.quorum(),
@@ -261,7 +267,12 @@ class ApplyTest extends CommandTest {
             Optional.empty(),
             "",
             Optional.empty(),
-            "", Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty());
+            "",
+            Optional.empty(),
+            new TreeMap<>(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty());
     clusterIs(
         Samples.cluster(
             healthy.quorum(),

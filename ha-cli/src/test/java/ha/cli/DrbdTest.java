@@ -180,7 +180,16 @@ class DrbdTest extends CommandTest {
       })
   void peerThatIsConnectedAgainIsNotAskedAbout(String script) throws Exception {
     daemon()
-        .fail(Endpoints.FENCE_PEER, new ApiError(Kind.REFUSED, "may be connected again", "", "", "wait", Optional.empty(), List.of()));
+        .fail(
+            Endpoints.FENCE_PEER,
+            new ApiError(
+                Kind.REFUSED,
+                "may be connected again",
+                "",
+                "",
+                "wait",
+                Optional.empty(),
+                List.of()));
     Run run =
         drbdadm(script).hactl("drbd", "fence-peer", "r0", "--peer", "bob", "--timeout", "20s");
 
@@ -221,7 +230,14 @@ class DrbdTest extends CommandTest {
     daemon()
         .fail(
             Endpoints.FENCE_PEER,
-            new ApiError(Kind.REFUSED, "bob is the one that goes on", "", "", "status", Optional.empty(), List.of()));
+            new ApiError(
+                Kind.REFUSED,
+                "bob is the one that goes on",
+                "",
+                "",
+                "status",
+                Optional.empty(),
+                List.of()));
     Run run = run().hactl("drbd", "fence-peer", "r0", "--peer", "bob", "--timeout", "1s");
 
     assertThat(run.code()).isEqualTo(ExitCode.REFUSED);

@@ -1,6 +1,4 @@
 package ha.cli;
-import java.util.TreeMap;
-import java.util.Optional;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -21,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;

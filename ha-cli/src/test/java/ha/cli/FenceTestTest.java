@@ -1,6 +1,4 @@
 package ha.cli;
-import ha.api.ApiError;
-import java.util.TreeMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -123,7 +122,12 @@ class FenceTestTest extends CommandTest {
                 Optional.empty(),
                 "",
                 Optional.empty(),
-                "set fence-delay", Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty()));
+                "set fence-delay",
+                Optional.empty(),
+                new TreeMap<>(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty()));
     return List.of(fence);
   }
 

@@ -47,7 +47,17 @@ class ReportTest extends CommandTest {
                     new TreeMap<>(),
                     List.of("login with " + SECRET),
                     List.of()));
-    daemon().fail(Endpoints.SITUATION, new ApiError(Kind.NO_QUORUM, "nobody leads", "", "", "hactl status", Optional.empty(), List.of()));
+    daemon()
+        .fail(
+            Endpoints.SITUATION,
+            new ApiError(
+                Kind.NO_QUORUM,
+                "nobody leads",
+                "",
+                "",
+                "hactl status",
+                Optional.empty(),
+                List.of()));
     Path file = directory.resolve("r.tar.gz");
 
     Run run = run().hactl("report", "--output", file.toString());

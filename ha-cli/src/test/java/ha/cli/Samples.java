@@ -1,6 +1,4 @@
 package ha.cli;
-import ha.api.ApiError;
-import java.util.TreeMap;
 
 import static ha.cli.SampleNodes.device;
 import static ha.cli.SampleNodes.gone;
@@ -36,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Clusters in typical situations. */
 final class Samples {
@@ -92,7 +91,12 @@ final class Samples {
             Optional.of(ago(Duration.ofSeconds(2))),
             "alice-bmc switches it off, then web starts on bob",
             Optional.of(NOW.plus(Duration.ofSeconds(8))),
-            "hactl fence confirm alice, if you have seen that it is off", Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty());
+            "hactl fence confirm alice, if you have seen that it is off",
+            Optional.empty(),
+            new TreeMap<>(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty());
     return cluster(
         quorum(2),
         Optional.of(BOB),
@@ -116,7 +120,12 @@ final class Samples {
             Optional.of(ago(Duration.ofSeconds(40))),
             "",
             Optional.empty(),
-            "look at the links of carol: hactl status --node carol -o wide", Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty());
+            "look at the links of carol: hactl status --node carol -o wide",
+            Optional.empty(),
+            new TreeMap<>(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty());
     return cluster(
         quorum,
         Optional.empty(),
@@ -143,7 +152,12 @@ final class Samples {
             Optional.of(since),
             "goes on by itself when they appear",
             Optional.empty(),
-            wayOut, Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty());
+            wayOut,
+            Optional.empty(),
+            new TreeMap<>(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty());
     NodeStatus unseen =
         new NodeStatus(
             BOB,
@@ -226,7 +240,12 @@ final class Samples {
             Optional.of(ago(Duration.ofMinutes(5))),
             "",
             Optional.empty(),
-            "end process 4711 on alice, then: hactl cleanup web-server", Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty());
+            "end process 4711 on alice, then: hactl cleanup web-server",
+            Optional.empty(),
+            new TreeMap<>(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty());
     return cluster(
         quorum(3),
         Optional.of(ALICE),
@@ -268,7 +287,12 @@ final class Samples {
                     Optional.of(ago(Duration.ofHours(1))),
                     "it is checked again",
                     Optional.of(NOW.plus(Duration.ofMinutes(2))),
-                    "hactl fence history", Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty())));
+                    "hactl fence history",
+                    Optional.empty(),
+                    new TreeMap<>(),
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty())));
     return new ClusterStatus(
         status.at(),
         status.cluster(),

@@ -1,13 +1,12 @@
 package ha.cli;
-import java.util.TreeMap;
-import java.util.Optional;
-import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.Endpoints;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,7 +18,14 @@ class SetupTest extends CommandTest {
     daemon()
         .fail(
             Endpoints.CONFIG,
-            new ApiError(Kind.NOT_FOUND, "no definitions were applied yet", "", "", "hactl config history", Optional.empty(), List.of()));
+            new ApiError(
+                Kind.NOT_FOUND,
+                "no definitions were applied yet",
+                "",
+                "",
+                "hactl config history",
+                Optional.empty(),
+                List.of()));
     String config = directory().resolve("had.yaml").toString();
     Run run = run().hactl((command + " --config " + config).split(" "));
     assertThat(run.err())

@@ -1,6 +1,4 @@
 package ha.cli;
-import ha.api.ApiError;
-import java.util.TreeMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -209,7 +208,12 @@ class StatusGoldenTest {
             Optional.empty(),
             "it is tried there again",
             Optional.of(at),
-            "hactl cleanup vip --node alice", Optional.empty(), new TreeMap<>(), List.of(), Optional.empty(), Optional.empty());
+            "hactl cleanup vip --node alice",
+            Optional.empty(),
+            new TreeMap<>(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty());
     ClusterStatus s = Samples.healthy();
     ClusterStatus status =
         Samples.cluster(

@@ -89,7 +89,11 @@ class UpgradeTest extends CommandTest {
   @Test
   void daemonThatCannotRestartItselfLeavesNoMaintenance() {
     String why = "bob cannot restart its daemon: this daemon does not run as systemd's had.service";
-    daemon().fail(Endpoints.RESTART_DAEMON, new ApiError(Kind.REFUSED, why, "", "", "restart it by hand", Optional.empty(), List.of()));
+    daemon()
+        .fail(
+            Endpoints.RESTART_DAEMON,
+            new ApiError(
+                Kind.REFUSED, why, "", "", "restart it by hand", Optional.empty(), List.of()));
 
     Run run = run().width(200).hactl("upgrade", "--yes", "--timeout", "1s");
 

@@ -32,7 +32,8 @@ final class DemoCommand implements Callable<Integer> {
       names = "--fault",
       paramLabel = "kill|freeze",
       defaultValue = "kill",
-      description = "The fault to inject on the node that runs the service (default ${DEFAULT-VALUE}).")
+      description =
+          "The fault to inject on the node that runs the service (default ${DEFAULT-VALUE}).")
   private DemoFault fault = DemoFault.KILL;
 
   @Option(names = "--keep", description = "Leave the cluster running afterwards, until Ctrl-C.")

@@ -49,7 +49,10 @@ class NetworksTest {
                 Reply.Failed.class,
                 failed -> assertThat(failed.error().kind()).isEqualTo(ApiError.Kind.REFUSED));
       }
-      networks.await("bob", "so it is there", s -> hasProblem(s, "packets to alice arrive, but packets from it do not"));
+      networks.await(
+          "bob",
+          "so it is there",
+          s -> hasProblem(s, "packets to alice arrive, but packets from it do not"));
 
       networks.firewall("bob", "");
       networks.await(

@@ -61,7 +61,9 @@ class StrangersTest {
     try (Stranger stranger = Stranger.start(site, "bob", "key", "double.yaml")) {
       await(
           "the newcomer is up, or was refused",
-          () -> stranger.log().contains("had is starting on node bob") || !stranger.daemon().isAlive());
+          () ->
+              stranger.log().contains("had is starting on node bob")
+                  || !stranger.daemon().isAlive());
       TestCluster.letPass(Duration.ofSeconds(10));
       assertThat(stranger.log()).doesNotContain("this node follows").doesNotContain("leads term");
     }

@@ -294,7 +294,8 @@ class TwoNodesTest {
     assertThat(cluster.nodes().stream().mapToLong(n -> cluster.fencings(n.name())).sum())
         .isEqualTo(fencings);
     assertThat(cluster.historyText(asked))
-        .anySatisfy(line -> assertThat(line).contains("monitor of tough", "timed out and is retried"))
+        .anySatisfy(
+            line -> assertThat(line).contains("monitor of tough", "timed out and is retried"))
         .anySatisfy(
             line -> assertThat(line).contains("stop of tough", "the forced stop succeeded"));
   }

@@ -42,6 +42,7 @@ class UpgradeCommandTest {
     for (TestNode node : cluster.nodes()) {
       assertThat(cluster.fencings(node.name())).isZero();
     }
-    assertThat(cluster.hactl(home, "upgrade").said()).contains("every node runs the installed version");
+    assertThat(cluster.hactl(home, "upgrade").said())
+        .contains("every node runs the installed version");
   }
 }

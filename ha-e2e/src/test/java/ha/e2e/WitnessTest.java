@@ -51,8 +51,7 @@ class WitnessTest {
     Path state = cluster.site().directory(node.name()).resolve("state");
     TestCluster.await(
         "keys are known",
-        () ->
-            cluster.site().text(stays).contains("node " + node.name() + " must use the key"));
+        () -> cluster.site().text(stays).contains("node " + node.name() + " must use the key"));
     node.stopDaemon().join();
     Site.delete(state);
     node.startDaemon();

@@ -1,5 +1,4 @@
 package ha.fencing;
-import java.util.Optional;
 
 import ha.model.DeviceId;
 import ha.model.Incarnation;
@@ -7,6 +6,7 @@ import ha.model.NodeName;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What became of a fence request.
@@ -36,8 +36,27 @@ public record FenceOutcome(
   }
 
   /** An outcome that does not confirm a power-off. */
-  public FenceOutcome(NodeName node, Incarnation incarnation, FenceMode mode, Ending ending, List<DeviceId> confirmedBy, OnPhase on, List<FenceAttempt> attempts, Duration took, String summary) {
-    this(node, incarnation, mode, ending, confirmedBy, on, attempts, took, summary, Optional.empty());
+  public FenceOutcome(
+      NodeName node,
+      Incarnation incarnation,
+      FenceMode mode,
+      Ending ending,
+      List<DeviceId> confirmedBy,
+      OnPhase on,
+      List<FenceAttempt> attempts,
+      Duration took,
+      String summary) {
+    this(
+        node,
+        incarnation,
+        mode,
+        ending,
+        confirmedBy,
+        on,
+        attempts,
+        took,
+        summary,
+        Optional.empty());
   }
 
   /** How a request ended. */

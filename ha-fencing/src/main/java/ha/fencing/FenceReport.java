@@ -1,13 +1,13 @@
 package ha.fencing;
-import ha.model.key.Spelling;
-import ha.fencing.device.FenceResult;
 
 import ha.fencing.FenceAttempt.Step;
 import ha.fencing.FenceOutcome.Ending;
 import ha.fencing.FenceOutcome.OnPhase;
 import ha.fencing.device.FenceDevice;
+import ha.fencing.device.FenceResult;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
+import ha.model.key.Spelling;
 import ha.model.ledger.ClusterRecord.FenceFact;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
@@ -62,7 +62,8 @@ final class FenceReport {
   /** Whether this fence may have cut the power, as opposed to finding the node off. */
   private boolean poweredOff() {
     return orders.areTakenOver()
-        || attempts.stream().anyMatch(a -> a.step() == Step.OFF && a.result().cause().mayHaveActed());
+        || attempts.stream()
+            .anyMatch(a -> a.step() == Step.OFF && a.result().cause().mayHaveActed());
   }
 
   /** Released daemons count power-offs by these words, so they must not change. */
@@ -88,7 +89,9 @@ final class FenceReport {
     return switch (endingInVain()) {
       case BROKEN_OFF, SUPERSEDED -> requests.whyStopped();
       case CANCELLED ->
-          orders.areNone() ? "canceled before any power command was sent" : "canceled after the power command was sent";
+          orders.areNone()
+              ? "canceled before any power command was sent"
+              : "canceled after the power command was sent";
       case LIMITED -> limit.orElseThrow();
       case CONFIRMED, FAILED, STALE -> failures();
     };
@@ -151,6 +154,7 @@ final class FenceReport {
         attempts,
         took,
         summary,
-        Optional.of(poweredOff()).filter(_ -> ending == Ending.CONFIRMED && request.mode() != FenceMode.ON));
+        Optional.of(poweredOff())
+            .filter(_ -> ending == Ending.CONFIRMED && request.mode() != FenceMode.ON));
   }
 }

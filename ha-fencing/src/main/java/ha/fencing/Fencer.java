@@ -243,7 +243,8 @@ public final class Fencer implements AutoCloseable {
         return results.getFirst();
       }
       if (deadline.passed()) {
-        return FenceResult.failed(Cause.TIMEOUT, "the power was reported as off, but not for long enough");
+        return FenceResult.failed(
+            Cause.TIMEOUT, "the power was reported as off, but not for long enough");
       }
       LockSupport.parkNanos(
           Durations.min(pause.dividedBy(2), FencerSettings.DEFAULT.watchInterval()).toNanos());

@@ -36,7 +36,8 @@ final class PowerOffLimit {
     }
     if (spent.size() >= settings.offsPerWindow() && !spent.isEmpty()) {
       return Optional.of(
-          "the node has been powered off too often recently" + next(spent.getFirst().plus(window), now));
+          "the node has been powered off too often recently"
+              + next(spent.getFirst().plus(window), now));
     }
     return unconfirmed
         .filter(last -> anew && last.life.equals(life) && now.before(last.at.plus(pause(last))))

@@ -56,7 +56,8 @@ final class CommandPages {
       String name = "hactl-" + command.getCommandName();
       page.item("`" + name + "`(8)", description(command.getCommandSpec()));
     }
-    page.section("OPTIONS").paragraph("Every command accepts these options, before or after its name.");
+    page.section("OPTIONS")
+        .paragraph("Every command accepts these options, before or after its name.");
     options(page, root.options().stream());
     return end("hactl", page).seeAlso("had(8)", "had.yaml(5)", "cluster.yaml(5)");
   }
@@ -113,7 +114,10 @@ final class CommandPages {
 
   /** The first long name; later ones are older spellings. */
   private static String mainName(OptionSpec option) {
-    return Stream.of(option.names()).filter(name -> name.startsWith("--")).findFirst().orElse(option.longestName());
+    return Stream.of(option.names())
+        .filter(name -> name.startsWith("--"))
+        .findFirst()
+        .orElse(option.longestName());
   }
 
   static String value(OptionSpec option) {

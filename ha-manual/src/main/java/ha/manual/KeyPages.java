@@ -23,7 +23,8 @@ final class KeyPages {
     Roff page = new Roff("had.yaml", 5, date, "node-local configuration of the cluster daemon");
     page.section("DESCRIPTION")
         .paragraph(
-            "A YAML file that had(8) reads at startup. Relative paths are resolved from the file's directory.");
+            "A YAML file that had(8) reads at startup. Relative paths are resolved from the file's"
+                + " directory.");
     page.section("KEYS");
     NodeConfigReader.TABLES.values().forEach(keys -> keys(page, keys));
     return page.lines(more).seeAlso("had(8)", "cluster.yaml(5)");
@@ -32,8 +33,7 @@ final class KeyPages {
   static Roff definitions(String date, List<String> more) {
     Roff page = new Roff("cluster.yaml", 5, date, "configuration of a high-availability cluster");
     page.lines(more);
-    page.section("KEYS")
-        .paragraph("The valid keys of each mapping; `file` is the top level.");
+    page.section("KEYS").paragraph("The valid keys of each mapping; `file` is the top level.");
     tables(page, DefinitionKeys.tables());
     page.section("PARAMETERS OF FENCE DEVICES")
         .paragraph("The parameters of fence devices, by agent. Set them next to the key `agent`.");

@@ -22,10 +22,13 @@ final class CliReferenceTest {
   void pageListsEveryCommandAndOption() throws IOException {
     CommandSpec root = Hactl.commands();
     StringBuilder page = new StringBuilder("# Command reference\n\n");
-    page.append("`hactl COMMAND --help` prints the same information. The man pages add examples.\n\n");
+    page.append(
+        "`hactl COMMAND --help` prints the same information. The man pages add examples.\n\n");
     page.append("## Global options\n").append(table(List.copyOf(root.options())));
     page.append("\n## Exit codes\n\n| Code | Meaning |\n|---|---|\n");
-    root.usageMessage().exitCodeList().forEach((code, meaning) -> page.append("| " + code + " | " + meaning + " |\n"));
+    root.usageMessage()
+        .exitCodeList()
+        .forEach((code, meaning) -> page.append("| " + code + " | " + meaning + " |\n"));
     commands(root).forEach(command -> page.append(section(command)));
     if (Boolean.getBoolean("rewrite")) {
       Files.writeString(PAGE, page);
@@ -59,7 +62,12 @@ final class CliReferenceTest {
 
   private static String table(List<ArgSpec> arguments) {
     return arguments.stream()
-        .map(one -> "| `" + name(one).replace("|", "\\|") + "` | " + escaped(CommandPages.text(one.description())) + " |\n")
+        .map(one ->
+            "| `"
+                + name(one).replace("|", "\\|")
+                + "` | "
+                + escaped(CommandPages.text(one.description()))
+                + " |\n")
         .collect(Collectors.joining("", "\n| Argument | Description |\n|---|---|\n", ""));
   }
 

@@ -1,5 +1,4 @@
 package ha.setup;
-import ha.setup.preflight.SetupCode;
 
 import ha.membership.links.KnownKeys;
 import ha.membership.links.NodeKey;
@@ -22,11 +21,12 @@ import ha.setup.JoinMessage.SendOnLinks;
 import ha.setup.JoinMessage.StartDaemon;
 import ha.setup.JoinMessage.TimeTold;
 import ha.setup.JoinMessage.TryBmc;
-import ha.setup.preflight.PreflightIssue;
-import ha.setup.preflight.LinkTrial;
-import ha.setup.preflight.LinkVerdict;
 import ha.setup.preflight.HostFacts;
 import ha.setup.preflight.HostPair;
+import ha.setup.preflight.LinkTrial;
+import ha.setup.preflight.LinkVerdict;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.SetupCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -89,7 +89,8 @@ public final class Admission {
     boolean welcome =
         questions.prepared()
             ? questions.ask("admit", "", answer -> "").equals(there.name())
-            : questions.yes("admit", "Is " + there.name() + ", from " + from + ", allowed to join?", false);
+            : questions.yes(
+                "admit", "Is " + there.name() + ", from " + from + ", allowed to join?", false);
     if (!welcome) {
       connection.say(new Refused(here.name() + " refused to add this server", ""));
     }
@@ -107,8 +108,10 @@ public final class Admission {
   private Optional<PreflightIssue> against() throws SetupFailure {
     return there.name().equals(here.name()) && there.addresses().equals(here.addresses())
         ? Optional.of(
-            PreflightIssue.refuses(SetupCode.JOIN_REFUSED, 
-                "this is the server that created the code", "run the command on the other server"))
+            PreflightIssue.refuses(
+                SetupCode.JOIN_REFUSED,
+                "this is the server that created the code",
+                "run the command on the other server"))
         : PreflightIssue.refusal(cluster.against(there.name()));
   }
 
@@ -151,7 +154,8 @@ public final class Admission {
     ReadResult read = new YamlReader().lenient().read("the configuration", text);
     return read.definitions()
         .orElseThrow(() ->
-            new SetupFailure(SetupCode.SETUP_CONFIG_INVALID, 
+            new SetupFailure(
+                SetupCode.SETUP_CONFIG_INVALID,
                 read.error().map(Object::toString).orElse("the configuration cannot be read"),
                 "hactl check /etc/had/" + FirstServer.DEFINITIONS));
   }
@@ -178,7 +182,8 @@ public final class Admission {
               .map(HostPair.CommonNetwork::there)
               .findFirst()
               .orElseThrow(() ->
-                  new SetupFailure(SetupCode.NO_COMMON_NETWORK, 
+                  new SetupFailure(
+                      SetupCode.NO_COMMON_NETWORK,
                       there.addresses().stream().anyMatch(other -> other.address().equals(own))
                           ? "both servers have the address " + own + ", so it cannot be a link"
                           : there.name() + " has no address in the network of " + own,
@@ -196,7 +201,8 @@ public final class Admission {
   private List<String> ownLinks(Definitions definitions) throws SetupFailure {
     var own = definitions.nodes().get(new NodeName(here.name()));
     if (own == null) {
-      throw new SetupFailure(SetupCode.SETUP_CONFIG_INVALID, 
+      throw new SetupFailure(
+          SetupCode.SETUP_CONFIG_INVALID,
           "the configuration does not list " + here.name() + ", which is this server",
           "correct /etc/had/" + FirstServer.DEFINITIONS);
     }
@@ -204,9 +210,9 @@ public final class Admission {
   }
 
   private PreflightIssue linksUntried() {
-    return PreflightIssue.unseen(SetupCode.CHECK_SKIPPED, 
-        "the links were not tested, because had is using their port on "
-            + here.name(),
+    return PreflightIssue.unseen(
+        SetupCode.CHECK_SKIPPED,
+        "the links were not tested, because had is using their port on " + here.name(),
         "once " + there.name() + " has joined, check its links: hactl status");
   }
 

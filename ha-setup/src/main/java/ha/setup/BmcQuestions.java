@@ -1,9 +1,9 @@
 package ha.setup;
-import ha.setup.preflight.SetupCode;
 
 import ha.model.system.SecretFile;
 import ha.model.yaml.YamlReader;
 import ha.setup.preflight.HostFacts;
+import ha.setup.preflight.SetupCode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -63,7 +63,10 @@ final class BmcQuestions {
       try {
         return new String(SecretFile.read(file), StandardCharsets.UTF_8);
       } catch (SecretFile.Unusable e) {
-        throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, String.valueOf(e.getMessage()), "fix it and run the command again");
+        throw new SetupFailure(
+            SetupCode.SETUP_FILE_ERROR,
+            String.valueOf(e.getMessage()),
+            "fix it and run the command again");
       }
     }
     String hint = former.isEmpty() ? "" : " [as before]";

@@ -1,10 +1,10 @@
 package ha.setup;
-import ha.setup.preflight.SetupCode;
 
 import ha.agents.Tools;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
+import ha.setup.preflight.SetupCode;
 import java.time.Duration;
 import java.time.InstantSource;
 
@@ -22,8 +22,10 @@ record DaemonStart(Commands commands, InstantSource clock) {
     String since = "--since=@" + clock.instant().getEpochSecond();
     CommandOutcome started = run("systemctl", "enable", "--now", "had");
     if (started instanceof CommandOutcome.NotStarted(String reason)) {
-      throw new SetupFailure(SetupCode.DAEMON_DID_NOT_START, 
-          "had cannot be started by systemd: " + reason, "start it manually: had");
+      throw new SetupFailure(
+          SetupCode.DAEMON_DID_NOT_START,
+          "had cannot be started by systemd: " + reason,
+          "start it manually: had");
     }
     if (!(started instanceof CommandOutcome.Exited exited) || exited.code() != 0) {
       // By the process, for what systemd says about the unit is in the unit's log, too.
@@ -33,7 +35,10 @@ record DaemonStart(Commands commands, InstantSource clock) {
       // Systemd would try on, and have it start in the middle of the next attempt.
       run("systemctl", "disable", "--now", "had");
       String cause = own.isBlank() ? started.output() : own;
-      throw new SetupFailure(SetupCode.DAEMON_DID_NOT_START, "had does not start" + Tools.said(cause), "journalctl -u had -n 20");
+      throw new SetupFailure(
+          SetupCode.DAEMON_DID_NOT_START,
+          "had does not start" + Tools.said(cause),
+          "journalctl -u had -n 20");
     }
   }
 

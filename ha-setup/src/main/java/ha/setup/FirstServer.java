@@ -1,5 +1,4 @@
 package ha.setup;
-import ha.setup.preflight.SetupCode;
 
 import static java.util.stream.Collectors.joining;
 
@@ -7,11 +6,12 @@ import ha.membership.links.LinksConfig;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.yaml.ReadResult;
-import ha.model.yaml.syntax.YamlEdit;
 import ha.model.yaml.YamlReader;
-import ha.setup.preflight.PreflightIssue;
+import ha.model.yaml.syntax.YamlEdit;
 import ha.setup.preflight.HostFacts;
 import ha.setup.preflight.HostFacts.OwnAddress;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.SetupCode;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Arrays;

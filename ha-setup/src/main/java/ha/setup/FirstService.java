@@ -69,7 +69,9 @@ record FirstService(String address, List<String> units) {
     String prefix = parts.length == 1 ? "0" : parts[1];
     boolean good =
         parts.length <= 2 && prefix.matches("[0-9]{1,3}") && Integer.parseInt(prefix) <= most;
-    return good ? "" : "'" + answer + "' is not an address with a prefix length, such as 10.0.0.100/24";
+    return good
+        ? ""
+        : "'" + answer + "' is not an address with a prefix length, such as 10.0.0.100/24";
   }
 
   private static Optional<InetAddress> figures(String text) {

@@ -1,9 +1,9 @@
 package ha.setup;
-import ha.setup.preflight.SetupCode;
 
 import ha.setup.JoinMessage.Knock;
 import ha.setup.JoinMessage.Known;
 import ha.setup.preflight.HostFacts;
+import ha.setup.preflight.SetupCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -64,16 +64,19 @@ record JoinClient(Known host, JoinConnection connection) {
       } catch (IOException | GeneralSecurityException e) {
         JoinConnection.close(plain);
         if (e.getCause() instanceof CertificateException) {
-          throw new SetupFailure(SetupCode.JOIN_CODE_INVALID, 
+          throw new SetupFailure(
+              SetupCode.JOIN_CODE_INVALID,
               "the server at " + address.getHostAddress() + " did not create this code",
               "use the code that hactl init currently shows on that server");
         }
         failures.add(address.getHostAddress());
       }
     }
-    throw new SetupFailure(SetupCode.JOIN_CONNECTION_FAILED, 
+    throw new SetupFailure(
+        SetupCode.JOIN_CONNECTION_FAILED,
         "cannot connect to " + String.join(" or ", failures),
-        "check that hactl init is still waiting on that server, and that its firewall lets TCP port "
+        "check that hactl init is still waiting on that server, and that its firewall lets TCP port"
+            + " "
             + code.port()
             + " through");
   }

@@ -1,7 +1,7 @@
 package ha.setup;
-import ha.setup.preflight.SetupCode;
 
 import ha.setup.JoinMessage.Refused;
+import ha.setup.preflight.SetupCode;
 import java.util.Optional;
 
 /**
@@ -25,8 +25,10 @@ public final class JoinCodeOwner {
     if (owner.isPresent() && !owner.get().equals(identity(applicant))) {
       String remedy = "to add another server, restart hactl init and use the new code";
       applicant.connection().say(new Refused("another server has already used this code", remedy));
-      throw new SetupFailure(SetupCode.JOIN_REFUSED, 
-          identity(applicant) + " was refused: the code is reserved for " + owner.get(), remedy);
+      throw new SetupFailure(
+          SetupCode.JOIN_REFUSED,
+          identity(applicant) + " was refused: the code is reserved for " + owner.get(),
+          remedy);
     }
   }
 

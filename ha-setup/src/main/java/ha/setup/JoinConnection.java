@@ -1,7 +1,7 @@
 package ha.setup;
-import ha.setup.preflight.SetupCode;
 
 import ha.model.json.Json;
+import ha.setup.preflight.SetupCode;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -74,8 +74,10 @@ public final class JoinConnection implements AutoCloseable {
       }
       return Json.read(line.toByteArray(), Envelope.class).message();
     } catch (SocketTimeoutException e) {
-      throw new SetupFailure(SetupCode.JOIN_CONNECTION_FAILED, 
-          "the other server has not responded for " + limit.toSeconds() + " s", AGAIN);
+      throw new SetupFailure(
+          SetupCode.JOIN_CONNECTION_FAILED,
+          "the other server has not responded for " + limit.toSeconds() + " s",
+          AGAIN);
     } catch (IOException | IllegalArgumentException e) {
       throw lost(e);
     }
@@ -105,13 +107,17 @@ public final class JoinConnection implements AutoCloseable {
   }
 
   static SetupFailure otherVersion() {
-    return new SetupFailure(SetupCode.SETUP_VERSION_MISMATCH, 
-        "the other server runs an incompatible version", "install the same version on both");
+    return new SetupFailure(
+        SetupCode.SETUP_VERSION_MISMATCH,
+        "the other server runs an incompatible version",
+        "install the same version on both");
   }
 
   private static SetupFailure lost(Exception cause) {
-    return new SetupFailure(SetupCode.JOIN_CONNECTION_FAILED, 
-        "the connection to the other server was lost (" + cause.getMessage() + ")", AGAIN);
+    return new SetupFailure(
+        SetupCode.JOIN_CONNECTION_FAILED,
+        "the connection to the other server was lost (" + cause.getMessage() + ")",
+        AGAIN);
   }
 
   @Override

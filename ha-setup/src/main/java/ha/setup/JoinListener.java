@@ -76,7 +76,8 @@ public final class JoinListener implements AutoCloseable {
    * @param addresses of this machine, by which the other can reach it; it listens only on these
    * @param port TCP; 0: any
    */
-  public static JoinListener open(List<InetAddress> addresses, int port, Duration life) throws IOException {
+  public static JoinListener open(List<InetAddress> addresses, int port, Duration life)
+      throws IOException {
     return open(addresses, port, life, AUTHENTICATION_TIMEOUT);
   }
 

@@ -1,9 +1,9 @@
 package ha.setup;
 
 import ha.membership.links.KnownKeys;
-import ha.setup.preflight.PreflightIssue;
-import ha.setup.preflight.LinkTrial;
 import ha.setup.preflight.HostFacts;
+import ha.setup.preflight.LinkTrial;
+import ha.setup.preflight.PreflightIssue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -65,11 +65,7 @@ public sealed interface JoinMessage {
 
   /** Host: could you fence {@code owner}? The password lies in {@code passwordFile} by now. */
   record TryBmc(
-      String address,
-      String account,
-      String passwordFile,
-      HostFacts owner,
-      List<HostFacts> others)
+      String address, String account, String passwordFile, HostFacts owner, List<HostFacts> others)
       implements JoinMessage {}
 
   /** Host: who else manages what these definitions name? */

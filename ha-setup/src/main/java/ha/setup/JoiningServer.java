@@ -1,5 +1,4 @@
 package ha.setup;
-import ha.setup.preflight.SetupCode;
 
 import ha.membership.links.KnownKeys;
 import ha.model.yaml.YamlReader;
@@ -19,8 +18,9 @@ import ha.setup.JoinMessage.Show;
 import ha.setup.JoinMessage.StartDaemon;
 import ha.setup.JoinMessage.TimeTold;
 import ha.setup.JoinMessage.TryBmc;
-import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.HostFacts;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.SetupCode;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -73,8 +73,10 @@ public final class JoiningServer {
     try {
       return JoinClient.knock(code, here);
     } catch (IllegalArgumentException e) {
-      throw new SetupFailure(SetupCode.JOIN_CODE_INVALID, 
-          String.valueOf(e.getMessage()), "copy the whole line that hactl init has shown");
+      throw new SetupFailure(
+          SetupCode.JOIN_CODE_INVALID,
+          String.valueOf(e.getMessage()),
+          "copy the whole line that hactl init has shown");
     }
   }
 
@@ -83,9 +85,11 @@ public final class JoiningServer {
       throws SetupFailure {
     if (questions.prepared()) {
       connection.say(new Refused(complaint, "correct the answers on " + here.name()));
-      throw new SetupFailure(SetupCode.ANSWER_INVALID, complaint, "correct the answers, and repeat the command");
+      throw new SetupFailure(
+          SetupCode.ANSWER_INVALID, complaint, "correct the answers, and repeat the command");
     }
-    dialogue.concern(PreflightIssue.refuses(SetupCode.ANSWER_INVALID, host + " reports: " + complaint, ""));
+    dialogue.concern(
+        PreflightIssue.refuses(SetupCode.ANSWER_INVALID, host + " reports: " + complaint, ""));
     return bmc.ask();
   }
 
@@ -118,7 +122,8 @@ public final class JoiningServer {
       }
       case Show(String well, var concern) ->
           concern.ifPresentOrElse(dialogue::concern, () -> dialogue.well(well));
-      case Refused(String why, String remedy) -> throw new SetupFailure(SetupCode.JOIN_REFUSED, why, remedy);
+      case Refused(String why, String remedy) ->
+          throw new SetupFailure(SetupCode.JOIN_REFUSED, why, remedy);
       default -> throw JoinConnection.otherVersion();
     }
   }

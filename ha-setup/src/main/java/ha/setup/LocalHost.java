@@ -1,5 +1,4 @@
 package ha.setup;
-import ha.setup.preflight.SetupCode;
 
 import ha.agents.command.CommandJournal;
 import ha.agents.command.CommandRunner;
@@ -15,10 +14,11 @@ import ha.model.yaml.NodeConfigReader;
 import ha.model.yaml.NodeConfigReader.InvalidNodeConfig;
 import ha.setup.JoinMessage.TryBmc;
 import ha.setup.preflight.BmcTrial;
-import ha.setup.preflight.PreflightIssue;
-import ha.setup.preflight.LinkTrial;
 import ha.setup.preflight.HostPreflight;
+import ha.setup.preflight.LinkTrial;
 import ha.setup.preflight.OtherManagers;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.SetupCode;
 import ha.setup.preflight.SystemdUnits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +51,8 @@ public record LocalHost(Path config) implements FutureNode {
       there = there.resolveSibling("");
     }
     if (!Files.isWritable(there)) {
-      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "no permission to write to " + directory, "run it as root");
+      throw new SetupFailure(
+          SetupCode.SETUP_FILE_ERROR, "no permission to write to " + directory, "run it as root");
     }
     return new LocalHost(config);
   }
@@ -72,7 +73,10 @@ public record LocalHost(Path config) implements FutureNode {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
-      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "cannot read " + path(name) + ": " + e.getMessage(), "run it as root");
+      throw new SetupFailure(
+          SetupCode.SETUP_FILE_ERROR,
+          "cannot read " + path(name) + ": " + e.getMessage(),
+          "run it as root");
     }
   }
 
@@ -89,7 +93,10 @@ public record LocalHost(Path config) implements FutureNode {
       }
       PrivateFiles.replace(path, file.content());
     } catch (IOException e) {
-      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "cannot write " + path + ": " + e.getMessage(), "run it as root");
+      throw new SetupFailure(
+          SetupCode.SETUP_FILE_ERROR,
+          "cannot write " + path + ": " + e.getMessage(),
+          "run it as root");
     }
   }
 
@@ -102,8 +109,10 @@ public record LocalHost(Path config) implements FutureNode {
         PrivateFiles.replace(path(name), content.get());
       }
     } catch (IOException e) {
-      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, 
-          "cannot revert " + path(name) + ": " + e.getMessage(), "delete it, because it may contain a secret");
+      throw new SetupFailure(
+          SetupCode.SETUP_FILE_ERROR,
+          "cannot revert " + path(name) + ": " + e.getMessage(),
+          "delete it, because it may contain a secret");
     }
   }
 
@@ -114,7 +123,8 @@ public record LocalHost(Path config) implements FutureNode {
         KeyFile.create(path("key"));
       }
     } catch (LinksException e) {
-      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, String.valueOf(e.getMessage()), "run it as root");
+      throw new SetupFailure(
+          SetupCode.SETUP_FILE_ERROR, String.valueOf(e.getMessage()), "run it as root");
     }
   }
 
@@ -126,7 +136,10 @@ public record LocalHost(Path config) implements FutureNode {
       others.write(state.resolve(KnownKeys.FILE));
       return PrivateNodeKey.readOrMake(state.resolve(PrivateNodeKey.FILE)).shown();
     } catch (InvalidNodeConfig | IOException | LinksException e) {
-      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "cannot create this server's key: " + e.getMessage(), "run it as root");
+      throw new SetupFailure(
+          SetupCode.SETUP_FILE_ERROR,
+          "cannot create this server's key: " + e.getMessage(),
+          "run it as root");
     }
   }
 

@@ -1,13 +1,13 @@
 package ha.setup;
 
-import ha.model.definition.DeviceTrait;import ha.setup.preflight.SetupCode;
-
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.definition.DeviceTrait;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.SetupCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,8 +42,14 @@ final class NodeYaml {
 
   /** Whoever fences one of two through the controller of the other switches off the wrong one. */
   static PreflightIssue shared(String address, String owner, String node, boolean running) {
-    return PreflightIssue.refuses(SetupCode.BMC_OF_ANOTHER_SERVER, 
-        address + " is already set as the BMC of " + owner + "; " + node + " needs its own BMC address",
+    return PreflightIssue.refuses(
+        SetupCode.BMC_OF_ANOTHER_SERVER,
+        address
+            + " is already set as the BMC of "
+            + owner
+            + "; "
+            + node
+            + " needs its own BMC address",
         "if it belongs to "
             + node
             + ", correct the BMC address of "

@@ -1,6 +1,5 @@
 package ha.setup;
 
-import ha.setup.preflight.PreflightIssue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

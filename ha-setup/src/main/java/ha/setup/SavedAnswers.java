@@ -1,8 +1,8 @@
 package ha.setup;
-import ha.setup.preflight.SetupCode;
 
 import ha.model.system.OptionalFiles;
 import ha.model.system.PrivateFiles;
+import ha.setup.preflight.SetupCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,7 +39,10 @@ final class SavedAnswers {
               .map(entry -> entry.getKey() + "=" + entry.getValue() + "\n")
               .collect(Collectors.joining()));
     } catch (IOException e) {
-      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "cannot write " + file + ": " + e.getMessage(), "run it as root");
+      throw new SetupFailure(
+          SetupCode.SETUP_FILE_ERROR,
+          "cannot write " + file + ": " + e.getMessage(),
+          "run it as root");
     }
   }
 
@@ -47,7 +50,10 @@ final class SavedAnswers {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "cannot delete " + file + ": " + e.getMessage(), "run it as root");
+      throw new SetupFailure(
+          SetupCode.SETUP_FILE_ERROR,
+          "cannot delete " + file + ": " + e.getMessage(),
+          "run it as root");
     }
   }
 }

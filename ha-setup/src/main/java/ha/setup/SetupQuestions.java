@@ -1,12 +1,12 @@
 package ha.setup;
-import ha.setup.preflight.SetupCode;
 
 import ha.model.key.Key;
 import ha.model.key.Keys;
+import ha.model.yaml.PlainFile;
 import ha.model.yaml.syntax.DuplicateKeys;
 import ha.model.yaml.syntax.Finding;
-import ha.model.yaml.PlainFile;
 import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.SetupCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +53,10 @@ public final class SetupQuestions {
     PlainFile answers = new PlainFile(file, text, table(table), DuplicateKeys.AN_ERROR);
     List<Finding> findings = answers.findings();
     if (!findings.isEmpty()) {
-      throw new SetupFailure(SetupCode.ANSWER_INVALID, findings.getFirst().toString(), "fix it and run the command again");
+      throw new SetupFailure(
+          SetupCode.ANSWER_INVALID,
+          findings.getFirst().toString(),
+          "fix it and run the command again");
     }
     return new SetupQuestions(table(table), dialogue, file, Optional.of(answers));
   }
@@ -117,7 +120,10 @@ public final class SetupQuestions {
       String answer = answers.get().value(name).orElse(usual);
       String wrong = wrong(key, answer, objection);
       if (!wrong.isEmpty()) {
-        throw new SetupFailure(SetupCode.ANSWER_INVALID, file + ": " + name + ": " + wrong, "write " + name + ": … into it");
+        throw new SetupFailure(
+            SetupCode.ANSWER_INVALID,
+            file + ": " + name + ": " + wrong,
+            "write " + name + ": … into it");
       }
       return answer;
     }
@@ -172,7 +178,8 @@ public final class SetupQuestions {
 
   private void requireSomebody(String name) throws SetupFailure {
     if (!dialogue.canAsk()) {
-      throw new SetupFailure(SetupCode.ANSWER_INVALID, 
+      throw new SetupFailure(
+          SetupCode.ANSWER_INVALID,
           "'" + name + "' has no answer, and there is no terminal to ask for it",
           "put the answers in a file and pass it with --answers");
     }

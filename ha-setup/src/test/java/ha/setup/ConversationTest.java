@@ -1,6 +1,4 @@
 package ha.setup;
-import java.util.Optional;
-import ha.setup.preflight.SetupCode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,10 +10,12 @@ import ha.model.yaml.YamlReader;
 import ha.setup.Doubles.FakeMachine;
 import ha.setup.Doubles.FakePerson;
 import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.SetupCode;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -158,10 +158,10 @@ class ConversationTest {
 
     bobJoins();
 
-    assertThat(atAlice.heard.getFirst()).contains("replaces the previous bob", "the previous server's key");
+    assertThat(atAlice.heard.getFirst())
+        .contains("replaces the previous bob", "the previous server's key");
     assertThat(atAlice.heard.get(1)).contains("to join?");
-    String untried =
-        "UNSEEN: the links were not tested, because had is using their port on alice";
+    String untried = "UNSEEN: the links were not tested, because had is using their port on alice";
     assertThat(atAlice.heard).contains(untried).noneMatch(s -> s.startsWith("well: Each link"));
     assertThat(atBob.heard).contains(untried);
   }
@@ -250,7 +250,13 @@ class ConversationTest {
   @Test
   void aMemberIsToldSoBeforeAnyQuestion() throws Exception {
     prepare();
-    against = List.of(new PreflightIssue(Optional.of(SetupCode.ALREADY_A_NODE.code()), PreflightIssue.Severity.REFUSES, "bob is already a member", ""));
+    against =
+        List.of(
+            new PreflightIssue(
+                Optional.of(SetupCode.ALREADY_A_NODE.code()),
+                PreflightIssue.Severity.REFUSES,
+                "bob is already a member",
+                ""));
     try (JoinListener door = door()) {
       CompletableFuture<Void> joining = comes(door.code());
       assertThat(admits(door.next().orElseThrow())).isFalse();

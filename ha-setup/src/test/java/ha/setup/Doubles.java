@@ -1,15 +1,15 @@
 package ha.setup;
-import ha.setup.preflight.SetupCode;
 
 import ha.membership.links.KnownKeys;
 import ha.membership.links.NodeKey;
 import ha.model.definition.Definitions;
 import ha.setup.JoinMessage.TryBmc;
-import ha.setup.preflight.PreflightIssue;
-import ha.setup.preflight.LinkTrial;
 import ha.setup.preflight.HostFacts;
 import ha.setup.preflight.HostPreflight;
+import ha.setup.preflight.LinkTrial;
 import ha.setup.preflight.Machines;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.SetupCode;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -108,7 +108,12 @@ final class Doubles {
       tried.add(trial.owner().name() + " at " + trial.account() + "@" + trial.address());
       return files.getOrDefault(trial.passwordFile(), "").equals(rightPassword + "\n")
           ? List.of()
-          : List.of(new PreflightIssue(Optional.of(SetupCode.BMC_UNUSABLE.code()), PreflightIssue.Severity.REFUSES, "the password is wrong", "type it again"));
+          : List.of(
+              new PreflightIssue(
+                  Optional.of(SetupCode.BMC_UNUSABLE.code()),
+                  PreflightIssue.Severity.REFUSES,
+                  "the password is wrong",
+                  "type it again"));
     }
 
     @Override

@@ -83,7 +83,8 @@ class JoinListenerTest {
   void acceptsOnlyAFewConnectionsAndOnlyOnTheGivenAddresses() throws Exception {
     List<Socket> held = new ArrayList<>();
     Duration hour = Duration.ofHours(1);
-    try (JoinListener door = JoinListener.open(List.of(InetAddress.getLoopbackAddress()), 0, hour, hour)) {
+    try (JoinListener door =
+        JoinListener.open(List.of(InetAddress.getLoopbackAddress()), 0, hour, hour)) {
       for (int i = 0; i <= JoinListener.MAX_PENDING_PER_ADDRESS; i++) {
         held.add(connect(door));
       }
@@ -101,7 +102,8 @@ class JoinListenerTest {
   @Test
   void sendingSlowlyDoesNotExtendTheDeadline() throws Exception {
     List<InetAddress> loopback = List.of(InetAddress.getLoopbackAddress());
-    try (JoinListener door = JoinListener.open(loopback, 0, Duration.ofMinutes(5), Duration.ofMillis(200));
+    try (JoinListener door =
+            JoinListener.open(loopback, 0, Duration.ofMinutes(5), Duration.ofMillis(200));
         Socket slow = connect(door)) {
       // The header of a TLS handshake record of 16,000 bytes.
       slow.getOutputStream().write(new byte[] {22, 3, 3, 0x3e, (byte) 0x80});

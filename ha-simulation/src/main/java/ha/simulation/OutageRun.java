@@ -25,8 +25,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Injects one {@link OutageKind} and checks the cluster while the fault lasts: the services must run
- * again within the documented time, and only the expected number of nodes may be fenced.
+ * Injects one {@link OutageKind} and checks the cluster while the fault lasts: the services must
+ * run again within the documented time, and only the expected number of nodes may be fenced.
  */
 final class OutageRun {
   private static final String JOB = "job0";

@@ -1,6 +1,6 @@
 package ha.simulation;
-import ha.daemon.controller.state.LeaderView;
 
+import ha.daemon.controller.state.LeaderView;
 import ha.daemon.controller.state.Now;
 import ha.model.definition.Definitions;
 import ha.model.plan.PlannedAction;

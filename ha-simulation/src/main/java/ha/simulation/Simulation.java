@@ -1,6 +1,6 @@
 package ha.simulation;
-import ha.daemon.controller.state.LeaderView;
 
+import ha.daemon.controller.state.LeaderView;
 import ha.model.ledger.Position;
 import ha.model.plan.Plan;
 import ha.simulation.cluster.Blueprint;

@@ -89,7 +89,8 @@ class DummyAgent implements ResourceAgent {
     String delay = call.parameter("delay").orElse("0s");
     return Durations.readAny(delay).isPresent()
         ? AgentResult.OK
-        : AgentResult.invalid("parameter 'delay': '" + delay + "' is not a duration such as 500ms or 2s");
+        : AgentResult.invalid(
+            "parameter 'delay': '" + delay + "' is not a duration such as 500ms or 2s");
   }
 
   /** What an instance is after its start. */

@@ -126,7 +126,8 @@ final class DepartureWatch implements Watch {
           return;
         } catch (IOException e) {
           LOG.warn(
-              "Could not notify OCFS2 that {} is off (attempt {} of {}); without the notification OCFS2 waits for dead-after: {}",
+              "Could not notify OCFS2 that {} is off (attempt {} of {}); without the notification"
+                  + " OCFS2 waits for dead-after: {}",
               node,
               attempt,
               ATTEMPTS,
@@ -165,7 +166,8 @@ final class DepartureWatch implements Watch {
     HeartbeatBlock last = disk.read(number);
     if (last.sequence() != first.sequence() || last.generation() != first.generation()) {
       LOG.error(
-          "{} is reported as off but still writes heartbeats to {}, so OCFS2 is not notified. Check whether its fence device controls a different server",
+          "{} is reported as off but still writes heartbeats to {}, so OCFS2 is not notified. Check"
+              + " whether its fence device controls a different server",
           node,
           region.device());
       return;
@@ -180,7 +182,9 @@ final class DepartureWatch implements Watch {
     }
     disk.write(number, last.afterLeaving(), until);
     LOG.info(
-        "Notified OCFS2 on {} that {} is off, so recovery can start immediately", region.device(), node);
+        "Notified OCFS2 on {} that {} is off, so recovery can start immediately",
+        region.device(),
+        node);
   }
 
   private boolean isStillOff(NodeName node) throws IOException {

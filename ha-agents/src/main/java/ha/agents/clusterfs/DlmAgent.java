@@ -85,7 +85,8 @@ public final class DlmAgent implements ResourceAgent {
     return switch (monitor(call)) {
       case NotRunning n ->
           AgentResult.failed(
-              "dlm_controld is not running; start a resource of agent dlm on this node first (a clone, ordered before this one)");
+              "dlm_controld is not running; start a resource of agent dlm on this node first (a"
+                  + " clone, ordered before this one)");
       case Ok ok when ok.degraded() ->
           AgentResult.failed(ok.reason() + "; the lock manager needs quorum to grant locks");
       case Ok ok -> cluster.map(this::hasJoined).orElse(AgentResult.OK);
@@ -145,7 +146,9 @@ public final class DlmAgent implements ResourceAgent {
       }
       if (!call.pause(POLL)) {
         return new TimedOut(
-            seen instanceof Ok ? seen.reason() : "dlm_controld is not responding: " + seen.reason());
+            seen instanceof Ok
+                ? seen.reason()
+                : "dlm_controld is not responding: " + seen.reason());
       }
     }
   }
@@ -157,7 +160,10 @@ public final class DlmAgent implements ResourceAgent {
           ? AgentResult.OK
           : new Failed(
               Kind.NOT_INSTALLED,
-              "dlm_controld is not configured to wait for fencing; add this line to /etc/dlm/dlm.conf: fence_all /usr/share/ha/dlm/had-fence-node (/opt/ha/dlm in an installation without packages), and leave enable_fencing (-f) and enable_startup_fencing (-s) on");
+              "dlm_controld is not configured to wait for fencing; add this line to"
+                  + " /etc/dlm/dlm.conf: fence_all /usr/share/ha/dlm/had-fence-node (/opt/ha/dlm in"
+                  + " an installation without packages), and leave enable_fencing (-f) and"
+                  + " enable_startup_fencing (-s) on");
     } catch (IOException e) {
       return AgentResult.failed("dlm.conf cannot be read: " + e.getMessage());
     }

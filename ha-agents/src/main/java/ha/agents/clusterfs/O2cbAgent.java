@@ -108,7 +108,9 @@ public final class O2cbAgent implements ResourceAgent {
       others.remove(cluster);
       if (!others.isEmpty()) {
         return AgentResult.failed(
-            "cluster '" + others.getFirst() + "' is already registered, and O2CB supports only one cluster");
+            "cluster '"
+                + others.getFirst()
+                + "' is already registered, and O2CB supports only one cluster");
       }
       remembered.put(call.resource(), cluster);
       // Also where it is registered: it then takes over what cluster.conf says now.

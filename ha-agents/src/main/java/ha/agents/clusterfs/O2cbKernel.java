@@ -67,11 +67,13 @@ public record O2cbKernel(Path system) {
               + cluster.get()
               + "', but the online cluster is '"
               + online
-              + "'; change the name in /etc/ocfs2/cluster.conf, or see tunefs.ocfs2 --update-cluster-stack");
+              + "'; change the name in /etc/ocfs2/cluster.conf, or see tunefs.ocfs2"
+              + " --update-cluster-stack");
     }
     return nodes(online).contains(self.value())
         ? Optional.empty()
-        : Optional.of("cluster '" + online + "' of O2CB does not include this node, '" + self + "'");
+        : Optional.of(
+            "cluster '" + online + "' of O2CB does not include this node, '" + self + "'");
   }
 
   /** Whether configfs is mounted where it belongs. */

@@ -61,7 +61,8 @@ final class O2cbParameters {
     }
     Optional<Duration> dead = duration(call, DEAD_AFTER);
     if (dead.filter(d -> d.compareTo(BEAT.multipliedBy(3)) < 0).isPresent()) {
-      problems.add("parameter 'dead-after': expected 6s or more; the O2CB heartbeat interval is 2s");
+      problems.add(
+          "parameter 'dead-after': expected 6s or more; the O2CB heartbeat interval is 2s");
     }
     return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
   }

@@ -115,7 +115,8 @@ public final class CommandRunner implements Commands {
       return journal.began(process.pid());
     } catch (IOException e) {
       LOG.warn(
-          "Cannot record process {}; if the daemon is killed, it will lose track of that process: {}",
+          "Cannot record process {}; if the daemon is killed, it will lose track of that process:"
+              + " {}",
           process.pid(),
           e.toString());
       return Optional.empty();

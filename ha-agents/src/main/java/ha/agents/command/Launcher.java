@@ -108,7 +108,8 @@ public final class Launcher {
   /** Refuses what would not arrive as it is; the value itself may be secret. */
   private void requirePassable(String what, String value) throws IOException {
     if (value.indexOf('\0') >= 0) {
-      throw new IOException(what + " contains a NUL character, which cannot be passed to a program");
+      throw new IOException(
+          what + " contains a NUL character, which cannot be passed to a program");
     }
     if (!encoding.newEncoder().canEncode(value)) {
       throw new IOException(
@@ -119,8 +120,7 @@ public final class Launcher {
     }
     int bytes = value.getBytes(encoding).length;
     if (bytes > LONGEST_BYTES) {
-      throw new IOException(
-          what + " has " + bytes + " bytes; the maximum is " + LONGEST_BYTES);
+      throw new IOException(what + " has " + bytes + " bytes; the maximum is " + LONGEST_BYTES);
     }
   }
 }

@@ -157,7 +157,8 @@ public final class ContractKit {
     TestBench blind = bench.with(new Adverse(outcome, new AtomicInteger()));
     AgentResult seen = blind.perform(Operation.MONITOR);
     if (seen instanceof NotRunning) {
-      throw new Violation("the resource is running, but a monitor whose tools failed returned " + seen);
+      throw new Violation(
+          "the resource is running, but a monitor whose tools failed returned " + seen);
     }
     AgentResult stopped = blind.perform(Operation.STOP);
     if (stopped instanceof Ok && !(bench.perform(Operation.MONITOR) instanceof NotRunning)) {
@@ -178,7 +179,8 @@ public final class ContractKit {
       Duration took = Duration.ofNanos(System.nanoTime() - began);
       boolean claimed = result instanceof Ok || result instanceof NotRunning;
       if (asked.get() > 0 && claimed) {
-        throw new Violation(operation.wireName() + " got no response from its tools, but returned " + result);
+        throw new Violation(
+            operation.wireName() + " got no response from its tools, but returned " + result);
       }
       if (took.compareTo(SHORT.plus(GRACE)) > 0) {
         throw new Violation(operation.wireName() + " took " + took + " instead of " + SHORT);
@@ -236,7 +238,8 @@ public final class ContractKit {
   private static void expectStopped(TestBench bench) throws InterruptedException, Violation {
     AgentResult result = bench.perform(Operation.MONITOR);
     if (!(result instanceof NotRunning)) {
-      throw new Violation("monitor of a stopped resource should have returned not running, but returned " + result);
+      throw new Violation(
+          "monitor of a stopped resource should have returned not running, but returned " + result);
     }
   }
 }

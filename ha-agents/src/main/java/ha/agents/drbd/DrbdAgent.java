@@ -195,7 +195,8 @@ public final class DrbdAgent implements ResourceAgent {
       if (isUnanswered(said)) {
         return said;
       }
-      problem = said instanceof Ok ? "the resource still exists after drbdsetup down" : said.reason();
+      problem =
+          said instanceof Ok ? "the resource still exists after drbdsetup down" : said.reason();
     }
   }
 

@@ -44,6 +44,7 @@ final class DrbdParameters {
     }
     return call.parameter(PATIENCE)
         .filter(t -> Durations.readAny(t).isEmpty())
-        .map(t -> "parameter 'connect-timeout': '" + t + "' is not a duration such as 500ms or 15s");
+        .map(
+            t -> "parameter 'connect-timeout': '" + t + "' is not a duration such as 500ms or 15s");
   }
 }

@@ -44,7 +44,12 @@ final class OutdatedPeers {
       epochs.put(node, declared.epoch());
       if (refusal.isEmpty() && !declared.inForce()) {
         // It may take long until a lost node is off; the others go on record all the same.
-        refusal = Optional.of("the replica on " + node + " is stopped, and could not be marked as outdated: " + declared.text());
+        refusal =
+            Optional.of(
+                "the replica on "
+                    + node
+                    + " is stopped, and could not be marked as outdated: "
+                    + declared.text());
       }
     }
     return refusal;

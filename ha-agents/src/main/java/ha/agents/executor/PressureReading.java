@@ -28,6 +28,9 @@ record PressureReading(Pressure before, MonoTime read) {
     String shares = Pressure.now().shares(before, now.since(read));
     return shares.isEmpty()
         ? result
-        : new TimedOut(timedOut.reason() + "; share of that time in which processes on this node were waiting for " + shares);
+        : new TimedOut(
+            timedOut.reason()
+                + "; share of that time in which processes on this node were waiting for "
+                + shares);
   }
 }

@@ -52,7 +52,11 @@ final class ResourceWatches {
         }
       }
     } catch (RuntimeException e) {
-      LOG.error("Bug: the agent of {} cannot watch the resource for changes; regular monitoring continues", resource, e);
+      LOG.error(
+          "Bug: the agent of {} cannot watch the resource for changes; regular monitoring"
+              + " continues",
+          resource,
+          e);
     }
   }
 

@@ -51,7 +51,8 @@ final class ExclusiveOpen {
       return Optional.empty();
     }
     AtomicReference<Optional<String>> said =
-        new AtomicReference<>(Optional.of(device.get() + " cannot be opened: it is not responding"));
+        new AtomicReference<>(
+            Optional.of(device.get() + " cannot be opened: it is not responding"));
     Thread.ofPlatform()
         .daemon()
         .name("claim of " + number)

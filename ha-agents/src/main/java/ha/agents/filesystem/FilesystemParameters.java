@@ -63,8 +63,7 @@ record FilesystemParameters(
     }
     String type = values.text(FSTYPE).orElseGet(() -> values.need(TYPE));
     if (!WORD.matcher(type).matches()) {
-      throw new WrongParameter(
-          "parameter 'type': expected a file system type, such as ext4");
+      throw new WrongParameter("parameter 'type': expected a file system type, such as ext4");
     }
     return new FilesystemParameters(
         device,

@@ -167,7 +167,8 @@ final class MountRemains {
   private Optional<String> detached(String device) {
     return Nfs.isHeld(device, proc)
         ? Optional.of(
-            "the file system was detached by force, but the kernel may still write to the server when it returns; reboot this node to be safe")
+            "the file system was detached by force, but the kernel may still write to the server"
+                + " when it returns; reboot this node to be safe")
         : Optional.empty();
   }
 

@@ -65,7 +65,8 @@ record Umount(AgentCall call, Path directory) {
     Command command = Tools.command("umount", words.toArray(String[]::new));
     CommandOutcome outcome = call.commands().run(command, until);
     if (outcome instanceof CommandOutcome.Expired && oneOfMany) {
-      return new UmountResult.Busy("umount is blocked, probably because the server is not responding");
+      return new UmountResult.Busy(
+          "umount is blocked, probably because the server is not responding");
     }
     if (!(outcome instanceof CommandOutcome.Exited exited)) {
       return new UmountResult.Failed(Tools.unfinished(call, command, outcome));

@@ -168,7 +168,8 @@ record Unmounting(
       return "used by " + MountRemains.words(users);
     }
     return attempt.why().isEmpty()
-        ? "the file system is busy although no process uses it; check for an NFS export, a loop device or a swap file on it"
+        ? "the file system is busy although no process uses it; check for an NFS export, a loop"
+              + " device or a swap file on it"
         : attempt.why();
   }
 }

@@ -130,7 +130,8 @@ public final class IpAgent implements ResourceAgent {
       }
     }
     return announce(call, p, ip, link.called())
-        .<AgentResult>map(problem -> AgentResult.failed("the address cannot be announced: " + problem))
+        .<AgentResult>map(
+            problem -> AgentResult.failed("the address cannot be announced: " + problem))
         .orElse(AgentResult.OK);
   }
 

@@ -305,7 +305,9 @@ public final class ProcessAgent implements ResourceAgent {
         ? AgentResult.OK
         : new Failed(
             Kind.NOT_INSTALLED,
-            "program '" + parameters.command().getFirst() + "' does not exist or is not executable");
+            "program '"
+                + parameters.command().getFirst()
+                + "' does not exist or is not executable");
   }
 
   @Override

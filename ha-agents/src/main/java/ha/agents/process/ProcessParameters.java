@@ -62,6 +62,8 @@ record ProcessParameters(
     return Signals.number(name)
         .orElseThrow(() ->
             new WrongParameter(
-                "parameter 'stop-signal': '" + name + "' is not a signal name such as TERM or INT"));
+                "parameter 'stop-signal': '"
+                    + name
+                    + "' is not a signal name such as TERM or INT"));
   }
 }

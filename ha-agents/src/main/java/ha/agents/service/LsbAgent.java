@@ -69,7 +69,8 @@ record LsbAgent(AgentRef ref, Path script) implements ResourceAgent {
 
   private Optional<String> problem() {
     if (!Files.exists(script)) {
-      return Optional.of("agent '" + ref + "' is not installed on this node; missing file " + script);
+      return Optional.of(
+          "agent '" + ref + "' is not installed on this node; missing file " + script);
     }
     try {
       return TrustedFile.problem(script.toRealPath());

@@ -59,7 +59,8 @@ final class SystemdAgent implements ResourceAgent {
         ref.type(),
         "",
         "unit " + unit + " of systemd",
-        "A systemd unit. It takes no parameters. While the cluster manages it, systemd does not restart it automatically.",
+        "A systemd unit. It takes no parameters. While the cluster manages it, systemd does not"
+            + " restart it automatically.",
         List.of(),
         AgentTable.actions(
             "start 100s, stop 100s, monitor 100s every 60s, reload 60s, validate-all 10s"),

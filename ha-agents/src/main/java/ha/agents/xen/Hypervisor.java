@@ -86,7 +86,9 @@ final class Hypervisor {
   private String words(Answer.Exited exited, String tool) {
     boolean byShell = !prefix.isEmpty() && exited.code() == SSH_FAILED;
     return exited.words(tool)
-        + (byShell ? "; this is an ssh error. Test it as root with: " + String.join(" ", command("true")) : "");
+        + (byShell
+            ? "; this is an ssh error. Test it as root with: " + String.join(" ", command("true"))
+            : "");
   }
 
   /** What domains the host has. */
@@ -99,7 +101,8 @@ final class Hypervisor {
         Optional<List<Domain>> domains = DomainList.read(output);
         yield domains.isPresent()
             ? new Seen.Known<>(domains.get())
-            : unknown("xl list " + where + " printed an incomplete list" + DomainList.strange(output));
+            : unknown(
+                "xl list " + where + " printed an incomplete list" + DomainList.strange(output));
       }
     };
   }

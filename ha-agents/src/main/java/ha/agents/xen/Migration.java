@@ -60,7 +60,8 @@ final class Migration {
   /** What became of it; {@code words} are those of a failed {@code xl}. */
   private AgentResult settle(String words) throws InterruptedException {
     if (!(here.look() instanceof Seen.Known(List<Domain> ours))) {
-      return new Unknown("cannot list the local domains after the migration; xl reported: " + words);
+      return new Unknown(
+          "cannot list the local domains after the migration; xl reported: " + words);
     }
     Optional<Domain> stayed = identity.in(ours);
     List<Domain> sent = identity.halves(ours);
@@ -102,7 +103,8 @@ final class Migration {
   private AgentResult targetUnclear(Optional<Domain> stayed, String words, AgentResult why) {
     // The target lets its copy run only after the one here was suspended.
     return stayed.filter(Domain::mayRun).isPresent()
-        ? AgentResult.failed("migration failed, and the domain keeps running on this node: " + words)
+        ? AgentResult.failed(
+            "migration failed, and the domain keeps running on this node: " + words)
         : new Unknown(
             "it is unknown whether the domain is running on "
                 + host
@@ -116,7 +118,10 @@ final class Migration {
     if (stayed.filter(Domain::mayRun).isPresent() && arrived.mayRun()) {
       here.change("pause", Integer.toString(stayed.get().id()));
       return new Unknown(
-          "the domain was running on this node and on " + host + "; it was paused on this node: " + arrived.sentence());
+          "the domain was running on this node and on "
+              + host
+              + "; it was paused on this node: "
+              + arrived.sentence());
     }
     if (!arrived.mayRun()) {
       return stayed.filter(Domain::mayRun).isPresent()
@@ -126,7 +131,10 @@ final class Migration {
                   + ": "
                   + arrived.sentence())
           : new Unknown(
-              "the copy on " + host + " is not running, and there is none on this node: " + arrived.sentence());
+              "the copy on "
+                  + host
+                  + " is not running, and there is none on this node: "
+                  + arrived.sentence());
     }
     for (Domain half : sent) {
       here.change("destroy", Integer.toString(half.id()));
@@ -142,7 +150,8 @@ final class Migration {
       throws InterruptedException {
     AgentResult left = new DomainDestroyer(call, there, identity, all -> List.of()).run();
     if (stayed.filter(Domain::mayRun).isPresent()) {
-      return AgentResult.failed("migration failed, and the domain keeps running on this node: " + words);
+      return AgentResult.failed(
+          "migration failed, and the domain keeps running on this node: " + words);
     }
     if (!(left instanceof Ok)) {
       return targetUnclear(stayed, words, left);
@@ -150,7 +159,10 @@ final class Migration {
     Optional<Domain> kept = stayed.or(() -> sent.stream().findFirst());
     if (kept.isEmpty()) {
       return AgentResult.failed(
-          "the domain is neither on this node nor on " + host + " after the migration; xl reported: " + words);
+          "the domain is neither on this node nor on "
+              + host
+              + " after the migration; xl reported: "
+              + words);
     }
     if (kept.get().state() != State.PAUSED && !kept.get().resumable()) {
       return AgentResult.failed(
@@ -173,7 +185,8 @@ final class Migration {
     while (said instanceof Ok) {
       if (here.look() instanceof Seen.Known(List<Domain> ours)
           && identity.in(ours).filter(Domain::mayRun).isPresent()) {
-        return AgentResult.failed("migration failed, and the domain was resumed on this node: " + words);
+        return AgentResult.failed(
+            "migration failed, and the domain was resumed on this node: " + words);
       }
       if (!call.pause(POLL)) {
         said = new TimedOut("it does not run");

@@ -54,8 +54,7 @@ final class XenParameters {
       problems.add("set either 'config' (an xl configuration file) or 'definition' (its text)");
     }
     if (name(call).isEmpty()) {
-      problems.add(
-          "parameter 'name': expected letters, digits and ._+:-, not starting with '-'");
+      problems.add("parameter 'name': expected letters, digits and ._+:-, not starting with '-'");
     }
     return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
   }

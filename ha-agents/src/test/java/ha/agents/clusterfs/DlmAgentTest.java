@@ -185,7 +185,8 @@ class DlmAgentTest extends AgentContract {
     Path space = Files.createDirectories(system().resolve("sys/kernel/dlm/images"));
     assertThat(perform(Operation.MONITOR))
         .isInstanceOfSatisfying(
-            Failed.class, f -> assertThat(f.reason()).contains("left these lockspaces uncontrolled"));
+            Failed.class,
+            f -> assertThat(f.reason()).contains("left these lockspaces uncontrolled"));
     Files.delete(space);
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.NOT_RUNNING);
   }

@@ -224,7 +224,11 @@ class DrbdAgentTest extends AgentContract {
     assertThat(perform(Operation.PROMOTE))
         .isInstanceOfSatisfying(
             Failed.class,
-            f -> assertThat(f.reason()).contains("the replica on bob is stopped, and could not be marked as outdated: no leader"));
+            f ->
+                assertThat(f.reason())
+                    .contains(
+                        "the replica on bob is stopped, and could not be marked as outdated: no"
+                            + " leader"));
     assertThat(drbd.asked).doesNotContain("drbdadm primary r0");
     notes = true;
     assertThat(perform(Operation.PROMOTE)).isEqualTo(AgentResult.OK);
@@ -271,7 +275,8 @@ class DrbdAgentTest extends AgentContract {
     nodes.clear();
     assertThat(perform(Operation.PROMOTE))
         .isInstanceOfSatisfying(
-            Failed.class, f -> assertThat(f.reason()).contains("the state of their nodes is unknown"));
+            Failed.class,
+            f -> assertThat(f.reason()).contains("the state of their nodes is unknown"));
   }
 
   @Test

@@ -62,7 +62,10 @@ class ExecutorMachineTest {
     executor.step(new ExecutorEvent.TermBegan(new Term(2)));
     executor.pass(LONG);
     assertThat(executor.news())
-        .containsExactly("0.0 start a", "1.0 start a: Ok", "1.0 stop a: term 1 has ended; the current term is 2");
+        .containsExactly(
+            "0.0 start a",
+            "1.0 start a: Ok",
+            "1.0 stop a: term 1 has ended; the current term is 2");
   }
 
   /** Whoever ordered it must not take it for one that never began, and start it elsewhere. */

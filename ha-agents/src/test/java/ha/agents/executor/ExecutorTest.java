@@ -139,7 +139,8 @@ final class ExecutorTest extends ExecutorFixture {
     lease.set(false);
     gate.countDown();
     await().until(() -> results.size() == 2);
-    assertThat(refusals()).containsExactly("this node currently has no lease, so it cannot run operations");
+    assertThat(refusals())
+        .containsExactly("this node currently has no lease, so it cannot run operations");
     lease.set(true);
     executor.run(stop);
     await().until(() -> agent.log.contains("/stop a"));

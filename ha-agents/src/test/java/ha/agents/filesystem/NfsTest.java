@@ -143,7 +143,9 @@ class NfsTest extends MountContract {
     assertThat(within(Operation.STOP, SHORT))
         .isInstanceOfSatisfying(
             Failed.class,
-            f -> assertThat(f.reason()).contains("detached by force", "may still write to the server"));
+            f ->
+                assertThat(f.reason())
+                    .contains("detached by force", "may still write to the server"));
     assertFailed(Operation.MONITOR, "the kernel may still write");
     assertThat(within(Operation.STOP, Duration.ofMillis(300))).isInstanceOf(Failed.class);
     machine.reset();

@@ -67,7 +67,8 @@ class Ocfs2Test extends MountContract {
     machine.remove("sys/kernel/config/cluster/ocfs2");
     assertFailed(Operation.START, "no O2CB cluster is online", "needs 'ocfs2'", "agent o2cb");
     machine.online("vm", "alice");
-    assertFailed(Operation.START, "for the cluster 'ocfs2'", "online cluster is 'vm'", "tunefs.ocfs2");
+    assertFailed(
+        Operation.START, "for the cluster 'ocfs2'", "online cluster is 'vm'", "tunefs.ocfs2");
   }
 
   @Test

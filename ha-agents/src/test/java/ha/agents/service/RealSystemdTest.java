@@ -254,7 +254,10 @@ class RealSystemdTest extends AgentContract {
             assertThat(perform("orphans", Operation.MONITOR))
                 .isInstanceOfSatisfying(
                     Failed.class,
-                    f -> assertThat(f.reason()).contains("stopped unexpectedly").contains("signal")));
+                    f ->
+                        assertThat(f.reason())
+                            .contains("stopped unexpectedly")
+                            .contains("signal")));
 
     assertThat(perform("orphans", Operation.FORCE_STOP)).isEqualTo(AgentResult.OK);
   }

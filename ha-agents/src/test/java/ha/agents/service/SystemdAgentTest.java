@@ -157,7 +157,8 @@ class SystemdAgentTest extends AgentContract {
     assertThat(perform(Operation.START))
         .isEqualTo(
             AgentResult.failed(
-                "web.service is failed (exit-code); last output: reading web.conf | web.conf:3: no such user"));
+                "web.service is failed (exit-code); last output: reading web.conf | web.conf:3: no"
+                    + " such user"));
   }
 
   @Test

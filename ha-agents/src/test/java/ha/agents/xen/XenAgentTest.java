@@ -95,7 +95,8 @@ class XenAgentTest extends AgentContract {
 
     xen.here.clear();
     assertThat(within(Operation.MONITOR, Duration.ofSeconds(2)))
-        .isInstanceOfSatisfying(TimedOut.class, t -> assertThat(t.reason()).contains("is rebooting"));
+        .isInstanceOfSatisfying(
+            TimedOut.class, t -> assertThat(t.reason()).contains("is rebooting"));
     watcher.destroyForcibly().waitFor();
     assertThat(perform(Operation.MONITOR)).isInstanceOf(NotRunning.class);
   }
@@ -250,7 +251,11 @@ class XenAgentTest extends AgentContract {
     started();
     AgentResult refused = within(Operation.MIGRATE_TO, Duration.ofMinutes(10));
 
-    assertFailed(refused, "was not started, and the domain keeps running", "(it took: xl list -v on bob 0.", "this is an ssh error");
+    assertFailed(
+        refused,
+        "was not started, and the domain keeps running",
+        "(it took: xl list -v on bob 0.",
+        "this is an ssh error");
     assertThat(xen.asked).anyMatch(a -> a.matches("ssh .*ConnectTimeout=60 -- bob xl list.*"));
     within(Operation.MIGRATE_TO, Duration.ofSeconds(10));
     assertThat(xen.asked).anyMatch(a -> a.matches("ssh .*ConnectTimeout=5 -- bob xl list.*"));
@@ -289,7 +294,11 @@ class XenAgentTest extends AgentContract {
   void unreachableTargetLeavesTheSourceUntouched() throws Exception {
     started();
     xen.reachable = false;
-    assertFailed(perform(Operation.MIGRATE_TO), "was not started, and the domain keeps running", "bob cannot be queried", "No route");
+    assertFailed(
+        perform(Operation.MIGRATE_TO),
+        "was not started, and the domain keeps running",
+        "bob cannot be queried",
+        "No route");
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
   }
 
@@ -297,7 +306,8 @@ class XenAgentTest extends AgentContract {
   void failedMigrationGoesOnHereAndSaysSo() throws Exception {
     started();
     xen.fate = Fate.TARGET_FAILS;
-    assertFailed(perform(Operation.MIGRATE_TO), "keeps running on this node", "Domain creation failed");
+    assertFailed(
+        perform(Operation.MIGRATE_TO), "keeps running on this node", "Domain creation failed");
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
   }
 
@@ -363,7 +373,8 @@ class XenAgentTest extends AgentContract {
     xen.fate = Fate.HANGS_WITH_LEAVE_TO_RUN;
     assertThat(perform(Operation.MIGRATE_TO))
         .isInstanceOfSatisfying(
-            Unknown.class, u -> assertThat(u.reason()).contains("it is unknown whether", "incoming"));
+            Unknown.class,
+            u -> assertThat(u.reason()).contains("it is unknown whether", "incoming"));
     assertThat(guest.marks).isEqualTo("---ss-");
     assertThat(xen.there).hasSize(1);
   }

@@ -7,16 +7,10 @@ import static ha.checks.modules.ProductClasses.TABLE;
 import static ha.checks.modules.ProductClasses.imported;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import ha.checks.Project;
 import ha.checks.ProjectFile;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

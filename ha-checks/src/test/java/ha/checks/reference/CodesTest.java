@@ -54,10 +54,12 @@ class CodesTest {
 
   @Test
   void everyEntryHasAValidCodeAndADescription() {
-    assertThat(CodeCatalog.all()).isNotEmpty().allSatisfy(entry -> {
-      assertThat(entry.code().value()).matches("[a-z][a-z0-9]*(-[a-z0-9]+)*");
-      assertThat(entry.paragraphs()).as(entry.code().value()).isNotEmpty();
-    });
+    assertThat(CodeCatalog.all())
+        .isNotEmpty()
+        .allSatisfy(entry -> {
+          assertThat(entry.code().value()).matches("[a-z][a-z0-9]*(-[a-z0-9]+)*");
+          assertThat(entry.paragraphs()).as(entry.code().value()).isNotEmpty();
+        });
   }
 
   @Test

@@ -12,7 +12,7 @@ final class Rules {
       Collections.unmodifiableMap(
           new TreeMap<String, Rule>(
               Map.ofEntries(
- Map.entry("text-match", new TextMatchRule()),
+                  Map.entry("text-match", new TextMatchRule()),
                   Map.entry("formatted", new FormattedRule()),
                   Map.entry("java-lengths", new JavaLengthsRule()),
                   Map.entry("package-info", new PackageInfoRule()),

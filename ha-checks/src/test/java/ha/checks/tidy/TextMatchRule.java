@@ -1,7 +1,7 @@
 package ha.checks.tidy;
-import ha.checks.ProjectFile;
-import ha.checks.Project;
 
+import ha.checks.Project;
+import ha.checks.ProjectFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -10,8 +10,10 @@ import java.util.stream.Stream;
  * rule finds string searches on a message, and searches for a literal that contains English words.
  */
 final class TextMatchRule implements Rule {
-  private static final String MESSAGE = "(?:text|message|remedy|reason|detail|how|cause|wayOut|why)";
-  private static final String SEARCH = "(?:contains|startsWith|endsWith|indexOf|matches|replaceFirst|replaceAll|split|matcher)";
+  private static final String MESSAGE =
+      "(?:text|message|remedy|reason|detail|how|cause|wayOut|why)";
+  private static final String SEARCH =
+      "(?:contains|startsWith|endsWith|indexOf|matches|replaceFirst|replaceAll|split|matcher)";
 
   private static final Pattern ON_MESSAGE =
       Pattern.compile(
@@ -19,7 +21,8 @@ final class TextMatchRule implements Rule {
               .formatted(MESSAGE, SEARCH));
 
   private static final Pattern FOR_WORDS =
-      Pattern.compile("\\.(?:contains|startsWith|endsWith|indexOf)\\([^()\"]*\"[^\"]*(?:[a-z] | [a-z])");
+      Pattern.compile(
+          "\\.(?:contains|startsWith|endsWith|indexOf)\\([^()\"]*\"[^\"]*(?:[a-z] | [a-z])");
 
   private static final Pattern IN_CONSOLE =
       Pattern.compile(

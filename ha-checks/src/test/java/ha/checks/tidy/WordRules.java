@@ -35,7 +35,8 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
               // Read what Pacemaker, Heartbeat and keepalived wrote, and what its users write out
               // of habit.
               Pattern.compile(".*/(cib|pacemaker|importing|corpus)/.*"),
-              Pattern.compile("docs/(PACEMAKER|PCS-CRM|TUTORIAL-DRBD-XEN|SCHEDULER-DIFFERENCES)\\.md"),
+              Pattern.compile(
+                  "docs/(PACEMAKER|PCS-CRM|TUTORIAL-DRBD-XEN|SCHEDULER-DIFFERENCES)\\.md"),
               Pattern.compile(".*/(Cib|Pacemaker)\\w*\\.java"),
               Pattern.compile("lab/make-cib|lab/peer/pacemaker\\.py"),
               // What ip(8) calls the bridge of a link.

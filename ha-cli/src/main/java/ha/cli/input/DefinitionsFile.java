@@ -1,12 +1,12 @@
 package ha.cli.input;
-import ha.api.ApiError;
-import ha.model.message.Fix;
-import ha.cli.CommandError;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.model.definition.SourcePosition;
+import ha.model.message.Fix;
 import ha.model.system.TextFile;
 import ha.model.system.TextFile.NotText;
 import ha.pacemaker.cib.FileFormat;
@@ -35,12 +35,15 @@ public record DefinitionsFile(String label, String text) {
   }
 
   private static DefinitionsFile read(String name, Context context, FileFormat... formats) {
-    InputFile file = InputFile.read(name, "a cluster configuration file", LARGEST_MIB, context, formats);
+    InputFile file =
+        InputFile.read(name, "a cluster configuration file", LARGEST_MIB, context, formats);
     try {
       return new DefinitionsFile(file.label(), TextFile.read(file.content()));
     } catch (NotText e) {
       String place = new SourcePosition(file.label(), e.line, e.column).toString();
-      throw new CommandFailure(ApiError.of(Kind.USAGE, CommandError.INVALID_INPUT_FILE, e.found, Fix.advice(NotText.FIX)).at(place, NotText.EXPECTED));
+      throw new CommandFailure(
+          ApiError.of(Kind.USAGE, CommandError.INVALID_INPUT_FILE, e.found, Fix.advice(NotText.FIX))
+              .at(place, NotText.EXPECTED));
     }
   }
 }

@@ -1,6 +1,5 @@
 package ha.cli.input;
 
-import ha.model.definition.DeviceTrait;
 import ha.fencing.FenceTopology;
 import ha.fencing.agent.AgentPrograms;
 import ha.fencing.device.DeviceBuild;

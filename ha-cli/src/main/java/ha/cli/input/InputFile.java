@@ -1,12 +1,12 @@
 package ha.cli.input;
-import ha.api.ApiError;
-import ha.model.message.Fix;
-import ha.cli.CommandError;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.model.Shell;
+import ha.model.message.Fix;
 import ha.model.system.TextFile;
 import ha.pacemaker.cib.FileFormat;
 import java.io.IOException;
@@ -56,7 +56,13 @@ public final class InputFile {
     FileFormat.of(content)
         .filter(format -> !List.of(formats).contains(format))
         .ifPresent(format -> {
-          throw new CommandFailure(ApiError.of(Kind.INVALID, CommandError.INVALID_INPUT_FILE, "this is " + format.description(), Fix.advice(format.command(name.equals("-") ? name : Shell.word(name)))).at(label(name), expected));
+          throw new CommandFailure(
+              ApiError.of(
+                      Kind.INVALID,
+                      CommandError.INVALID_INPUT_FILE,
+                      "this is " + format.description(),
+                      Fix.advice(format.command(name.equals("-") ? name : Shell.word(name))))
+                  .at(label(name), expected));
         });
     return new InputFile(label(name), content);
   }
@@ -72,14 +78,23 @@ public final class InputFile {
       int maximum = MAX_DECOMPRESSED_MIB * MEBIBYTE;
       byte[] unpacked = packing.get().unpack(content, Math.min(enough, maximum + 1), context);
       if (unpacked.length > maximum) {
-        throw new CommandFailure(ApiError.of(Kind.USAGE, CommandError.INVALID_INPUT_FILE, "the file decompresses to more than " + MAX_DECOMPRESSED_MIB + " MiB", Fix.advice("decompress it first, and name the result")).at(label(name), ""));
+        throw new CommandFailure(
+            ApiError.of(
+                    Kind.USAGE,
+                    CommandError.INVALID_INPUT_FILE,
+                    "the file decompresses to more than " + MAX_DECOMPRESSED_MIB + " MiB",
+                    Fix.advice("decompress it first, and name the result"))
+                .at(label(name), ""));
       }
       return unpacked;
     }
   }
 
   private static CommandFailure unusable(String name, String why, String expected) {
-    return new CommandFailure(ApiError.of(Kind.USAGE, CommandError.INVALID_INPUT_FILE, why, Fix.advice("choose another file")).at(label(name), expected));
+    return new CommandFailure(
+        ApiError.of(
+                Kind.USAGE, CommandError.INVALID_INPUT_FILE, why, Fix.advice("choose another file"))
+            .at(label(name), expected));
   }
 
   private static String label(String name) {

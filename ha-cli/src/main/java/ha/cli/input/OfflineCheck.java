@@ -1,13 +1,13 @@
 package ha.cli.input;
 
 import ha.model.definition.Definitions;
-import ha.model.yaml.read.AgentCatalog;
-import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.HostName;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.NodeConfigReader;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
+import ha.model.yaml.read.AgentCatalog;
+import ha.model.yaml.syntax.Finding;
 import ha.pacemaker.cib.FileFormat;
 import ha.policy.options.QuartzCron;
 import java.nio.file.Path;

@@ -1,15 +1,15 @@
 package ha.cli.report;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
 import ha.api.ApiError.Kind;
 import ha.api.Product;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
+import ha.model.message.Fix;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
@@ -27,8 +27,10 @@ import picocli.CommandLine.Command;
 @Command(
     name = "report",
     description = {
-      "Collect troubleshooting information from all reachable nodes into one file: status, configuration, plans, history, fence checks, logs, black boxes and host information.",
-      "Secrets are masked. --output FILE names the file; you can replay its situation.json with hactl simulate."
+      "Collect troubleshooting information from all reachable nodes into one file: status,"
+          + " configuration, plans, history, fence checks, logs, black boxes and host information.",
+      "Secrets are masked. --output FILE names the file; you can replay its situation.json with"
+          + " hactl simulate."
     },
     footer = {"", "Example: hactl report --output incident.tar.gz"})
 public record ReportCommand(Context context) implements Callable<Integer> {
@@ -73,9 +75,17 @@ public record ReportCommand(Context context) implements Callable<Integer> {
     try {
       TarGz.write(file, directory, texts, now);
     } catch (FileAlreadyExistsException e) {
-      throw new CommandFailure(Kind.USAGE, RequestError.OUTPUT_FILE_EXISTS, file + " already exists", Fix.advice("choose another file: --output FILE"));
+      throw new CommandFailure(
+          Kind.USAGE,
+          RequestError.OUTPUT_FILE_EXISTS,
+          file + " already exists",
+          Fix.advice("choose another file: --output FILE"));
     } catch (IOException e) {
-      throw new CommandFailure(Kind.USAGE, RequestError.FILE_NOT_WRITABLE, file + " cannot be written: " + e.getMessage(), Fix.advice("choose another file: --output FILE"));
+      throw new CommandFailure(
+          Kind.USAGE,
+          RequestError.FILE_NOT_WRITABLE,
+          file + " cannot be written: " + e.getMessage(),
+          Fix.advice("choose another file: --output FILE"));
     }
   }
 

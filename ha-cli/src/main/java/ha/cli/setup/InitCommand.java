@@ -1,5 +1,4 @@
 package ha.cli.setup;
-import ha.setup.preflight.SetupCode;
 
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -8,17 +7,18 @@ import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.yaml.YamlReader;
 import ha.setup.Admission;
-import ha.setup.JoinRequest;
 import ha.setup.ClusterYaml;
-import ha.setup.JoinListener;
 import ha.setup.FirstServer;
 import ha.setup.FutureNode;
 import ha.setup.JoinCodeOwner;
+import ha.setup.JoinListener;
+import ha.setup.JoinRequest;
 import ha.setup.SetupFailure;
 import ha.setup.SetupFile;
 import ha.setup.SetupQuestions;
-import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.HostFacts;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.SetupCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -32,8 +32,10 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "init",
     description = {
-      "Create a cluster on this server and wait for the second server to join. On a node of a running cluster, add another server.",
-      "Asks for the settings that it cannot detect, and shows the command to run on the other server.",
+      "Create a cluster on this server and wait for the second server to join. On a node of a"
+          + " running cluster, add another server.",
+      "Asks for the settings that it cannot detect, and shows the command to run on the other"
+          + " server.",
       "If it is interrupted, run it again. Completed steps are kept."
     })
 public final class InitCommand implements Callable<Integer> {
@@ -80,8 +82,10 @@ public final class InitCommand implements Callable<Integer> {
 
   private ClusterYaml clusterText(FutureNode machine, HostFacts here) throws SetupFailure {
     if (here.former().ledger()) {
-      throw new SetupFailure(SetupCode.ALREADY_A_NODE, 
-          here.name() + " is already a cluster node, but had is not running", "systemctl start had");
+      throw new SetupFailure(
+          SetupCode.ALREADY_A_NODE,
+          here.name() + " is already a cluster node, but had is not running",
+          "systemctl start had");
     }
     return new ClusterYaml() {
       @Override
@@ -122,7 +126,8 @@ public final class InitCommand implements Callable<Integer> {
         dialogue.say("The code is still valid: run the same command again");
         applicant = door.next();
       }
-      throw new SetupFailure(SetupCode.JOIN_TIMED_OUT, 
+      throw new SetupFailure(
+          SetupCode.JOIN_TIMED_OUT,
           door.guessed() ? "too many wrong codes were tried" : "no server joined in time",
           "to get a new code, run: hactl init");
     } catch (InterruptedException e) {
@@ -159,8 +164,10 @@ public final class InitCommand implements Callable<Integer> {
     Definitions definitions =
         YamlReader.definitionsIn("cluster.yaml", cluster.read())
             .orElseThrow(() ->
-                new SetupFailure(SetupCode.SETUP_CONFIG_INVALID, 
-                    "the configuration has errors", "hactl check /etc/had/cluster.yaml"));
+                new SetupFailure(
+                    SetupCode.SETUP_CONFIG_INVALID,
+                    "the configuration has errors",
+                    "hactl check /etc/had/cluster.yaml"));
     var own = definitions.nodes().get(new NodeName(here.name()));
     List<InetAddress> addresses =
         own == null ? List.of() : own.links().stream().map(InetAddress::ofLiteral).toList();
@@ -169,7 +176,8 @@ public final class InitCommand implements Callable<Integer> {
     try {
       return JoinListener.open(addresses, port, OPEN);
     } catch (IOException e) {
-      throw new SetupFailure(SetupCode.JOIN_PORT_IN_USE, 
+      throw new SetupFailure(
+          SetupCode.JOIN_PORT_IN_USE,
           "cannot listen on TCP port " + port + ": " + e.getMessage(),
           "stop the program that uses the port, or set join-port in an answers file");
     }

@@ -1,5 +1,4 @@
 package ha.cli.setup;
-import ha.setup.preflight.SetupCode;
 
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -8,6 +7,7 @@ import ha.setup.JoiningServer;
 import ha.setup.SetupFailure;
 import ha.setup.SetupQuestions;
 import ha.setup.preflight.HostFacts;
+import ha.setup.preflight.SetupCode;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
@@ -48,11 +48,13 @@ public final class JoinCommand implements Callable<Integer> {
     boolean runs = RunningCluster.here(context).isPresent();
     HostFacts here = SetupOptions.look(machine, dialogue);
     if (runs || here.former().ledger()) {
-      throw new SetupFailure(SetupCode.ALREADY_A_NODE, 
+      throw new SetupFailure(
+          SetupCode.ALREADY_A_NODE,
           here.name()
               + " is already a node"
               + here.former().cluster().map(cluster -> " of the cluster " + cluster).orElse(""),
-          "run the command on the server that you want to add; to move this server to another cluster, first run: apt purge ha");
+          "run the command on the server that you want to add; to move this server to another"
+              + " cluster, first run: apt purge ha");
     }
     SetupQuestions questions = options.questions("hactl join", dialogue);
     new JoiningServer(questions, machine, here, context.surroundings().clock())
@@ -75,8 +77,10 @@ public final class JoinCommand implements Callable<Integer> {
             .replaceFirst("^hactl join\\b", "")
             .strip();
     if (typed.isEmpty()) {
-      throw new SetupFailure(SetupCode.JOIN_CODE_INVALID, 
-          "no code was given", "run hactl init on the other server, and enter the code it prints");
+      throw new SetupFailure(
+          SetupCode.JOIN_CODE_INVALID,
+          "no code was given",
+          "run hactl init on the other server, and enter the code it prints");
     }
     return typed;
   }

@@ -1,5 +1,4 @@
 package ha.cli.setup;
-import ha.setup.preflight.SetupCode;
 
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
@@ -19,6 +18,7 @@ import ha.model.ledger.Revision;
 import ha.setup.ClusterYaml;
 import ha.setup.SetupFailure;
 import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.SetupCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,8 +44,10 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
     if (session.attempt(Endpoints.CONFIG, new Queries.OfRevision(Optional.empty()))
             instanceof Reply.Failed<Revision>(ApiError error)
         && error.kind() == ApiError.Kind.NOT_FOUND) {
-      throw new SetupFailure(SetupCode.CLUSTER_NOT_FORMED, 
-          "had is already running but is still waiting for the other servers, so there is no cluster yet",
+      throw new SetupFailure(
+          SetupCode.CLUSTER_NOT_FORMED,
+          "had is already running but is still waiting for the other servers, so there is no"
+              + " cluster yet",
           "run systemctl stop had, then run this command again");
     }
     return Optional.of(new RunningCluster(context, session));
@@ -100,13 +102,15 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
         Files.writeString(file, text);
         int code = NestedCommand.run(context, List.of("apply", file.toString(), "--reason", why));
         if (code != ExitCode.OK) {
-          throw new SetupFailure(SetupCode.SETUP_CONFIG_INVALID, "the configuration was not changed", "hactl status");
+          throw new SetupFailure(
+              SetupCode.SETUP_CONFIG_INVALID, "the configuration was not changed", "hactl status");
         }
       } finally {
         Files.delete(file);
       }
     } catch (IOException e) {
-      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "cannot write a temporary file: " + e.getMessage(), "");
+      throw new SetupFailure(
+          SetupCode.SETUP_FILE_ERROR, "cannot write a temporary file: " + e.getMessage(), "");
     }
   }
 
@@ -119,14 +123,18 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
             switch (known.standing()) {
               case MEMBER, JOINING, LEAVING ->
                   Stream.of(
-                      PreflightIssue.refuses(SetupCode.ALREADY_A_NODE, 
+                      PreflightIssue.refuses(
+                          SetupCode.ALREADY_A_NODE,
                           node + " is already a member",
-                          "run the command on the server that you want to add; if this is that server, give it a unique name: hostnamectl set-hostname NAME"));
+                          "run the command on the server that you want to add; if this is that"
+                              + " server, give it a unique name: hostnamectl set-hostname NAME"));
               case LOST ->
                   Stream.of(
-                      PreflightIssue.refuses(SetupCode.REPLACED_NODE_NOT_OFF, 
+                      PreflightIssue.refuses(
+                          SetupCode.REPLACED_NODE_NOT_OFF,
                           "the former " + node + " is unreachable and not confirmed off",
-                          "make sure that it is powered off, then run: hactl fence confirm " + node));
+                          "make sure that it is powered off, then run: hactl fence confirm "
+                              + node));
               case LEFT, FENCED, UNSEEN -> Stream.<PreflightIssue>empty();
             })
         .toList();

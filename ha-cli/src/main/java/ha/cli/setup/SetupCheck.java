@@ -1,7 +1,5 @@
 package ha.cli.setup;
 
-import ha.model.definition.DeviceTrait;import ha.setup.preflight.SetupCode;
-
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.Reply;
@@ -9,9 +7,11 @@ import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.model.definition.Definitions;
+import ha.model.definition.DeviceTrait;
 import ha.model.snapshot.Standing;
 import ha.setup.SetupFailure;
 import ha.setup.SetupQuestions;
+import ha.setup.preflight.SetupCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -33,10 +33,7 @@ record SetupCheck(Context context, SetupQuestions questions) {
     }
     limit(new Session(context).definitions(), joined).forEach(questions.dialogue()::say);
     boolean really =
-        questions.yes(
-            "fence-test",
-            "Power " + joined + " off and on now to test fencing?",
-            false);
+        questions.yes("fence-test", "Power " + joined + " off and on now to test fencing?", false);
     return really
         ? NestedCommand.run(context, List.of("fence", "test", joined, "--really", "--yes"))
         : ExitCode.OK;
@@ -44,13 +41,16 @@ record SetupCheck(Context context, SetupQuestions questions) {
 
   /** What nodes must know that only their BMCs can switch off. */
   static List<String> limit(Definitions definitions, String node) {
-    if (!definitions.fenceDevices().values().stream().allMatch(d -> d.has(DeviceTrait.SHARES_POWER))) {
+    if (!definitions.fenceDevices().values().stream()
+        .allMatch(d -> d.has(DeviceTrait.SHARES_POWER))) {
       return List.of();
     }
     return List.of(
-        "If a server and its BMC lose power together, failover waits until you confirm that the server is off, for example: hactl fence confirm "
+        "If a server and its BMC lose power together, failover waits until you confirm that the"
+            + " server is off, for example: hactl fence confirm "
             + node,
-        "To avoid this, add a switched PDU or a shared disk as a second fencing level. See docs/FENCING.md");
+        "To avoid this, add a switched PDU or a shared disk as a second fencing level. See"
+            + " docs/FENCING.md");
   }
 
   /** Gives the password of the new node's BMC to the nodes that were there before. */
@@ -72,6 +72,7 @@ record SetupCheck(Context context, SetupQuestions questions) {
       }
       LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
     }
-    throw new SetupFailure(SetupCode.CLUSTER_NOT_FORMED, "the cluster is not healthy after 2 minutes", "hactl status");
+    throw new SetupFailure(
+        SetupCode.CLUSTER_NOT_FORMED, "the cluster is not healthy after 2 minutes", "hactl status");
   }
 }

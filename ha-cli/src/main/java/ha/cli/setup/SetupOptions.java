@@ -1,16 +1,16 @@
 package ha.cli.setup;
-import ha.setup.preflight.SetupCode;
 
 import ha.model.system.TextFile;
 import ha.model.yaml.NodeConfig;
 import ha.setup.Dialogue;
 import ha.setup.FutureNode;
+import ha.setup.LocalHost;
 import ha.setup.SetupFailure;
 import ha.setup.SetupQuestions;
-import ha.setup.LocalHost;
-import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.HostFacts;
 import ha.setup.preflight.HostPreflight;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.SetupCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -45,7 +45,10 @@ final class SetupOptions {
     try {
       return SetupQuestions.answered(table, dialogue, answers.toString(), TextFile.read(answers));
     } catch (IOException e) {
-      throw new SetupFailure(SetupCode.SETUP_FILE_ERROR, "cannot read " + answers + ": " + e.getMessage(), "name another file");
+      throw new SetupFailure(
+          SetupCode.SETUP_FILE_ERROR,
+          "cannot read " + answers + ": " + e.getMessage(),
+          "name another file");
     }
   }
 

@@ -26,7 +26,10 @@ record TerminalDialogue(Context context) implements Dialogue {
           case REFUSES -> Line.BAD;
           case WARNS, UNSEEN -> Line.WARNING;
         };
-    var page = context.page().add(mark, concern.cause() + concern.code().map(code -> " [" + code + "]").orElse(""));
+    var page =
+        context
+            .page()
+            .add(mark, concern.cause() + concern.code().map(code -> " [" + code + "]").orElse(""));
     if (!concern.remedy().isEmpty()) {
       page.add(Line.of("  "), Line.of(Tone.COMMAND, concern.remedy()));
     }

@@ -1,9 +1,9 @@
 package ha.cli.command;
-import ha.cli.command.backup.Backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import ha.cli.command.backup.Backup;
 import ha.model.NodeName;
 import ha.model.json.Json;
 import java.io.IOException;

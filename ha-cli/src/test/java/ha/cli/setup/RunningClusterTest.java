@@ -24,7 +24,6 @@ class RunningClusterTest {
     assertThat(letsIn("alice", "bob"))
         .isEqualTo("alice and bob are already a cluster; this adds a third server");
     assertThat(letsIn("alice", "bob", "carol", "dave"))
-        .isEqualTo(
-            "alice, bob, carol and dave are already a cluster; this adds another server");
+        .isEqualTo("alice, bob, carol and dave are already a cluster; this adds another server");
   }
 }

@@ -1,6 +1,6 @@
 package ha.daemon.api;
-import ha.daemon.api.view.ApiView;
 
+import ha.daemon.api.view.ApiView;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.ledger.ClusterRecord;

@@ -1,6 +1,6 @@
 package ha.daemon.controller;
-import ha.daemon.controller.state.Now;
 
+import ha.daemon.controller.state.Now;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

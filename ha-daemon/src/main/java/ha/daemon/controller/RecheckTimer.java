@@ -1,8 +1,8 @@
 package ha.daemon.controller;
-import ha.daemon.controller.state.ControllerView;
-import ha.daemon.controller.event.Step;
-import ha.daemon.controller.event.CoreEffect;
 
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.state.ControllerView;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.Position;

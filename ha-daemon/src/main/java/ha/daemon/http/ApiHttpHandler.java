@@ -1,15 +1,15 @@
 package ha.daemon.http;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.Endpoint;
 import ha.api.Refusal;
+import ha.api.RequestError;
 import ha.api.RequestLimits;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.Durations;
 import ha.model.definition.AccessRole;
+import ha.model.message.Fix;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -204,14 +204,20 @@ public final class ApiHttpHandler {
     return request
         .getComponents()
         .getScheduler()
-        .schedule(() -> request.fail(new TimeoutException("the request body did not arrive in time")), time);
+        .schedule(
+            () -> request.fail(new TimeoutException("the request body did not arrive in time")),
+            time);
   }
 
   private void sendIfRoom(ApiReply reply, Response response, Callback callback) {
     int bytes = reply.body().length();
     if (bytes > RequestMemory.NOTHING_BYTES && unreadBytes.get() > MOST_UNREAD_BYTES) {
       String message = "too many large responses are waiting to be read";
-      send(ApiReply.failed(ApiError.Kind.TIMED_OUT, RequestError.DAEMON_BUSY, message, Fix.advice("try again")), response, callback);
+      send(
+          ApiReply.failed(
+              ApiError.Kind.TIMED_OUT, RequestError.DAEMON_BUSY, message, Fix.advice("try again")),
+          response,
+          callback);
     } else {
       unreadBytes.addAndGet(bytes);
       send(reply, response, Callback.from(callback, () -> unreadBytes.addAndGet(-bytes)));
@@ -282,13 +288,22 @@ public final class ApiHttpHandler {
     Throwable cause = failure instanceof CompletionException e ? e.getCause() : failure;
     return switch (cause) {
       case TimeoutException ignored ->
-          ApiReply.failed(ApiError.Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "the daemon did not respond in time", Fix.hactl("status"));
+          ApiReply.failed(
+              ApiError.Kind.TIMED_OUT,
+              RequestError.DAEMON_TIMEOUT,
+              "the daemon did not respond in time",
+              Fix.hactl("status"));
       case Refusal e -> ApiReply.failed(e.error());
       case IOException e ->
-          ApiReply.failed(ApiError.Kind.USAGE, RequestError.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
+          ApiReply.failed(
+              ApiError.Kind.USAGE, RequestError.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
       case null, default -> {
         LOG.warn("an API request failed", cause);
-        yield ApiReply.failed(ApiError.Kind.INTERNAL, RequestError.INTERNAL_ERROR, "the daemon could not process this request; see its log", Fix.run("journalctl", "-u", "had"));
+        yield ApiReply.failed(
+            ApiError.Kind.INTERNAL,
+            RequestError.INTERNAL_ERROR,
+            "the daemon could not process this request; see its log",
+            Fix.run("journalctl", "-u", "had"));
       }
     };
   }

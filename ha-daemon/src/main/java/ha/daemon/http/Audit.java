@@ -1,6 +1,4 @@
 package ha.daemon.http;
-import ha.model.message.Fix;
-import ha.daemon.call.DaemonError;
 
 import ha.api.ApiError;
 import ha.api.AuditEntry;
@@ -11,9 +9,11 @@ import ha.api.Queries;
 import ha.api.QueryString;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.daemon.call.DaemonError;
 import ha.model.NodeName;
 import ha.model.definition.AccessRole;
 import ha.model.json.Json;
+import ha.model.message.Fix;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -214,7 +214,8 @@ public final class Audit implements AutoCloseable {
     try {
       file.add(entry);
     } catch (IOException e) {
-      LOG.warn("cannot write the audit file, so audit entries go only to this log: {}", e.toString());
+      LOG.warn(
+          "cannot write the audit file, so audit entries go only to this log: {}", e.toString());
     }
   }
 
@@ -225,7 +226,11 @@ public final class Audit implements AutoCloseable {
           try {
             return ApiReply.ok(page(QueryString.read(call.query(), Queries.OfAudit.class)));
           } catch (IOException e) {
-            return ApiReply.failed(ApiError.Kind.INTERNAL, DaemonError.NODE_FILE_ERROR, "cannot read the audit log: " + e, Fix.run("journalctl", "-u", "had"));
+            return ApiReply.failed(
+                ApiError.Kind.INTERNAL,
+                DaemonError.NODE_FILE_ERROR,
+                "cannot read the audit log: " + e,
+                Fix.run("journalctl", "-u", "had"));
           }
         },
         thread);

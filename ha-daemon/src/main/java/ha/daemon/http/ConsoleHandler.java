@@ -1,6 +1,4 @@
 package ha.daemon.http;
-import ha.model.message.Fix;
-import ha.daemon.call.DaemonError;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -11,8 +9,10 @@ import ha.api.Endpoints;
 import ha.api.Here;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.daemon.call.DaemonError;
 import ha.daemon.http.Sessions.Pass;
 import ha.model.key.Spelling;
+import ha.model.message.Fix;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -45,7 +45,8 @@ final class ConsoleHandler extends Handler.Abstract {
   /** Requests under way, of all together: whoever reaches the port cannot fill the memory. */
   private static final int MOST_UNDER_WAY = 800;
 
-  private static final Fix NEW_LINK = Fix.hactl("console").after("to get a new link, run on this node");
+  private static final Fix NEW_LINK =
+      Fix.hactl("console").after("to get a new link, run on this node");
 
   /** Without Strict-Transport-Security: that would hold for every other port of the machine. */
   private static final HttpFields GUARDS =
@@ -73,12 +74,14 @@ final class ConsoleHandler extends Handler.Abstract {
   /** Cookies know no ports, and one machine may have several daemons. */
   private final String cookie;
 
-  ConsoleHandler(ListenerBackend backend, Sessions sessions, EventStreams streams, Executor threads) {
+  ConsoleHandler(
+      ListenerBackend backend, Sessions sessions, EventStreams streams, Executor threads) {
     this.backend = backend;
     this.sessions = sessions;
     this.streams = streams;
     this.threads = threads;
-    this.api = new ApiHttpHandler(backend::ask, backend::role, ApiHttpHandler.Timeouts.CONSOLE, threads);
+    this.api =
+        new ApiHttpHandler(backend::ask, backend::role, ApiHttpHandler.Timeouts.CONSOLE, threads);
     this.cookie = "__Host-ha-" + backend.node();
   }
 
@@ -106,7 +109,10 @@ final class ConsoleHandler extends Handler.Abstract {
       answer(logIn(request, browser, response), response, callback);
     } else if (session.isEmpty()) {
       String message = "you are not logged in, or your session has ended";
-      ApiHttpHandler.send(ApiReply.failed(Kind.NO_SESSION, DaemonError.CONSOLE_LOGIN_REQUIRED, message, NEW_LINK), response, callback);
+      ApiHttpHandler.send(
+          ApiReply.failed(Kind.NO_SESSION, DaemonError.CONSOLE_LOGIN_REQUIRED, message, NEW_LINK),
+          response,
+          callback);
     } else if (route.equals("GET " + SESSION)) {
       answer(looking(browser, session.get()).thenApply(this::who), response, callback);
     } else if (route.equals("DELETE " + SESSION)) {
@@ -174,7 +180,11 @@ final class ConsoleHandler extends Handler.Abstract {
         .orElseGet(() -> CompletableFuture.completedFuture(ofNobody(browser)))
         .thenApply(call -> {
           backend.audit().atTheDoor(call, route, Optional.of(message));
-          return ApiReply.failed(Kind.DENIED, DaemonError.CONSOLE_FOREIGN_REQUEST, message, Fix.advice("send the header " + HEADER + ": 1"));
+          return ApiReply.failed(
+              Kind.DENIED,
+              DaemonError.CONSOLE_FOREIGN_REQUEST,
+              message,
+              Fix.advice("send the header " + HEADER + ": 1"));
         });
   }
 
@@ -186,10 +196,12 @@ final class ConsoleHandler extends Handler.Abstract {
             body -> {
               Optional<Sessions.Granted> granted = token(body).flatMap(sessions::logIn);
               if (granted.isEmpty()) {
-                String message = "this link has already been used, has expired, or belongs to another node";
+                String message =
+                    "this link has already been used, has expired, or belongs to another node";
                 backend.audit().atTheDoor(ofNobody(browser), "log in", Optional.of(message));
                 return CompletableFuture.completedFuture(
-                    ApiReply.failed(Kind.NO_SESSION, DaemonError.CONSOLE_LOGIN_REQUIRED, message, NEW_LINK));
+                    ApiReply.failed(
+                        Kind.NO_SESSION, DaemonError.CONSOLE_LOGIN_REQUIRED, message, NEW_LINK));
               }
               setCookie(response, granted.get().secret(), Sessions.SESSION_LIFE);
               return looking(browser, granted.get().pass())

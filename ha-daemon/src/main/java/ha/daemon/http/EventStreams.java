@@ -1,10 +1,10 @@
 package ha.daemon.http;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
 import ha.api.ApiError;
+import ha.api.RequestError;
 import ha.daemon.call.ApiReply;
 import ha.model.json.Json;
+import ha.model.message.Fix;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,7 +68,13 @@ final class EventStreams implements AutoCloseable {
       if (readers.stream().filter(reader -> reader.user().equals(user)).count() >= MOST) {
         String message = user + " already has " + MOST + " event streams, the maximum";
         ApiHttpHandler.send(
-            ApiReply.failed(ApiError.Kind.REFUSED, RequestError.DAEMON_BUSY, message, Fix.advice("close some browser tabs")), response, callback);
+            ApiReply.failed(
+                ApiError.Kind.REFUSED,
+                RequestError.DAEMON_BUSY,
+                message,
+                Fix.advice("close some browser tabs")),
+            response,
+            callback);
         return;
       }
       EventStream stream = new EventStream(response, callback, thread);

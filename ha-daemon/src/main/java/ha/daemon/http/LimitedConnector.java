@@ -1,9 +1,9 @@
 package ha.daemon.http;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
 import ha.api.ApiError;
+import ha.api.RequestError;
 import ha.daemon.call.ApiReply;
+import ha.model.message.Fix;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -83,7 +83,11 @@ final class LimitedConnector extends UnixDomainServerConnector {
 
   private static void refuse(SocketChannel channel, String message) {
     ApiReply reply =
-        ApiReply.failed(ApiError.Kind.TIMED_OUT, RequestError.DAEMON_BUSY, message, Fix.advice("close unused connections and retry"));
+        ApiReply.failed(
+            ApiError.Kind.TIMED_OUT,
+            RequestError.DAEMON_BUSY,
+            message,
+            Fix.advice("close unused connections and retry"));
     String response =
         "HTTP/1.1 "
             + reply.status()

@@ -51,7 +51,9 @@ public final class Listeners implements AutoCloseable {
         ApiServer.start(
             config.socket(),
             new SocketUsers(config.node().value()),
-            threads -> new ApiHttpHandler(backend::ask, backend::role, ApiHttpHandler.Timeouts.SOCKET, threads));
+            threads ->
+                new ApiHttpHandler(
+                    backend::ask, backend::role, ApiHttpHandler.Timeouts.SOCKET, threads));
     admit();
     if (config.console().opening() == NodeConfig.Opening.ALWAYS
         || Files.exists(config.stateDirectory().resolve(WebConsole.SESSIONS))) {

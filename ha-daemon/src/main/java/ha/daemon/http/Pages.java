@@ -1,9 +1,9 @@
 package ha.daemon.http;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
 import ha.api.ApiError;
+import ha.api.RequestError;
 import ha.daemon.call.ApiReply;
+import ha.model.message.Fix;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -54,7 +54,11 @@ final class Pages {
         reads ? found.computeIfAbsent(path.equals("/") ? "/index.html" : path, Pages::read) : null;
     if (file == null) {
       ApiHttpHandler.send(
-          ApiReply.failed(ApiError.Kind.NOT_FOUND, RequestError.NO_SUCH_ENDPOINT, "no such page", Fix.advice("open the start page, /")),
+          ApiReply.failed(
+              ApiError.Kind.NOT_FOUND,
+              RequestError.NO_SUCH_ENDPOINT,
+              "no such page",
+              Fix.advice("open the start page, /")),
           response,
           callback);
       return;

@@ -69,7 +69,8 @@ final class Sessions {
         }
       }
     } catch (IOException | RuntimeException e) {
-      LOG.warn("all console sessions have ended, because {} cannot be read: {}", file, e.toString());
+      LOG.warn(
+          "all console sessions have ended, because {} cannot be read: {}", file, e.toString());
     }
   }
 

@@ -1,9 +1,9 @@
 package ha.daemon.http;
-import ha.model.message.Fix;
-import ha.daemon.call.DaemonError;
 
 import ha.api.ApiError;
 import ha.api.Refusal;
+import ha.daemon.call.DaemonError;
+import ha.model.message.Fix;
 import ha.model.system.FileOwner;
 import java.io.IOException;
 import java.io.InputStream;
@@ -129,8 +129,12 @@ final class SocketUsers {
 
   /** The error for a caller whose name or groups could not be looked up in time. */
   static Refusal directoryTimeout(Duration timeout) {
-    return new Refusal(ApiError.Kind.TIMED_OUT, DaemonError.USER_LOOKUP_TIMEOUT, "the user directory (such as LDAP) did not respond within "
+    return new Refusal(
+        ApiError.Kind.TIMED_OUT,
+        DaemonError.USER_LOOKUP_TIMEOUT,
+        "the user directory (such as LDAP) did not respond within "
             + timeout.toSeconds()
-            + " s, so your role is unknown", Fix.advice("retry later, or run the command as root"));
+            + " s, so your role is unknown",
+        Fix.advice("retry later, or run the command as root"));
   }
 }

@@ -1,6 +1,4 @@
 package ha.daemon.http;
-import ha.model.message.Fix;
-import ha.daemon.call.DaemonError;
 
 import ha.api.ApiError.Kind;
 import ha.api.ConsoleClosed;
@@ -10,7 +8,9 @@ import ha.api.Endpoints;
 import ha.api.ServerCertificate;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.daemon.call.DaemonError;
 import ha.model.definition.AccessRole;
+import ha.model.message.Fix;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +57,10 @@ public final class WebConsole implements AutoCloseable {
 
   /** Opens the port soon if it is to be open. */
   public WebConsole(
-      NodeConfig.Console config, Path stateDirectory, ListenerBackend backend, InstantSource clock) {
+      NodeConfig.Console config,
+      Path stateDirectory,
+      ListenerBackend backend,
+      InstantSource clock) {
     this(config, stateDirectory, backend, clock, EventStreams.BEAT);
   }
 
@@ -87,7 +90,11 @@ public final class WebConsole implements AutoCloseable {
 
   private ApiReply link(ApiCall call) {
     if (config.opening() == NodeConfig.Opening.NEVER) {
-      return ApiReply.failed(Kind.REFUSED, DaemonError.CONSOLE_UNAVAILABLE, backend.node() + " has no console: its had.yaml sets 'console: never'", Fix.advice("use another node, or remove that line and restart had"));
+      return ApiReply.failed(
+          Kind.REFUSED,
+          DaemonError.CONSOLE_UNAVAILABLE,
+          backend.node() + " has no console: its had.yaml sets 'console: never'",
+          Fix.advice("use another node, or remove that line and restart had"));
     }
     try {
       ConsoleRequest request = call.read(ConsoleRequest.class);
@@ -108,7 +115,11 @@ public final class WebConsole implements AutoCloseable {
     } catch (IllegalArgumentException e) {
       return ApiReply.malformed(e);
     } catch (IOException e) {
-      return ApiReply.failed(Kind.REFUSED, DaemonError.CONSOLE_UNAVAILABLE, "the console of " + backend.node() + " cannot be started: " + e.getMessage(), Fix.advice("fix the cause and try again; restart had if you change had.yaml"));
+      return ApiReply.failed(
+          Kind.REFUSED,
+          DaemonError.CONSOLE_UNAVAILABLE,
+          "the console of " + backend.node() + " cannot be started: " + e.getMessage(),
+          Fix.advice("fix the cause and try again; restart had if you change had.yaml"));
     }
   }
 

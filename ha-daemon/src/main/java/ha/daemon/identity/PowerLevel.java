@@ -1,11 +1,11 @@
 package ha.daemon.identity;
 
-import ha.model.definition.DeviceTrait;
 import ha.fencing.FenceTopology;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.definition.Definitions;
+import ha.model.definition.DeviceTrait;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.UnreliableFenceAgent;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package ha.daemon.runtime;
-import ha.daemon.runtime.config.ConfigLoader;
 
 import ha.api.Product;
 import ha.daemon.api.ApiHandler;
 import ha.daemon.core.NodeCore;
+import ha.daemon.runtime.config.ConfigLoader;
 import ha.membership.agreement.AgreementConfig;
 import ha.membership.agreement.Build;
 import ha.membership.ledger.Durable;
@@ -14,9 +14,9 @@ import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.system.TextFile;
 import ha.model.system.TextFile.NotText;
-import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.ReadResult;
+import ha.model.yaml.syntax.Finding;
 import ha.policy.Scheduler;
 import java.io.IOException;
 import java.time.Instant;
@@ -61,7 +61,8 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
 
   private static Bootstrap of(String yaml, String label, boolean fromFile)
       throws Daemon.CannotStart {
-    ReadResult read = fromFile ? ConfigLoader.read(label, yaml) : ConfigLoader.readRecorded(label, yaml);
+    ReadResult read =
+        fromFile ? ConfigLoader.read(label, yaml) : ConfigLoader.readRecorded(label, yaml);
     if (read.definitions().isEmpty()) {
       throw erroneous(read.findings());
     }

@@ -1,9 +1,9 @@
 package ha.daemon.runtime;
-import ha.daemon.runtime.loop.WorkThread;
-import ha.daemon.runtime.host.StateDiskCheck;
-import ha.daemon.runtime.host.HostMonitor;
 
 import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.runtime.host.HostMonitor;
+import ha.daemon.runtime.host.StateDiskCheck;
+import ha.daemon.runtime.loop.WorkThread;
 import ha.fencing.watchdog.RealTimePriority;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;

@@ -1,11 +1,4 @@
 package ha.daemon.runtime;
-import ha.model.message.Fix;
-import ha.daemon.call.DaemonError;
-import ha.api.RequestError;
-import ha.daemon.runtime.logging.RecentLog;
-import ha.daemon.runtime.host.DaemonUnit;
-import ha.daemon.runtime.loop.Loop;
-import ha.daemon.runtime.host.InstalledVersion;
 
 import ha.api.ApiError;
 import ha.api.Endpoints;
@@ -15,16 +8,23 @@ import ha.api.NodeLacks;
 import ha.api.NodeLacks.Lack;
 import ha.api.NodeNeeds;
 import ha.api.Product;
+import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.blackbox.BlackBox;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.Considered;
+import ha.daemon.call.DaemonError;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.runtime.host.DaemonUnit;
+import ha.daemon.runtime.host.InstalledVersion;
+import ha.daemon.runtime.logging.RecentLog;
+import ha.daemon.runtime.loop.Loop;
 import ha.daemon.secret.SecretCalls;
 import ha.model.NodeName;
 import ha.model.json.Json;
+import ha.model.message.Fix;
 import ha.model.system.TextFile;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
@@ -56,7 +56,8 @@ final class NodeFactsAdapter implements AutoCloseable {
   /** With other nodes; longer than these take for what they can tell. */
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-  private static final ApiReply SILENT = ApiReply.failed(ApiError.Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "no answer");
+  private static final ApiReply SILENT =
+      ApiReply.failed(ApiError.Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "no answer");
 
   private final NodeConfig config;
   private final BlackBox blackBox;
@@ -117,7 +118,11 @@ final class NodeFactsAdapter implements AutoCloseable {
         case CoreEffect.GatherFacts(long _, ApiCall call) -> answer(call);
       };
     } catch (RuntimeException e) {
-      return ApiReply.failed(ApiError.Kind.INTERNAL, RequestError.INTERNAL_ERROR, "cannot collect the node's information: " + e, Fix.run("journalctl", "-u", "had"));
+      return ApiReply.failed(
+          ApiError.Kind.INTERNAL,
+          RequestError.INTERNAL_ERROR,
+          "cannot collect the node's information: " + e,
+          Fix.run("journalctl", "-u", "had"));
     }
   }
 
@@ -141,7 +146,11 @@ final class NodeFactsAdapter implements AutoCloseable {
       DaemonUnit.restart();
       return ApiReply.ok(new Here(config.node()));
     } catch (IOException e) {
-      return ApiReply.failed(ApiError.Kind.REFUSED, DaemonError.DAEMON_RESTART_FAILED, config.node() + " cannot restart its daemon: " + e.getMessage(), Fix.run("systemctl", "restart", "had").after("on that node, run"));
+      return ApiReply.failed(
+          ApiError.Kind.REFUSED,
+          DaemonError.DAEMON_RESTART_FAILED,
+          config.node() + " cannot restart its daemon: " + e.getMessage(),
+          Fix.run("systemctl", "restart", "had").after("on that node, run"));
     }
   }
 

@@ -1,8 +1,4 @@
 package ha.daemon.runtime;
-import ha.daemon.runtime.messaging.MessageAdapter;
-import ha.daemon.runtime.config.ConfigLoader;
-import ha.daemon.runtime.messaging.DaemonMessage;
-import ha.daemon.runtime.messaging.CompactHeartbeat;
 
 import ha.api.Endpoint;
 import ha.api.Endpoints;
@@ -16,6 +12,10 @@ import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.state.NodeActivity;
 import ha.daemon.controller.state.NodeReport;
 import ha.daemon.core.NodeCore;
+import ha.daemon.runtime.config.ConfigLoader;
+import ha.daemon.runtime.messaging.CompactHeartbeat;
+import ha.daemon.runtime.messaging.DaemonMessage;
+import ha.daemon.runtime.messaging.MessageAdapter;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.PeerMessage;
@@ -119,7 +119,8 @@ final class WarmUp {
     LOG.debug("warm-up took {} ms", Duration.ofNanos(System.nanoTime() - began).toMillis());
     switch (end) {
       case WHOLE -> {}
-      case OUT_OF_TIME -> LOG.info("this server is slow: the warm-up was stopped after {}", longest);
+      case OUT_OF_TIME ->
+          LOG.info("this server is slow: the warm-up was stopped after {}", longest);
       case STUCK -> LOG.warn("Bug: the warm-up did not finish");
     }
   }
@@ -178,7 +179,8 @@ final class WarmUp {
         .anyMatch(core ->
             core.controller().isSettled()
                 && core.situation().leading().isPresent()
-                && Objects.requireNonNull(actors.get(STAYS)).core().holding() == NodeActivity.SOMETHING);
+                && Objects.requireNonNull(actors.get(STAYS)).core().holding()
+                    == NodeActivity.SOMETHING);
   }
 
   private boolean passUntil(BooleanSupplier over) {

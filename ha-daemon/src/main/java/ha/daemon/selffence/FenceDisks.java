@@ -1,12 +1,12 @@
 package ha.daemon.selffence;
 
-import ha.model.definition.DeviceTrait;
 import ha.fencing.FenceTopology;
 import ha.fencing.disk.DiskDeviceFactory;
 import ha.fencing.disk.DiskWatch;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.definition.DeviceTrait;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

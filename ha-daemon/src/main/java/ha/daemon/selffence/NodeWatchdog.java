@@ -194,7 +194,8 @@ public final class NodeWatchdog {
     }
     if (!recorded && mayHold) {
       LOG.warn("the watchdog stays armed, because other nodes may rely on it");
-      blackBox.note(Note.Kind.WATCHDOG_STARVED, "it stays armed, because other nodes may rely on it");
+      blackBox.note(
+          Note.Kind.WATCHDOG_STARVED, "it stays armed, because other nodes may rely on it");
       return;
     }
     try {

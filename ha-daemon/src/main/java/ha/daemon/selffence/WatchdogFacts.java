@@ -45,7 +45,8 @@ public record WatchdogFacts(
         ? Optional.of(
             "this node has no lease"
                 + disk
-                + " and still runs resources; the reset is canceled if they stop or the node rejoins")
+                + " and still runs resources; the reset is canceled if they stop or the node"
+                + " rejoins")
         : Optional.empty();
   }
 

@@ -1,9 +1,9 @@
 package ha.daemon.selffence;
 
-import ha.model.definition.DeviceTrait;
 import ha.fencing.FenceTopology;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.definition.DeviceTrait;
 import ha.model.definition.FenceDeviceDefinition;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,4 @@
 package ha.daemon.api;
-import ha.daemon.api.replica.ReplicaHandler;
-import ha.daemon.api.view.ApiView;
-import ha.daemon.controller.state.LeaderView;
 
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.Endpoints;
@@ -9,8 +6,11 @@ import ha.api.FencePeerAnswer;
 import ha.api.FencePeerRequest;
 import ha.api.MetricFacts;
 import ha.api.Refusal;
+import ha.daemon.api.replica.ReplicaHandler;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.Considered;
+import ha.daemon.controller.state.LeaderView;
 import ha.daemon.controller.state.NodeReport;
 import ha.membership.agreement.Build;
 import ha.model.NodeName;

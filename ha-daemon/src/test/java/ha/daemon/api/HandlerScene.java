@@ -1,7 +1,4 @@
 package ha.daemon.api;
-import ha.daemon.api.config.ApplyHandler;
-import ha.daemon.api.view.ApiView;
-import ha.daemon.controller.state.LeaderView;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,12 +10,15 @@ import ha.api.Endpoints;
 import ha.api.MetricFacts;
 import ha.api.Order;
 import ha.api.OrderRequest;
+import ha.daemon.api.config.ApplyHandler;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.Considered;
 import ha.daemon.call.Lane;
 import ha.daemon.controller.state.InFlight;
+import ha.daemon.controller.state.LeaderView;
 import ha.daemon.controller.state.NodeReport;
 import ha.membership.agreement.Build;
 import ha.model.Incarnation;
@@ -152,13 +152,16 @@ public abstract class HandlerScene {
   }
 
   /** With what is considered elsewhere considered at once. */
-  protected static List<ApiEffect> considered(ApiHandler handler, List<ApiEffect> effects, ApiView s) {
+  protected static List<ApiEffect> considered(
+      ApiHandler handler, List<ApiEffect> effects, ApiView s) {
     List<ApiEffect> all = new ArrayList<>();
     for (ApiEffect effect : effects) {
       if (effect instanceof ApiEffect.Consider(long number, Lane _, Supplier<Considered> work)) {
         all.addAll(
             considered(
-                handler, handler.considered(number, work.get(), Precondition.of(s), () -> s, NOW), s));
+                handler,
+                handler.considered(number, work.get(), Precondition.of(s), () -> s, NOW),
+                s));
       } else {
         all.add(effect);
       }

@@ -1,8 +1,8 @@
 package ha.daemon.api;
-import ha.daemon.api.config.NodeChanges;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.api.config.NodeChanges;
 import ha.model.Incarnation;
 import ha.model.ledger.LedgerEntry;
 import java.util.Optional;

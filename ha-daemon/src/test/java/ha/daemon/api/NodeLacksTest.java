@@ -1,6 +1,4 @@
 package ha.daemon.api;
-import ha.daemon.api.config.MissingPrerequisites;
-import ha.daemon.api.view.ApiView;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +14,8 @@ import ha.api.OrderRequest;
 import ha.api.PlanSummary;
 import ha.api.PlanSummary.Downtime;
 import ha.api.PlanSummary.Step;
+import ha.daemon.api.config.MissingPrerequisites;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.Considered;
@@ -182,7 +182,8 @@ class NodeLacksTest extends HandlerScene {
             List.of());
 
     PlanSummary plan =
-        new MissingPrerequisites(definitions().orElseThrow(), new TreeMap<>(), answers).in(hoped, Map.of());
+        new MissingPrerequisites(definitions().orElseThrow(), new TreeMap<>(), answers)
+            .in(hoped, Map.of());
 
     assertThat(plan.steps())
         .extracting(Step::reason)

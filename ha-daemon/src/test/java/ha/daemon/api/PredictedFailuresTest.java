@@ -1,7 +1,4 @@
 package ha.daemon.api;
-import ha.daemon.api.config.MissingPrerequisites;
-import ha.daemon.api.status.RedundancyWarnings;
-import ha.daemon.api.view.PlanSummaries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +7,9 @@ import ha.api.NodeLacks.Lack;
 import ha.api.PlanSummary;
 import ha.api.PlanSummary.Step;
 import ha.api.StatusProblem;
+import ha.daemon.api.config.MissingPrerequisites;
+import ha.daemon.api.status.RedundancyWarnings;
+import ha.daemon.api.view.PlanSummaries;
 import ha.daemon.controller.plan.Decider;
 import ha.model.NodeName;
 import ha.model.ResourceId;

@@ -1,11 +1,11 @@
 package ha.daemon.api;
-import ha.daemon.api.request.OperatorRequestHandler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.Order;
 import ha.api.Order.TicketOrder.State;
 import ha.api.Refusal;
+import ha.daemon.api.request.OperatorRequestHandler;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.plan.PlanInputs;
 import ha.model.definition.Definitions;

@@ -1,8 +1,8 @@
 package ha.daemon.controller;
-import ha.daemon.controller.state.FenceRequests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.controller.state.FenceRequests;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Term;

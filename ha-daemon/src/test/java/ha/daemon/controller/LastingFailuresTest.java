@@ -1,13 +1,13 @@
 package ha.daemon.controller;
-import ha.daemon.controller.state.NodeHistory;
-import ha.daemon.controller.state.IndexedDefinitions;
-import ha.daemon.controller.state.FailureRules;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.EPOCH;
 import static ha.daemon.controller.Samples.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.controller.state.FailureRules;
+import ha.daemon.controller.state.IndexedDefinitions;
+import ha.daemon.controller.state.NodeHistory;
 import ha.model.OperationKey;
 import ha.model.Term;
 import ha.model.definition.AgentRef;

@@ -1,9 +1,4 @@
 package ha.daemon.controller;
-import ha.daemon.controller.state.OperationNote;
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.event.ControllerMessage;
-import ha.daemon.controller.event.ControllerEffect;
-import ha.daemon.controller.state.IncomingMigration;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
@@ -12,11 +7,16 @@ import static ha.daemon.controller.Samples.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.executor.OperationRequest;
+import ha.daemon.controller.event.ControllerEffect;
+import ha.daemon.controller.event.ControllerMessage;
 import ha.daemon.controller.event.ControllerMessage.Change;
 import ha.daemon.controller.event.ControllerMessage.CommandAccepted;
 import ha.daemon.controller.event.ControllerMessage.Forget;
 import ha.daemon.controller.event.ControllerMessage.Report;
 import ha.daemon.controller.event.ControllerMessage.RunOperation;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.IncomingMigration;
+import ha.daemon.controller.state.OperationNote;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -325,7 +325,8 @@ final class MemberCommandsTest {
     alice.step(
         new CoreEvent.OperationEnded(
             Optional.of("1.1"), Samples.result(START_ON_ALICE, OcfExitCode.NOT_RUNNING, EPOCH)));
-    IncomingMigration arrival = new IncomingMigration(WEB, BOB, new Incarnation(1), Optional.empty());
+    IncomingMigration arrival =
+        new IncomingMigration(WEB, BOB, new Incarnation(1), Optional.empty());
 
     alice.hear(BOB, new ControllerMessage.ExpectArrival(alice.term(), "1.2", arrival));
 
@@ -353,7 +354,8 @@ final class MemberCommandsTest {
   @Test
   void cancelledArrivalIsHeldUntilItIsProbed() {
     alice.follow(BOB);
-    IncomingMigration arrival = new IncomingMigration(WEB, BOB, new Incarnation(1), Optional.empty());
+    IncomingMigration arrival =
+        new IncomingMigration(WEB, BOB, new Incarnation(1), Optional.empty());
     alice.hear(BOB, new ControllerMessage.ExpectArrival(alice.term(), "1.1", arrival));
 
     alice.hear(BOB, new ControllerMessage.Forget(alice.term(), "1.2", WEB));

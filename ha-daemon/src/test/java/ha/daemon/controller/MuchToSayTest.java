@@ -1,13 +1,13 @@
 package ha.daemon.controller;
-import ha.daemon.controller.state.ResultText;
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.event.ControllerMessage;
-import ha.daemon.controller.event.ControllerEffect;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.controller.event.ControllerEffect;
+import ha.daemon.controller.event.ControllerMessage;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.ResultText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,4 @@
 package ha.daemon.controller;
-import ha.daemon.controller.event.ControllerMessage;
-import ha.daemon.controller.event.ControllerEffect;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
@@ -8,6 +6,8 @@ import static ha.daemon.controller.Samples.EPOCH;
 import static ha.daemon.controller.Samples.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.controller.event.ControllerEffect;
+import ha.daemon.controller.event.ControllerMessage;
 import ha.daemon.controller.event.ControllerMessage.Change;
 import ha.daemon.controller.event.ControllerMessage.CommandAccepted;
 import ha.daemon.controller.event.ControllerMessage.Report;

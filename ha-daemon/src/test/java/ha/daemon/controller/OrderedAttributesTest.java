@@ -1,10 +1,10 @@
 package ha.daemon.controller;
-import ha.daemon.controller.event.CoreEvent;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.controller.event.CoreEvent;
 import ha.membership.agreement.AgreementEffect;
 import ha.model.Incarnation;
 import ha.model.NodeName;

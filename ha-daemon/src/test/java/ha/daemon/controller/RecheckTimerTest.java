@@ -1,11 +1,11 @@
 package ha.daemon.controller;
-import ha.daemon.controller.event.CoreEvent;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.daemon.controller.event.CoreEffect.WakeAt;
+import ha.daemon.controller.event.CoreEvent;
 import ha.model.Score;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;

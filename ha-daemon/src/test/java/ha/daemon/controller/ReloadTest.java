@@ -1,10 +1,10 @@
 package ha.daemon.controller;
-import ha.daemon.controller.state.NodeHistory;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.EPOCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.controller.state.NodeHistory;
 import ha.model.definition.Definitions;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;

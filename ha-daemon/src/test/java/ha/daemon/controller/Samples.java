@@ -54,7 +54,8 @@ public final class Samples {
     return read.definitions();
   }
 
-  public static PlannedAction.Operation operation(ResourceId resource, String operation, NodeName node) {
+  public static PlannedAction.Operation operation(
+      ResourceId resource, String operation, NodeName node) {
     boolean probe = operation.equals("monitor");
     return new PlannedAction.Operation(
         resource,

@@ -1,16 +1,16 @@
 package ha.daemon.controller;
-import ha.daemon.controller.plan.PreparedPlan;
-import ha.daemon.controller.state.Now;
-import ha.daemon.controller.state.NodeReport;
-import ha.daemon.controller.plan.Decider;
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.event.ControllerMessage;
-import ha.daemon.controller.event.ControllerEvent;
-import ha.daemon.controller.event.ControllerEffect;
 
 import ha.agents.executor.OperationRequest;
+import ha.daemon.controller.event.ControllerEffect;
+import ha.daemon.controller.event.ControllerEvent;
+import ha.daemon.controller.event.ControllerMessage;
 import ha.daemon.controller.event.CoreEffect.RunAgent;
 import ha.daemon.controller.event.CoreEffect.SendController;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.plan.Decider;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.state.NodeReport;
+import ha.daemon.controller.state.Now;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.AgreementEvent.Append;

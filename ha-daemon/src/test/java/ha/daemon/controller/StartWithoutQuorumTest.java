@@ -1,8 +1,8 @@
 package ha.daemon.controller;
-import ha.daemon.controller.event.CoreEvent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.controller.event.CoreEvent;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;

@@ -1,11 +1,11 @@
 package ha.daemon.controller;
-import ha.daemon.controller.event.ControllerEffect;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
 import static ha.daemon.controller.Samples.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.controller.event.ControllerEffect;
 import ha.daemon.controller.event.ControllerMessage.Change;
 import ha.daemon.controller.event.ControllerMessage.CommandAccepted;
 import ha.daemon.controller.event.ControllerMessage.Report;

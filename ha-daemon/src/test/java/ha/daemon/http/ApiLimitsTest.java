@@ -1,12 +1,11 @@
 package ha.daemon.http;
-import ha.api.ApiError;
-import java.util.TreeMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.api.ApiClient;
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ConfigRevisions;
 import ha.api.Endpoints;
@@ -51,7 +50,9 @@ final class ApiLimitsTest {
     var timeouts = new ApiHttpHandler.Timeouts(bodyTimeout, Duration.ofMillis(10), NEVER);
     server =
         ApiServer.start(
-            socket(), users, threads -> new ApiHttpHandler(this::answer, _ -> role, timeouts, threads));
+            socket(),
+            users,
+            threads -> new ApiHttpHandler(this::answer, _ -> role, timeouts, threads));
     server.admit(true);
   }
 
@@ -73,7 +74,15 @@ final class ApiLimitsTest {
     return CompletableFuture.completedFuture(
         role.isPresent()
             ? ApiReply.ok(new ConfigRevisions(0, List.of()))
-            : ApiReply.failed(new ApiError(Kind.DENIED, call.user() + " has no role", "", "", "", Optional.empty(), List.of())));
+            : ApiReply.failed(
+                new ApiError(
+                    Kind.DENIED,
+                    call.user() + " has no role",
+                    "",
+                    "",
+                    "",
+                    Optional.empty(),
+                    List.of())));
   }
 
   private Reply<ConfigRevisions> ask() {

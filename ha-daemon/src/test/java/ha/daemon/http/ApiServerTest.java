@@ -1,5 +1,4 @@
 package ha.daemon.http;
-import java.util.TreeMap;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -66,7 +65,9 @@ final class ApiServerTest {
     return CompletableFuture.completedFuture(
         call.path().startsWith("/v1/")
             ? NOTHING
-            : ApiReply.failed(new ApiError(Kind.NOT_FOUND, "no such endpoint", "", "", "", Optional.empty(), List.of())));
+            : ApiReply.failed(
+                new ApiError(
+                    Kind.NOT_FOUND, "no such endpoint", "", "", "", Optional.empty(), List.of())));
   }
 
   private <Q extends Record, A> Reply<A> ask(Endpoint<Q, A> endpoint, Q request) {

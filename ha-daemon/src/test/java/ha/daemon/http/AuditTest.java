@@ -1,5 +1,4 @@
 package ha.daemon.http;
-import java.util.TreeMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,7 +39,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class AuditTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final ApiReply DONE = new ApiReply(200, "{}");
-  private static final ApiReply DENIED = ApiReply.failed(new ApiError(ApiError.Kind.DENIED, "not you", "", "", "", Optional.empty(), List.of()));
+  private static final ApiReply DENIED =
+      ApiReply.failed(
+          new ApiError(ApiError.Kind.DENIED, "not you", "", "", "", Optional.empty(), List.of()));
   private static final HttpCaller ANNA =
       new HttpCaller("anna(root)@alice", Optional.empty(), Optional.of("192.0.2.1"));
 
@@ -103,7 +104,13 @@ final class AuditTest {
     call(ANNA, Endpoints.STATUS, new Queries.All(), DONE);
     call(ANNA, Endpoints.PREVIEW, standby(""), DONE);
     call(ANNA, Endpoints.CONFIG, new Queries.All(), DENIED);
-    call(ANNA, Endpoints.ORDER, standby(""), ApiReply.failed(new ApiError(ApiError.Kind.NO_QUORUM, "alone", "", "", "", Optional.empty(), List.of())));
+    call(
+        ANNA,
+        Endpoints.ORDER,
+        standby(""),
+        ApiReply.failed(
+            new ApiError(
+                ApiError.Kind.NO_QUORUM, "alone", "", "", "", Optional.empty(), List.of())));
 
     assertThat(entries())
         .map(e -> e.result() + " " + e.what() + ": " + e.detail())

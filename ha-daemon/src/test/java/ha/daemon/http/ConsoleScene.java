@@ -81,7 +81,11 @@ abstract class ConsoleScene {
   void open() throws IOException, GeneralSecurityException {
     PrivateFiles.replace(directory.resolve("console-certificate.pem"), CERTIFICATE.pem());
     Audit audit =
-        new Audit(directory, ALICE, call -> AccessControl.role(call, Optional.of(definitions)), () -> now);
+        new Audit(
+            directory,
+            ALICE,
+            call -> AccessControl.role(call, Optional.of(definitions)),
+            () -> now);
     backend = new ListenerBackend(ALICE, this::answer, () -> definitions, new Callers(), audit);
     console = console(NodeConfig.Opening.ON_REQUEST, Optional.empty());
     KeyStore trusted = KeyStore.getInstance("PKCS12");

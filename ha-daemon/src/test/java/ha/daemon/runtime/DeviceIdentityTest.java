@@ -1,7 +1,4 @@
 package ha.daemon.runtime;
-import ha.daemon.runtime.fence.FenceAdapter;
-import ha.daemon.runtime.config.ConfigLoader;
-import ha.daemon.runtime.fence.MemberRole;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +14,9 @@ import ha.daemon.identity.LevelEvidence;
 import ha.daemon.identity.LevelEvidence.Trust;
 import ha.daemon.identity.PowerLevel;
 import ha.daemon.identity.SharedEvidence;
+import ha.daemon.runtime.config.ConfigLoader;
+import ha.daemon.runtime.fence.FenceAdapter;
+import ha.daemon.runtime.fence.MemberRole;
 import ha.fencing.ipmi.MachineUuid;
 import ha.fencing.ipmi.sim.BmcFaults;
 import ha.fencing.ipmi.sim.BmcUser;

@@ -216,7 +216,15 @@ class KeyChangeTest {
   @Test
   void anOlderDaemonIsNamedBeforeAnythingIsChanged() {
     ApiReply unknown =
-        ApiReply.failed(new ApiError(ApiError.Kind.NOT_FOUND, "no such endpoint: POST /v1/node-secrets", "", "", "", Optional.empty(), List.of()));
+        ApiReply.failed(
+            new ApiError(
+                ApiError.Kind.NOT_FOUND,
+                "no such endpoint: POST /v1/node-secrets",
+                "",
+                "",
+                "",
+                Optional.empty(),
+                List.of()));
     SecretCalls calls =
         alice(call ->
             call.query().contains("bob")

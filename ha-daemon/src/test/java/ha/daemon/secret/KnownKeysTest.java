@@ -78,7 +78,8 @@ class KnownKeysTest {
   void anotherKeyIsAcceptedOnlyOfOneThatIsAway() throws Exception {
     NodeKeys bob = bob();
     KeyAcceptance wanted = new KeyAcceptance(ALICE, FRESH.text());
-    assertThatThrownBy(() -> bob.accept(wanted, "root@bob")).hasMessageContaining("is online with a different key");
+    assertThatThrownBy(() -> bob.accept(wanted, "root@bob"))
+        .hasMessageContaining("is online with a different key");
     atBob.there.remove(ALICE);
     assertThatThrownBy(() -> bob.accept(new KeyAcceptance(ALICE, "abc"), "root@bob"))
         .hasMessageContaining("43 characters");

@@ -54,7 +54,10 @@ final class Wires {
       return CompletableFuture.completedFuture(ApiReply.ok(status()));
     }
     NodeName to = QueryString.read(call.query(), Queries.OfNode.class).node();
-    ApiReply reply = ApiReply.failed(new ApiError(ApiError.Kind.TIMED_OUT, "no answer", "", "", "", Optional.empty(), List.of()));
+    ApiReply reply =
+        ApiReply.failed(
+            new ApiError(
+                ApiError.Kind.TIMED_OUT, "no answer", "", "", "", Optional.empty(), List.of()));
     if (left > 0 || (left == 0 && onlyAnswerLost)) {
       ApiReply done = Optional.ofNullable(calls.get(to)).orElseThrow().answer(call);
       reply = left > 0 ? done : reply;

@@ -13,7 +13,8 @@ final class WatchdogFactsTest {
   }
 
   private static WatchdogFacts facts(boolean mayAct, boolean disks) {
-    return new WatchdogFacts(mayAct, NodeActivity.SOMETHING, disks, Optional.empty(), Optional.empty());
+    return new WatchdogFacts(
+        mayAct, NodeActivity.SOMETHING, disks, Optional.empty(), Optional.empty());
   }
 
   @Test
@@ -47,7 +48,11 @@ final class WatchdogFactsTest {
   void aMemberThatIsToBeFencedIsResetThoughItMayAct() {
     WatchdogFacts ordered =
         new WatchdogFacts(
-            true, NodeActivity.SOMETHING, true, Optional.of("stop of web failed"), Optional.empty());
+            true,
+            NodeActivity.SOMETHING,
+            true,
+            Optional.of("stop of web failed"),
+            Optional.empty());
 
     assertThat(ordered.resetReason(WatchdogPromise.AUTHORITY, true).orElseThrow())
         .contains("stop of web");

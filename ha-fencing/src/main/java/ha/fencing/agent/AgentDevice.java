@@ -112,7 +112,9 @@ final class AgentDevice implements FenceDevice {
       AgentRun run = run("off", target, deadline);
       return run.exited(0)
           ? new FenceResult(
-              Cause.OFF_CONFIRMED, PowerState.OFF, "not verified, because the agent has no status action")
+              Cause.OFF_CONFIRMED,
+              PowerState.OFF,
+              "not verified, because the agent has no status action")
           : failed("off", run);
     }
     FenceResult before = read(target, deadline);
@@ -139,7 +141,9 @@ final class AgentDevice implements FenceDevice {
       case ON ->
           run.exited(0)
               ? new FenceResult(
-                  Cause.STILL_ON, PowerState.ON, "the agent reported a successful power-off, but its status is on")
+                  Cause.STILL_ON,
+                  PowerState.ON,
+                  "the agent reported a successful power-off, but its status is on")
               : new FenceResult(Cause.FAILED, PowerState.ON, failed("off", run).detail());
       case UNKNOWN -> run.exited(0) ? unknownAfter(read) : failed("off", run);
     };
@@ -158,7 +162,8 @@ final class AgentDevice implements FenceDevice {
   private static FenceResult unknownAfter(FenceResult read) {
     return FenceResult.failed(
         read.success() ? Cause.TIMEOUT : read.cause(),
-        "the agent reported a successful power-off, but its status could not be read: " + read.detail());
+        "the agent reported a successful power-off, but its status could not be read: "
+            + read.detail());
   }
 
   private FenceResult switchOn(Target target, Deadline deadline)
@@ -179,7 +184,9 @@ final class AgentDevice implements FenceDevice {
     FenceResult read = awaitPower(PowerState.ON, target, deadline);
     return read.power() == PowerState.OFF
         ? new FenceResult(
-            Cause.STILL_OFF, PowerState.OFF, "the agent reported a successful power-on, but its status is off")
+            Cause.STILL_OFF,
+            PowerState.OFF,
+            "the agent reported a successful power-on, but its status is off")
         : read;
   }
 
@@ -239,7 +246,10 @@ final class AgentDevice implements FenceDevice {
       }
       AgentRun run = AgentProcess.run(settings.program(), input, deadline);
       return new AgentRun(
-          run.exitCode(), run.output(), run.lastWords(secrets, settings.parameters()), run.started());
+          run.exitCode(),
+          run.output(),
+          run.lastWords(secrets, settings.parameters()),
+          run.started());
     } finally {
       Arrays.fill(input, (byte) 0);
       secrets.forEach(Secret::close);

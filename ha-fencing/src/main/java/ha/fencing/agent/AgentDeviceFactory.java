@@ -147,14 +147,16 @@ public final class AgentDeviceFactory implements DeviceFactory {
     if (!believed) {
       in.problem(
           agent
-              + " cannot read the power state, so a power-off cannot be verified; set 'trust-agent: yes' to accept the agent's result without verification");
+              + " cannot read the power state, so a power-off cannot be verified; set 'trust-agent:"
+              + " yes' to accept the agent's result without verification");
     }
     boolean cutsOff = metadata.onAtJoin() || agent.equals(SECURITY_GROUPS);
     if (cutsOff && !unfences) {
       // A node that was never let in would be read as off, and one that was fenced be let in again.
       in.problem(
           agent
-              + " isolates a node instead of powering it off, so it must restore access when the node joins; set 'unfence: true'");
+              + " isolates a node instead of powering it off, so it must restore access when the"
+              + " node joins; set 'unfence: true'");
     }
   }
 
@@ -215,10 +217,14 @@ public final class AgentDeviceFactory implements DeviceFactory {
       NavigableMap<String, String> plain, NavigableMap<String, Path> secrets, boolean verifiable) {
     List<String> warnings = new ArrayList<>();
     if ("cycle".equals(plain.get("method"))) {
-      warnings.add("method=cycle is ignored, because it cannot be verified; nodes are powered off and then on");
+      warnings.add(
+          "method=cycle is ignored, because it cannot be verified; nodes are powered off and then"
+              + " on");
     }
     if (plain.containsKey(MISSING_AS_OFF)) {
-      warnings.add("missing-as-off is ignored, because a node that the device does not know may still be running");
+      warnings.add(
+          "missing-as-off is ignored, because a node that the device does not know may still be"
+              + " running");
     }
     if (!verifiable) {
       warnings.add("a power-off cannot be verified; the agent's result is trusted");

@@ -32,7 +32,12 @@ public final class DeviceFactories {
           return factory.build(definition, directory);
         } catch (RuntimeException | ServiceConfigurationError e) {
           return new DeviceBuild.Rejected(
-              List.of(where(definition) + "agent '" + definition.agent() + "' failed with an internal error: " + e));
+              List.of(
+                  where(definition)
+                      + "agent '"
+                      + definition.agent()
+                      + "' failed with an internal error: "
+                      + e));
         }
       }
     }

@@ -118,7 +118,8 @@ final class DiskDevice implements FenceDevice {
     Thread.sleep(Duration.ofNanos(nanos));
     if (!over.passed()) {
       return FenceResult.failed(
-          Cause.TIMEOUT, "the fence message is written; " + seconds(over.remaining()) + " s remaining");
+          Cause.TIMEOUT,
+          "the fence message is written; " + seconds(over.remaining()) + " s remaining");
     }
     DiskMessage present = onDisk(Deadline.after(IO), disk -> disk.message(target.node()));
     return present.equals(sent.message())
@@ -135,7 +136,8 @@ final class DiskDevice implements FenceDevice {
       throws IOException {
     if (target.incarnation().equals(Incarnation.UNKNOWN)) {
       throw new Refused(
-          Cause.BAD_CONFIGURATION, "no incarnation of " + target.node() + " is known that would read the fence message");
+          Cause.BAD_CONFIGURATION,
+          "no incarnation of " + target.node() + " is known that would read the fence message");
     }
     DiskPresence presence = promised(disk, target);
     if (disk.header().nodes().contains(self) && disk.message(self).isFor(first)) {
@@ -170,7 +172,8 @@ final class DiskDevice implements FenceDevice {
       throw new Refused(
           Cause.BAD_CONFIGURATION,
           target.node()
-              + " does not monitor this disk; it needs 'watchdog' in its had.yaml and access to the disk");
+              + " does not monitor this disk; it needs 'watchdog' in its had.yaml and access to the"
+              + " disk");
     }
     boolean any = target.incarnation().equals(Incarnation.UNKNOWN);
     if (!any && !presence.get().covers(target.incarnation())) {

@@ -46,7 +46,9 @@ public final class FenceDisk implements AutoCloseable {
       Optional<DiskHeader> header = blocks.read(0, DiskHeader.class);
       if (header.isEmpty() || header.get().version() != DiskHeader.VERSION) {
         throw new DiskUnusable(
-            path + " is not initialized for fencing; run hactl fence disk create " + Shell.word(path));
+            path
+                + " is not initialized for fencing; run hactl fence disk create "
+                + Shell.word(path));
       }
       return new FenceDisk(path, blocks, header.get());
     } catch (IOException | RuntimeException e) {

@@ -75,7 +75,8 @@ public final class IpmiDevice implements FenceDevice {
   public FenceResult monitor(Target target, Deadline deadline) {
     if (settings.privilege() == Privilege.USER) {
       return FenceResult.failed(
-          Cause.PRIVILEGE, "the privilege level 'user' cannot control the power; set 'privilege: operator'");
+          Cause.PRIVILEGE,
+          "the privilege level 'user' cannot control the power; set 'privilege: operator'");
     }
     return run(settings, deadline, operation -> operation.check(settings.privilege()));
   }
@@ -127,7 +128,8 @@ public final class IpmiDevice implements FenceDevice {
     return back.success()
         ? FenceResult.failed(Cause.BAD_PASSWORD, what + "; the previous password was restored")
         : FenceResult.failed(
-            Cause.FAILED, what + ", and the previous password could not be restored: " + back.detail());
+            Cause.FAILED,
+            what + ", and the previous password could not be restored: " + back.detail());
   }
 
   /**
@@ -156,7 +158,8 @@ public final class IpmiDevice implements FenceDevice {
       IpmiSettings as, Deadline deadline, Function<IpmiOperation, FenceResult> operation) {
     try {
       if (!bmc.enter(deadline)) {
-        return FenceResult.failed(Cause.BUSY, "another operation on this BMC did not finish in time");
+        return FenceResult.failed(
+            Cause.BUSY, "another operation on this BMC did not finish in time");
       }
       try {
         return entered(as, deadline, operation);

@@ -72,7 +72,8 @@ final class IpmiOperation implements AutoCloseable {
       FenceResult failed = result(e);
       return failed.cause() == Cause.PRIVILEGE
           ? FenceResult.failed(
-              Cause.PRIVILEGE, "changing a password requires a BMC account with administrator privilege")
+              Cause.PRIVILEGE,
+              "changing a password requires a BMC account with administrator privilege")
           : failed;
     }
   }
@@ -163,7 +164,9 @@ final class IpmiOperation implements AutoCloseable {
 
   private static FenceResult stillOff(int commands) {
     return new FenceResult(
-        Cause.STILL_OFF, PowerState.OFF, "the power is still off; power-on commands sent: " + commands);
+        Cause.STILL_OFF,
+        PowerState.OFF,
+        "the power is still off; power-on commands sent: " + commands);
   }
 
   private FenceResult unreadable() {
@@ -253,14 +256,16 @@ final class IpmiOperation implements AutoCloseable {
     }
     return seen == PowerState.ON
         ? stillOn()
-        : FenceResult.failed(Cause.TIMEOUT, "the power is reported as off, but this could not be confirmed");
+        : FenceResult.failed(
+            Cause.TIMEOUT, "the power is reported as off, but this could not be confirmed");
   }
 
   private static FenceResult stillOn() {
     return new FenceResult(
         Cause.STILL_ON,
         PowerState.ON,
-        "the power-off was accepted, but the power is still on; check that this BMC belongs to the node");
+        "the power-off was accepted, but the power is still on; check that this BMC belongs to the"
+            + " node");
   }
 
   private static Duration slower(Duration poll) {

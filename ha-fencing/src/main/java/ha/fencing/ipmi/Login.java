@@ -170,7 +170,8 @@ final class Login {
       if (message4.length < end
           || !MessageDigest.isEqual(rakp.code4(sessionKey), Arrays.copyOfRange(message4, 8, end))) {
         throw IpmiFailure.ended(
-            Cause.BAD_PASSWORD, "the password is correct, but the BMC key (Kg) is wrong; check kg-file");
+            Cause.BAD_PASSWORD,
+            "the password is correct, but the BMC key (Kg) is wrong; check kg-file");
       }
       SessionCipher cipher = new SessionCipher(suite, sessionKey);
       return new IpmiSession(link, suite, cipher, consoleSession, bmcSession);

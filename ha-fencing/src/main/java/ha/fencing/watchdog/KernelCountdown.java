@@ -60,12 +60,15 @@ final class KernelCountdown implements Countdown {
       int options = options(file);
       if ((options & ALARM_ONLY) != 0) {
         throw new IOException(
-            path + ": this watchdog only raises an alarm and cannot reset the server; use another watchdog or softdog");
+            path
+                + ": this watchdog only raises an alarm and cannot reset the server; use another"
+                + " watchdog or softdog");
       }
       if ((options & MAGIC_CLOSE) == 0 && !keptAlive) {
         throw new IOException(
             path
-                + ": this watchdog stops when the daemon is killed, so the node would not be reset; load its driver with nowayout=1, or use another watchdog or softdog");
+                + ": this watchdog stops when the daemon is killed, so the node would not be reset;"
+                + " load its driver with nowayout=1, or use another watchdog or softdog");
       }
       if ((options & PRETIMEOUT) != 0) {
         // Else the kernel panics before the time is over: hpwdt 9 s before, when we fed it last.
@@ -122,7 +125,12 @@ final class KernelCountdown implements Countdown {
     }
     if (got != wanted) {
       throw new IOException(
-          path + ": the device uses " + got + " s for " + wanted + " s; configure the timeout that the device uses");
+          path
+              + ": the device uses "
+              + got
+              + " s for "
+              + wanted
+              + " s; configure the timeout that the device uses");
     }
   }
 

@@ -99,7 +99,8 @@ public final class RealTimePriority {
   public static Optional<String> comeFirst() {
     String wanted = Objects.requireNonNullElse(System.getenv(VARIABLE), "1");
     if (!wanted.matches("\\d{1,2}")) {
-      return prefer().or(() -> Optional.of("HAD_PRIORITY=" + wanted + " must be from 0 to " + HIGHEST));
+      return prefer()
+          .or(() -> Optional.of("HAD_PRIORITY=" + wanted + " must be from 0 to " + HIGHEST));
     }
     int priority = Integer.parseInt(wanted);
     if (priority == 0) {

@@ -88,7 +88,9 @@ final class WatchdogDevice implements FenceDevice {
   private static FenceResult notKnown(Target target) {
     return FenceResult.failed(
         Cause.BAD_CONFIGURATION,
-        "the cluster has no record that " + target + " has a watchdog; set 'watchdog' in its had.yaml");
+        "the cluster has no record that "
+            + target
+            + " has a watchdog; set 'watchdog' in its had.yaml");
   }
 
   private static String words(Duration duration) {

@@ -15,7 +15,9 @@ public final class CorruptLedgerException extends IOException {
         where
             + ": "
             + what
-            + ". A crash cannot cause this; the data is damaged, so this node cannot join. If the other nodes are healthy, move the directory away. The node then copies the cluster state from them.");
+            + ". A crash cannot cause this; the data is damaged, so this node cannot join. If the"
+            + " other nodes are healthy, move the directory away. The node then copies the cluster"
+            + " state from them.");
   }
 
   /** What was written is there as it was written, and cannot be read all the same. */

@@ -75,7 +75,8 @@ public final class DirectoryDisk implements Disk {
     }
     channel.close();
     throw new IOException(
-        directory + " is in use by another daemon: stop that daemon, or use a different state directory");
+        directory
+            + " is in use by another daemon: stop that daemon, or use a different state directory");
   }
 
   @Override
@@ -123,7 +124,9 @@ public final class DirectoryDisk implements Disk {
         file
             + " cannot be read ("
             + cause.getMessage()
-            + "); it is part of the cluster state. If the file system is damaged, run fsck. If hactl status on another node shows a leader, you can move the directory away, and this node copies the state from the leader",
+            + "); it is part of the cluster state. If the file system is damaged, run fsck. If"
+            + " hactl status on another node shows a leader, you can move the directory away, and"
+            + " this node copies the state from the leader",
         cause);
   }
 

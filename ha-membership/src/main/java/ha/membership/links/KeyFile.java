@@ -46,7 +46,8 @@ public final class KeyFile {
       channel.force(true);
     } catch (FileAlreadyExistsException e) {
       throw new LinksException(
-          "key file " + file + " already exists; a new key would lock out the nodes that use it", e);
+          "key file " + file + " already exists; a new key would lock out the nodes that use it",
+          e);
     } catch (IOException e) {
       throw new LinksException("cannot write key file " + file + ": " + e.getMessage(), e);
     } finally {

@@ -1,14 +1,13 @@
 package ha.model.detection;
 
-import ha.model.definition.FenceDeviceDefinition;
 import ha.model.Durations;
 import ha.model.definition.ClusterSettings;
 import ha.model.definition.Definitions;
 import ha.model.definition.DetectionBounds;
+import ha.model.definition.FenceDeviceDefinition;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.Set;
 
 /** The times that follow a detection which the cluster has chosen. */
 public final class TimesInForce {

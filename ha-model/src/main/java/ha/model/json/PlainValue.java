@@ -1,5 +1,4 @@
 package ha.model.json;
-import ha.model.message.Code;
 
 import ha.model.DeviceId;
 import ha.model.Incarnation;
@@ -8,6 +7,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.Term;
+import ha.model.message.Code;
 import java.util.List;
 import java.util.function.Function;
 

@@ -16,7 +16,15 @@ import java.util.stream.Collectors;
  */
 public final class CodeCatalog {
   private static final List<String> AREAS =
-      List.of("cluster", "resources", "history", "requests", "commands", "daemon", "configuration", "setup");
+      List.of(
+          "cluster",
+          "resources",
+          "history",
+          "requests",
+          "commands",
+          "daemon",
+          "configuration",
+          "setup");
 
   /**
    * The description of one code.
@@ -57,7 +65,8 @@ public final class CodeCatalog {
 
   private static String read(String area) {
     String file = area + ".md";
-    try (InputStream in = Objects.requireNonNull(CodeCatalog.class.getResourceAsStream(file), file)) {
+    try (InputStream in =
+        Objects.requireNonNull(CodeCatalog.class.getResourceAsStream(file), file)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -37,9 +37,7 @@ public record Fix(String instruction, List<String> command) {
   public Fix with(Object... arguments) {
     return new Fix(
         instruction,
-        Stream.concat(command.stream(), Arrays.stream(arguments))
-            .map(Object::toString)
-            .toList());
+        Stream.concat(command.stream(), Arrays.stream(arguments)).map(Object::toString).toList());
   }
 
   /** The same command after an instruction, such as "fix the cause, then run". */

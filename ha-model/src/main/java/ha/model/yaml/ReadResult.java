@@ -1,7 +1,7 @@
 package ha.model.yaml;
-import ha.model.yaml.syntax.Finding;
 
 import ha.model.definition.Definitions;
+import ha.model.yaml.syntax.Finding;
 import java.util.List;
 import java.util.Optional;
 

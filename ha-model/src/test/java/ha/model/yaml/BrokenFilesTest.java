@@ -1,11 +1,11 @@
 package ha.model.yaml;
-import ha.model.yaml.syntax.Finding;
-import ha.model.yaml.read.AgentSchema;
-import ha.model.yaml.read.AgentCatalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.definition.AgentRef;
+import ha.model.yaml.read.AgentCatalog;
+import ha.model.yaml.read.AgentSchema;
+import ha.model.yaml.syntax.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,4 @@
 package ha.model.yaml;
-import ha.model.yaml.read.SetReader;
-import ha.model.yaml.write.ResourceWriter;
-import ha.model.yaml.read.ResourceReader;
-import ha.model.yaml.read.LocationReader;
-import ha.model.yaml.read.ConstraintReader;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -19,6 +14,11 @@ import ha.model.definition.Constraint.ResourceSet;
 import ha.model.definition.Constraint.Selector;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.SourcePosition;
+import ha.model.yaml.read.ConstraintReader;
+import ha.model.yaml.read.LocationReader;
+import ha.model.yaml.read.ResourceReader;
+import ha.model.yaml.read.SetReader;
+import ha.model.yaml.write.ResourceWriter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package ha.model.yaml;
-import ha.model.yaml.read.RuleReader;
 
 import ha.model.Role;
 import ha.model.definition.Rule;
 import ha.model.definition.Rule.Comparison;
 import ha.model.definition.Rule.Expression;
+import ha.model.yaml.read.RuleReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

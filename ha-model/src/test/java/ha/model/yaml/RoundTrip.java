@@ -1,11 +1,11 @@
 package ha.model.yaml;
-import ha.model.yaml.write.YamlWriter;
-import ha.model.yaml.syntax.Finding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
+import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.write.YamlWriter;
 import java.util.List;
 
 /** Writes definitions and reads them back. */

@@ -94,7 +94,10 @@ final class CrmResources {
         XmlElement found = rest.remove(part.name());
         if (found == null || !mayHold(holder, found)) {
           throw new IllegalArgumentException(
-              part.position() + ": there is no resource '" + part.name() + "' that is not already in a group or clone");
+              part.position()
+                  + ": there is no resource '"
+                  + part.name()
+                  + "' that is not already in a group or clone");
         }
         holder.add(found);
       }

@@ -100,7 +100,8 @@ final class CrmText {
               at
                   + ": '"
                   + command
-                  + "' is not a supported crm configure command; import the output of cibadmin --query instead");
+                  + "' is not a supported crm configure command; import the output of cibadmin"
+                  + " --query instead");
     }
     if (!words.isEmpty()) {
       throw words.wrong("the end of " + command);

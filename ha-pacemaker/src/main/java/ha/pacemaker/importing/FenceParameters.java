@@ -1,9 +1,9 @@
 package ha.pacemaker.importing;
 
-import ha.model.definition.DeviceTrait;
 import ha.model.DeviceId;
 import ha.model.Durations;
 import ha.model.SecretNames;
+import ha.model.definition.DeviceTrait;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.FenceSuccessor;
 import ha.model.definition.SourcePosition;
@@ -23,7 +23,6 @@ final class FenceParameters {
   private static final Set<String> OF_PACEMAKER = Set.of("stonith-timeout", "action", "delay");
 
   private static final String TIMEOUT = "timeout";
-
 
   private final Notes notes;
   private final DeviceId device;
@@ -77,7 +76,8 @@ final class FenceParameters {
         secret(name, here);
       } else if (!here.matches("[A-Za-z_][A-Za-z0-9_.-]*")) {
         notes.leftOut(
-            positions.apply(name), "'" + name + "' of fence device " + device + " is not a valid name");
+            positions.apply(name),
+            "'" + name + "' of fence device " + device + " is not a valid name");
       } else if (taken.containsKey(here)) {
         leftOut(name, value, "another parameter already sets " + here, "");
       } else {
@@ -115,7 +115,8 @@ final class FenceParameters {
                   + " of fence device "
                   + device
                   + ": ha always gives one of two nodes a head start in a split",
-              "set preference on the nodes to choose the winner if their resources have equal priority");
+              "set preference on the nodes to choose the winner if their resources have equal"
+                  + " priority");
       case "pcmk_delay_max" ->
           leftOut(name, value, "ha never lets two nodes fence each other at the same time", "");
       case "pcmk_off_timeout", "pcmk_reboot_timeout" -> timeout(name, value);
@@ -187,7 +188,13 @@ final class FenceParameters {
       if (plug.matches(".*[;\\s].*")) {
         notes.toDo(
             positions.apply(""),
-            "fence device " + device + " calls node " + node + " '" + plug + "', which contains a space",
+            "fence device "
+                + device
+                + " calls node "
+                + node
+                + " '"
+                + plug
+                + "', which contains a space",
             "add a separate device for this node, with plug: \"" + plug + "\"");
       }
     });

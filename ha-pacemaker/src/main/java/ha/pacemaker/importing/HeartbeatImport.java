@@ -241,7 +241,8 @@ public final class HeartbeatImport {
               + unit
               + " does not take: "
               + String.join(" ", arguments),
-          "use the exec agent with these arguments in its commands, or choose another agent: hactl agents list");
+          "use the exec agent with these arguments in its commands, or choose another agent: hactl"
+              + " agents list");
     }
   }
 }

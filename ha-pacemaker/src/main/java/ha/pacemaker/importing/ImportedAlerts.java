@@ -115,7 +115,8 @@ record ImportedAlerts(Notes notes) {
         .forEach((key, value) -> {
           if (!AlertDefinition.ByAgent.isVariable(key)) {
             notes.leftOut(
-                alert.position(), "'" + key + "' of alert " + name + " is not a valid variable name");
+                alert.position(),
+                "'" + key + "' of alert " + name + " is not a valid variable name");
           } else if (SecretNames.isSecret(key) && !value.isEmpty()) {
             String file = "secrets/" + name + "-" + key;
             taken.put(SecretNames.fileOf(key), file);

@@ -112,7 +112,11 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
           yield Optional.of(pattern);
         } catch (PatternSyntaxException e) {
           yield leftOut(
-              l, "'" + pattern.expression() + "' is not a valid regular expression: " + e.getDescription());
+              l,
+              "'"
+                  + pattern.expression()
+                  + "' is not a valid regular expression: "
+                  + e.getDescription());
         }
       }
     };
@@ -137,9 +141,7 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
           if (ImportedRules.neverHolds(rule.rule()) || !suits(l, rule.rule().role())) {
             notes.leftOut(
                 l.position(),
-                "constraint "
-                    + l.id()
-                    + ": Pacemaker ignores it for this role",
+                "constraint " + l.id() + ": Pacemaker ignores it for this role",
                 "to make it effective, remove the role and import again");
             if (l.discovery() != Constraint.Discovery.EXCLUSIVE) {
               continue;

@@ -57,7 +57,9 @@ record ImportedLevels(Notes notes, ImportedDevices devices) {
       if (devices.devices().containsKey(device)) {
         known.add(device);
       } else {
-        notes.leftOut(level.position(), "device " + device + " in a fencing level: the device does not exist");
+        notes.leftOut(
+            level.position(),
+            "device " + device + " in a fencing level: the device does not exist");
       }
     }
     return known;

@@ -24,7 +24,8 @@ record ImportedOptions(Notes notes, CibPositions positions) {
           Map.entry("cluster-infrastructure", OWN),
           Map.entry("dc-version", OWN),
           Map.entry("last-lrm-refresh", OWN),
-          Map.entry("cluster-recheck-interval", "ha evaluates time-based rules exactly when they change"),
+          Map.entry(
+              "cluster-recheck-interval", "ha evaluates time-based rules exactly when they change"),
           Map.entry("have-watchdog", OWN),
           Map.entry(
               "fencing-watchdog-timeout",
@@ -37,7 +38,8 @@ record ImportedOptions(Notes notes, CibPositions positions) {
           Map.entry("dc-deadtime", "use startup-wait and detection under cluster instead"),
           Map.entry("election-timeout", "use startup-wait and detection under cluster instead"),
           Map.entry("cluster-delay", "ha does not need synchronized clocks"),
-          Map.entry("remove-after-stop", "ha always forgets a removed resource after it has stopped"));
+          Map.entry(
+              "remove-after-stop", "ha always forgets a removed resource after it has stopped"));
 
   /** What groups of ours are anyway. */
   private static final Set<String> OF_GROUPS = Set.of("ordered", "collocated");
@@ -99,7 +101,8 @@ record ImportedOptions(Notes notes, CibPositions positions) {
 
   private void ofGroup(Pair pair, String owner) {
     if (OptionValues.flag(pair.value(), true)) {
-      notes.leftOut(pair.position(), pair.name() + " of " + owner + ": groups always behave this way");
+      notes.leftOut(
+          pair.position(), pair.name() + " of " + owner + ": groups always behave this way");
     } else {
       String how = pair.name().equals("ordered") ? "started in order" : "on one node";
       notes.toDo(

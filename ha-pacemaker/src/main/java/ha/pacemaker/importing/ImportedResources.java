@@ -203,7 +203,12 @@ final class ImportedResources {
     if (!here.equals(agent)) {
       notes.toDo(
           p.position(),
-          "resource " + p.id() + " uses the agent " + agent + ", which does not exist; imported as " + here,
+          "resource "
+              + p.id()
+              + " uses the agent "
+              + agent
+              + ", which does not exist; imported as "
+              + here,
           "set the correct agent");
     }
     return here;

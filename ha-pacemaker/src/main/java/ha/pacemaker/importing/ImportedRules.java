@@ -104,14 +104,16 @@ record ImportedRules(Notes notes, Map<String, String> nodeIds) {
     }
     String id = a.value().orElse("");
     String name = nodeIds.getOrDefault(id, id);
-    notes.changed(place, "a rule refers to the node with id " + id + "; it now uses the name " + name, "");
+    notes.changed(
+        place, "a rule refers to the node with id " + id + "; it now uses the name " + name, "");
     return new Expression.Attribute(
         "#uname", a.comparison(), Optional.of(name), a.type(), a.valueSource());
   }
 
   private Expression range(Expression.DateRange range, SourcePosition place) {
     if (range.start().isEmpty() && range.end().isEmpty()) {
-      notes.changed(place, "a rule has a date range without start or end, so it always matches", "");
+      notes.changed(
+          place, "a rule has a date range without start or end, so it always matches", "");
       return TRUE;
     }
     boolean never =
@@ -119,7 +121,8 @@ record ImportedRules(Notes notes, Map<String, String> nodeIds) {
             && range.end().isPresent()
             && !range.start().get().isBefore(range.end().get());
     if (never) {
-      notes.changed(place, "a rule has a date range that ends before it starts, so it never matches", "");
+      notes.changed(
+          place, "a rule has a date range that ends before it starts, so it never matches", "");
       return Rule.NEVER;
     }
     if (!range.equals(Rule.NEVER)) {

@@ -127,7 +127,8 @@ public final class KeepalivedImport {
       case "virtual_server", "virtual_server_group" -> "load balancing is not imported";
       case "notification_email", "smtp_alert" -> "configure a mail recipient under alerts";
       case "vrrp_instance" -> "it has no address that can be imported";
-      case "priority", "state" -> "the group's prefers setting selects the node; check it or add it";
+      case "priority", "state" ->
+          "the group's prefers setting selects the node; check it or add it";
       case "virtual_router_id", "advert_int", "authentication" -> "the cluster does not use VRRP";
       default -> "";
     };

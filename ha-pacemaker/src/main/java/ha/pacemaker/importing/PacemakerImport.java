@@ -248,7 +248,8 @@ public final class PacemakerImport {
       conf.links().keySet().stream()
           .filter(name -> !known.contains(name))
           .forEach(name ->
-              notes.toDo(start, "corosync.conf has a node " + name + " that is not in the CIB", ""));
+              notes.toDo(
+                  start, "corosync.conf has a node " + name + " that is not in the CIB", ""));
     });
     return nodes;
   }
@@ -265,7 +266,9 @@ public final class PacemakerImport {
     if (found.isEmpty()) {
       notes.toDo(
           node.position(),
-          "the addresses of node " + node.name() + " are unknown, so its name is used as the address",
+          "the addresses of node "
+              + node.name()
+              + " are unknown, so its name is used as the address",
           "set its address on each network under links, or import with --corosync");
     }
     return found.orElseGet(() -> List.of(node.name().value()));
@@ -301,7 +304,8 @@ public final class PacemakerImport {
             if (resources.names().contains(member)) {
               here.add(member);
             } else if (!template) {
-              notes.leftOut(position, member + " in tag " + tag + ": no such resource was imported");
+              notes.leftOut(
+                  position, member + " in tag " + tag + ": no such resource was imported");
             }
           }
           String name = CibIds.resource(tag).value();

@@ -59,7 +59,10 @@ final class PacemakerLeftovers {
       if (said) {
         notes.toDo(
             node.position(),
-            node.name() + " is in " + held.getKey() + " through a node attribute in the configuration, which no command can override",
+            node.name()
+                + " is in "
+                + held.getKey()
+                + " through a node attribute in the configuration, which no command can override",
             "remove the attribute and use hactl " + held.getKey());
       }
     }

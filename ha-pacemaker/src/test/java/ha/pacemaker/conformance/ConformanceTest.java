@@ -85,7 +85,8 @@ final class ConformanceTest {
       }
       left = waiting;
     }
-    return plan.problems().stream().noneMatch(p -> p.kind() instanceof ha.model.plan.PlacementProblems.OrderingCycle);
+    return plan.problems().stream()
+        .noneMatch(p -> p.kind() instanceof ha.model.plan.PlacementProblems.OrderingCycle);
   }
 
   private static Path corpus() {

@@ -3,9 +3,9 @@ package ha.pacemaker.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ha.model.yaml.YamlReader;
 import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.syntax.Finding.Severity;
-import ha.model.yaml.YamlReader;
 import ha.model.yaml.write.YamlWriter;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -55,7 +55,8 @@ final class AutostartedVms {
         .map(guest -> guest.group(1) + ":" + guest.group(2))
         .forEach(guest ->
             found.add(
-                PreflightIssue.warns(SetupCode.OTHER_MANAGER_ACTIVE, 
+                PreflightIssue.warns(
+                    SetupCode.OTHER_MANAGER_ACTIVE,
                     "Proxmox HA keeps " + guest + " running on one of its nodes",
                     "ha-manager remove " + guest + " (if this cluster should manage it)")));
     return found;
@@ -63,7 +64,10 @@ final class AutostartedVms {
 
   private static PreflightIssue twice(String who, String name, String remedy) {
     String cause = who + " starts the virtual machine " + name + " at boot";
-    return PreflightIssue.refuses(SetupCode.STARTED_AT_BOOT, cause + "; the cluster would start it too, possibly on another node", remedy);
+    return PreflightIssue.refuses(
+        SetupCode.STARTED_AT_BOOT,
+        cause + "; the cluster would start it too, possibly on another node",
+        remedy);
   }
 
   private static String last(Path path) {

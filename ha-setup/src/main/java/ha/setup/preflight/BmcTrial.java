@@ -49,18 +49,22 @@ public final class BmcTrial {
     }
     return checked.power() == PowerState.OFF
         ? List.of(
-            PreflightIssue.refuses(SetupCode.BMC_OF_ANOTHER_SERVER, 
+            PreflightIssue.refuses(
+                SetupCode.BMC_OF_ANOTHER_SERVER,
                 bmc + " reports that its server is off, but " + owner.name() + " is on",
-                "this BMC belongs to another server; look up the address in the firmware of " + owner.name()))
+                "this BMC belongs to another server; look up the address in the firmware of "
+                    + owner.name()))
         : whose.stream().toList();
   }
 
   private static PreflightIssue refusal(String bmc, IpmiSettings settings, FenceResult result) {
     String cause = bmc + " cannot be used: " + result.detail();
-    return PreflightIssue.refuses(SetupCode.BMC_UNUSABLE, 
+    return PreflightIssue.refuses(
+        SetupCode.BMC_UNUSABLE,
         cause,
         switch (result.cause()) {
-          case BAD_USER -> "create the account " + settings.user() + " on the BMC, or enter another account";
+          case BAD_USER ->
+              "create the account " + settings.user() + " on the BMC, or enter another account";
           case BAD_PASSWORD -> "enter the password that " + settings.user() + " has on the BMC";
           case PRIVILEGE -> "give " + settings.user() + " operator privilege on the BMC";
           case CIPHER -> "allow cipher suite 17 or 3 on the BMC";
@@ -79,7 +83,8 @@ public final class BmcTrial {
             .findFirst();
     String test = "hactl fence test " + owner.name() + " --power-cycle";
     PreflightIssue unproven =
-        PreflightIssue.warns(SetupCode.BMC_IDENTITY_UNKNOWN, 
+        PreflightIssue.warns(
+            SetupCode.BMC_IDENTITY_UNKNOWN,
             "cannot tell whether %s belongs to %s: no system GUID proves it"
                 .formatted(bmc, owner.name()),
             "compare the address with the server's firmware, then prove it: " + test);
@@ -89,8 +94,15 @@ public final class BmcTrial {
     if (real.isPresent()) {
       String other = real.get().name();
       return Optional.of(
-          PreflightIssue.refuses(SetupCode.BMC_OF_ANOTHER_SERVER, 
-              bmc + " belongs to " + other + ": fencing " + owner.name() + " would power off " + other,
+          PreflightIssue.refuses(
+              SetupCode.BMC_OF_ANOTHER_SERVER,
+              bmc
+                  + " belongs to "
+                  + other
+                  + ": fencing "
+                  + owner.name()
+                  + " would power off "
+                  + other,
               "swap the addresses of the two BMCs"));
     }
     return owner
@@ -99,7 +111,8 @@ public final class BmcTrial {
         .flatMap(MachineUuid::of)
         .filter(own -> MachineUuid.of(told).isPresent())
         .map(own ->
-            PreflightIssue.warns(SetupCode.BMC_IDENTITY_UNKNOWN, 
+            PreflightIssue.warns(
+                SetupCode.BMC_IDENTITY_UNKNOWN,
                 bmc + " has a different system GUID than " + owner.name() + " reports locally",
                 "verify that it is the right BMC: " + test))
         .or(() -> Optional.of(unproven));
@@ -109,8 +122,7 @@ public final class BmcTrial {
     return MachineUuid.of(told).stream()
         .anyMatch(number ->
             Stream.concat(
-                    machine.uuid().stream(),
-                    machine.bmc().flatMap(HostFacts.OwnBmc::guid).stream())
+                    machine.uuid().stream(), machine.bmc().flatMap(HostFacts.OwnBmc::guid).stream())
                 .flatMap(known -> MachineUuid.of(known).stream())
                 .anyMatch(number::sameAs));
   }

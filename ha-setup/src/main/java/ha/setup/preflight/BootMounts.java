@@ -41,7 +41,8 @@ final class BootMounts {
   }
 
   private static PreflightIssue mounted(MountedFileSystem managed, int line) {
-    return PreflightIssue.refuses(SetupCode.STARTED_AT_BOOT, 
+    return PreflightIssue.refuses(
+        SetupCode.STARTED_AT_BOOT,
         "line "
             + line
             + " of /etc/fstab mounts "

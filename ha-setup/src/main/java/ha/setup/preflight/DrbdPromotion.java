@@ -39,13 +39,15 @@ final class DrbdPromotion {
       dump = source.output("drbdadm", "dump", volume, "--verbose");
     } catch (FactSource.ToolFailure e) {
       return Optional.of(
-          PreflightIssue.unseen(SetupCode.CHECK_SKIPPED, 
+          PreflightIssue.unseen(
+              SetupCode.CHECK_SKIPPED,
               "the DRBD configuration of " + volume + " cannot be read: " + e.getMessage(),
               e.remedy()));
     }
     if (AT_BOOT.matcher(dump).find()) {
       return Optional.of(
-          PreflightIssue.refuses(SetupCode.STARTED_AT_BOOT, 
+          PreflightIssue.refuses(
+              SetupCode.STARTED_AT_BOOT,
               "DRBD promotes " + volume + " at boot, but only the cluster may do that",
               "remove become-primary-on from its configuration in /etc/drbd.d"));
     }
@@ -54,9 +56,13 @@ final class DrbdPromotion {
         AUTO_PROMOTE.matcher(dump).results().map(m -> m.group(1)).reduce("yes", (_, last) -> last);
     return nine && !autoPromote.matches("no|false|off")
         ? Optional.of(
-            PreflightIssue.warns(SetupCode.STARTED_AT_BOOT, 
-                "DRBD promotes " + volume + " automatically when any program opens it, bypassing the cluster",
-                "add options { auto-promote no; } to its resource in /etc/drbd.d, then run drbdadm adjust "
+            PreflightIssue.warns(
+                SetupCode.STARTED_AT_BOOT,
+                "DRBD promotes "
+                    + volume
+                    + " automatically when any program opens it, bypassing the cluster",
+                "add options { auto-promote no; } to its resource in /etc/drbd.d, then run drbdadm"
+                    + " adjust "
                     + volume))
         : Optional.empty();
   }

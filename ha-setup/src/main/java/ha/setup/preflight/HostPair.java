@@ -75,25 +75,32 @@ public final class HostPair {
     List<PreflightIssue> concerns = new ArrayList<>();
     if (here.name().equalsIgnoreCase(there.name())) {
       return List.of(
-          PreflightIssue.refuses(SetupCode.HOST_NAME_NOT_UNIQUE, 
-              "both servers have the host name " + here.name(), "on one of them, run: hostnamectl set-hostname NAME"));
+          PreflightIssue.refuses(
+              SetupCode.HOST_NAME_NOT_UNIQUE,
+              "both servers have the host name " + here.name(),
+              "on one of them, run: hostnamectl set-hostname NAME"));
     }
     versions(here, there).ifPresent(concerns::add);
     if (strangers(here, there) && strangers(there, here)) {
       concerns.add(
-          PreflightIssue.refuses(SetupCode.ALREADY_A_NODE, 
+          PreflightIssue.refuses(
+              SetupCode.ALREADY_A_NODE,
               here.name() + " and " + there.name() + " each already belong to a cluster",
-              "on the server that should join the other: systemctl stop had && rm -r /var/lib/had"));
+              "on the server that should join the other: systemctl stop had && rm -r"
+                  + " /var/lib/had"));
     }
     List<Pair> pairs = pairs(here, there);
     if (pairs.isEmpty()) {
       concerns.add(
-          PreflightIssue.refuses(SetupCode.NO_COMMON_NETWORK, 
+          PreflightIssue.refuses(
+              SetupCode.NO_COMMON_NETWORK,
               here.name() + " and " + there.name() + " have no network in common",
-              "give both servers an address in the same network, or enter the link addresses manually"));
+              "give both servers an address in the same network, or enter the link addresses"
+                  + " manually"));
     } else if (pairs.size() == 1 && fit(here) > 1 && fit(there) > 1) {
       concerns.add(
-          PreflightIssue.warns(SetupCode.SINGLE_NETWORK, 
+          PreflightIssue.warns(
+              SetupCode.SINGLE_NETWORK,
               "the servers share only one network, so one failed cable or switch disconnects them",
               "connect them with a second cable and give that link its own addresses"));
     }
@@ -124,8 +131,14 @@ public final class HostPair {
         here.needsFormat() > there.knowsFormat() || there.needsFormat() > here.knowsFormat();
     return Optional.of(
         apart
-            ? PreflightIssue.refuses(SetupCode.SETUP_VERSION_MISMATCH, cause + "; these versions are incompatible", "install the newer version")
-            : PreflightIssue.warns(SetupCode.SETUP_VERSION_MISMATCH, cause, "install the newer version on both servers"));
+            ? PreflightIssue.refuses(
+                SetupCode.SETUP_VERSION_MISMATCH,
+                cause + "; these versions are incompatible",
+                "install the newer version")
+            : PreflightIssue.warns(
+                SetupCode.SETUP_VERSION_MISMATCH,
+                cause,
+                "install the newer version on both servers"));
   }
 
   /** Whoever sends the longer ones, such as DRBD, hangs. */
@@ -133,7 +146,8 @@ public final class HostPair {
     int common = Math.min(pair.here.mtu(), pair.there.mtu());
     boolean first = pair.here.mtu() > common;
     OwnAddress longer = first ? pair.here : pair.there;
-    return PreflightIssue.warns(SetupCode.MTU_MISMATCH, 
+    return PreflightIssue.warns(
+        SetupCode.MTU_MISMATCH,
         "packets between "
             + pair.here.address()
             + " and "
@@ -170,7 +184,8 @@ public final class HostPair {
     return ahead.abs().minus(doubt).compareTo(NEAR) <= 0
         ? List.of()
         : List.of(
-            PreflightIssue.warns(SetupCode.CLOCKS_DIFFER, 
+            PreflightIssue.warns(
+                SetupCode.CLOCKS_DIFFER,
                 "the clock of "
                     + there
                     + " is "

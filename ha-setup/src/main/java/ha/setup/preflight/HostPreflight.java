@@ -53,8 +53,10 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
       concerns.addAll(networks(source, addresses));
     } catch (FactSource.ToolFailure e) {
       concerns.add(
-          PreflightIssue.refuses(SetupCode.NO_USABLE_ADDRESS, 
-              "the addresses of this server cannot be read: " + e.getMessage(), e.remedy()));
+          PreflightIssue.refuses(
+              SetupCode.NO_USABLE_ADDRESS,
+              "the addresses of this server cannot be read: " + e.getMessage(),
+              e.remedy()));
     }
     List<WatchdogFound> watchdogs = Watchdogs.of(source);
     concerns.addAll(Watchdogs.concerns(source, watchdogs));
@@ -95,7 +97,8 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
   private static Optional<PreflightIssue> name(String name) {
     if (name.isEmpty() || name.startsWith("localhost") || !isName(name)) {
       return Optional.of(
-          PreflightIssue.refuses(SetupCode.HOST_NAME_NOT_UNIQUE, 
+          PreflightIssue.refuses(
+              SetupCode.HOST_NAME_NOT_UNIQUE,
               "this server's host name is '" + name + "', which is not unique",
               "hostnamectl set-hostname NAME"));
     }
@@ -115,12 +118,14 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
     List<PreflightIssue> concerns = new ArrayList<>();
     if (links.isEmpty()) {
       concerns.add(
-          PreflightIssue.refuses(SetupCode.NO_USABLE_ADDRESS, 
+          PreflightIssue.refuses(
+              SetupCode.NO_USABLE_ADDRESS,
               "this server has no address that can be used as a cluster link",
               "give an interface a static address"));
     } else if (links.size() == 1) {
       concerns.add(
-          PreflightIssue.warns(SetupCode.SINGLE_NETWORK, 
+          PreflightIssue.warns(
+              SetupCode.SINGLE_NETWORK,
               "there is only one network, so one failed cable or switch disconnects the nodes",
               "connect the servers with a second cable and give that link its own addresses"));
     }
@@ -128,7 +133,8 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
     links.forEach(link -> cables.addAll(OwnNetworks.cables(source, link.port())));
     if (links.size() > 1 && cables.size() == 1) {
       concerns.add(
-          PreflightIssue.warns(SetupCode.SINGLE_NETWORK, 
+          PreflightIssue.warns(
+              SetupCode.SINGLE_NETWORK,
               "all networks of this server use the same physical port, " + cables.iterator().next(),
               "connect the servers with a second cable and give that link its own addresses"));
     }
@@ -136,7 +142,8 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
         .filter(OwnAddress::lent)
         .forEach(link ->
             concerns.add(
-                PreflightIssue.warns(SetupCode.DYNAMIC_ADDRESS, 
+                PreflightIssue.warns(
+                    SetupCode.DYNAMIC_ADDRESS,
                     link.address()
                         + " on "
                         + link.port()
@@ -158,7 +165,8 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
   private static List<PreflightIssue> withoutDriver(FactSource source) {
     return Files.exists(source.at("/sys/firmware/dmi/entries/38-0"))
         ? List.of(
-            PreflightIssue.unseen(SetupCode.CHECK_SKIPPED, 
+            PreflightIssue.unseen(
+                SetupCode.CHECK_SKIPPED,
                 "this server has a BMC, but the kernel's IPMI driver is not available",
                 "as root, run: modprobe -a ipmi_si ipmi_devintf"))
         : List.of();
@@ -181,6 +189,8 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
     String remedy = "free some space, or change state-directory in had.yaml";
     return free < TOO_LITTLE
         ? Optional.of(PreflightIssue.refuses(SetupCode.LOW_DISK_SPACE, cause, remedy))
-        : free < LITTLE ? Optional.of(PreflightIssue.warns(SetupCode.LOW_DISK_SPACE, cause, remedy)) : Optional.empty();
+        : free < LITTLE
+            ? Optional.of(PreflightIssue.warns(SetupCode.LOW_DISK_SPACE, cause, remedy))
+            : Optional.empty();
   }
 }

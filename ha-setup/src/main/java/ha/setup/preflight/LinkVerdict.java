@@ -21,9 +21,11 @@ public final class LinkVerdict {
       OverLink back = there.links().get(i);
       if (apart(to, back)) {
         concerns.add(
-            PreflightIssue.refuses(SetupCode.LINK_TEST_FAILED, 
+            PreflightIssue.refuses(
+                SetupCode.LINK_TEST_FAILED,
                 "link " + i + ": " + to.own() + " and " + back.own() + " cannot reach each other",
-                "check the cable, switch and VLAN, and that both addresses are in the same network"));
+                "check the cable, switch and VLAN, and that both addresses are in the same"
+                    + " network"));
       } else {
         direction(i, there.node(), here, to).ifPresent(concerns::add);
         direction(i, here.node(), there, back).ifPresent(concerns::add);
@@ -44,7 +46,8 @@ public final class LinkVerdict {
     return silent.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            PreflightIssue.refuses(SetupCode.LINK_TEST_FAILED, 
+            PreflightIssue.refuses(
+                SetupCode.LINK_TEST_FAILED,
                 "from "
                     + from.node()
                     + " to "
@@ -53,7 +56,8 @@ public final class LinkVerdict {
                     + silent.stream().map(OverLink::own).collect(Collectors.joining(", "))
                     + ") nothing arrives on UDP port "
                     + at.port()
-                    + ", although the servers can reach each other, so a firewall is dropping the packets",
+                    + ", although the servers can reach each other, so a firewall is dropping the"
+                    + " packets",
                 "on " + at.node() + ": " + at.openPort()));
   }
 
@@ -71,19 +75,22 @@ public final class LinkVerdict {
     String way = "link " + i + ": from " + sender + " (" + link.peer() + ") to " + at.node();
     if (link.trouble().equals(LinkTrialSocket.PORT_TAKEN)) {
       return Optional.of(
-          PreflightIssue.unseen(SetupCode.CHECK_SKIPPED, 
+          PreflightIssue.unseen(
+              SetupCode.CHECK_SKIPPED,
               way + " could not be tested, because the daemon or another program is using the port",
               "hactl status shows all links once both are members"));
     }
     if (!link.trouble().isEmpty()) {
       return Optional.of(
-          PreflightIssue.refuses(SetupCode.LINK_TEST_FAILED, 
+          PreflightIssue.refuses(
+              SetupCode.LINK_TEST_FAILED,
               way + " no packets can be received: " + link.own() + ": " + link.trouble(),
               "check that " + at.node() + " has this address: ip address"));
     }
     return link.longest() > 0 && link.longest() < link.wanted()
         ? Optional.of(
-            PreflightIssue.warns(SetupCode.MTU_MISMATCH, 
+            PreflightIssue.warns(
+                SetupCode.MTU_MISMATCH,
                 way
                     + " small packets arrive, but not those of "
                     + link.wanted()

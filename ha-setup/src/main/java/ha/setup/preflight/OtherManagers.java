@@ -47,7 +47,8 @@ public final class OtherManagers {
               true,
               ANY,
               "manages resources; hactl import converts its configuration",
-              "systemctl disable --now pacemaker (this stops its resources, unless it is in maintenance mode)"),
+              "systemctl disable --now pacemaker (this stops its resources, unless it is in"
+                  + " maintenance mode)"),
           new Manager(
               "heartbeat",
               true,
@@ -67,7 +68,8 @@ public final class OtherManagers {
           Manager.atBoot("drbd", DRBD, "brings up DRBD volumes"),
           Manager.atBoot("sbd", ANY, "resets this server on behalf of another cluster"),
           Manager.atBoot("xendomains", XEN, "starts, saves and restores virtual machines"),
-          Manager.atBoot("libvirt-guests", XEN, "stops virtual machines when this server shuts down"),
+          Manager.atBoot(
+              "libvirt-guests", XEN, "stops virtual machines when this server shuts down"),
           Manager.atBoot("ocfs2", MOUNTS, "mounts OCFS2 file systems"),
           Manager.atBoot("o2cb", "o2cb|ocf:ocfs2:o2cb", "sets up the OCFS2 cluster"));
 
@@ -124,7 +126,8 @@ public final class OtherManagers {
     try {
       shown = source.output("systemctl", words.toArray(String[]::new));
     } catch (FactSource.ToolFailure e) {
-      return List.of(PreflightIssue.unseen(SetupCode.CHECK_SKIPPED, unknown + ": " + e.getMessage(), remedy));
+      return List.of(
+          PreflightIssue.unseen(SetupCode.CHECK_SKIPPED, unknown + ": " + e.getMessage(), remedy));
     }
     List<Optional<UnitState>> states =
         Stream.of(shown.strip().split("\n\\s*\n")).map(UnitState::parse).toList();
@@ -158,7 +161,8 @@ public final class OtherManagers {
     return resources.stream()
         .filter(r -> r.agent().standard().equals("systemd") && units(r).anyMatch(unit::equals))
         .map(r ->
-            PreflightIssue.warns(SetupCode.UNIT_MISSING, 
+            PreflightIssue.warns(
+                SetupCode.UNIT_MISSING,
                 "'" + r.id() + "' cannot run on " + host + ": there is no unit " + unit,
                 "install the unit on " + host + " if the resource should be able to run there"))
         .toList();
@@ -182,7 +186,9 @@ public final class OtherManagers {
 
   private static PreflightIssue manager(Manager manager, boolean runs) {
     String cause =
-        manager.unit + (runs ? " is running on this server: it " : " starts at boot: it ") + manager.does;
+        manager.unit
+            + (runs ? " is running on this server: it " : " starts at boot: it ")
+            + manager.does;
     return manager.rules
         ? PreflightIssue.refuses(SetupCode.OTHER_MANAGER_ACTIVE, cause, manager.remedy)
         : PreflightIssue.warns(SetupCode.OTHER_MANAGER_ACTIVE, cause, manager.remedy);
@@ -190,7 +196,8 @@ public final class OtherManagers {
 
   private static PreflightIssue startedTwice(String unit, List<String> resources, UnitState state) {
     List<String> by = state.startedBy().isEmpty() ? List.of(unit) : state.startedBy();
-    return PreflightIssue.warns(SetupCode.STARTED_AT_BOOT, 
+    return PreflightIssue.warns(
+        SetupCode.STARTED_AT_BOOT,
         "systemd starts "
             + unit
             + " at boot, but the cluster manages it as "

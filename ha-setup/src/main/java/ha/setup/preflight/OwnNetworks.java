@@ -1,8 +1,8 @@
 package ha.setup.preflight;
 
 import ha.setup.preflight.FactSource.ToolFailure;
-import ha.setup.preflight.IpInterface.Address;
 import ha.setup.preflight.HostFacts.OwnAddress;
+import ha.setup.preflight.IpInterface.Address;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -23,7 +23,10 @@ import java.util.Optional;
  * @param state where the ledger is or will be
  */
 record PreviousSetupCheck(
-    FormerSetup setup, Optional<Definitions> definitions, Path state, List<PreflightIssue> concerns) {
+    FormerSetup setup,
+    Optional<Definitions> definitions,
+    Path state,
+    List<PreflightIssue> concerns) {
   private static final String NONE = "";
   private static final Path STATE = Path.of("/var/lib/had");
   private static final Path KEY = Path.of("/etc/had/key");
@@ -61,7 +64,8 @@ record PreviousSetupCheck(
       return Optional.of(NodeConfigReader.read(real, _ -> {}));
     } catch (InvalidNodeConfig e) {
       concerns.add(
-          PreflightIssue.refuses(SetupCode.PREVIOUS_SETUP_FOUND, 
+          PreflightIssue.refuses(
+              SetupCode.PREVIOUS_SETUP_FOUND,
               "the daemon could not start with " + file + ": " + e.getMessage(),
               "fix the file, or move it away"));
       return Optional.empty();
@@ -74,9 +78,11 @@ record PreviousSetupCheck(
       return Optional.of(LedgerStore.look(state).definitions().orElse(NONE));
     } catch (IOException | IllegalArgumentException e) {
       concerns.add(
-          PreflightIssue.unseen(SetupCode.PREVIOUS_SETUP_FOUND, 
+          PreflightIssue.unseen(
+              SetupCode.PREVIOUS_SETUP_FOUND,
               "the cluster state in " + state + " cannot be read: " + e.getMessage(),
-              "run the command as root; if the state is damaged, see \"Replace a node\" in docs/NODES.md"));
+              "run the command as root; if the state is damaged, see \"Replace a node\" in"
+                  + " docs/NODES.md"));
       return Optional.empty();
     }
   }
@@ -87,20 +93,28 @@ record PreviousSetupCheck(
     if (other.isPresent()) {
       return Optional.of(
           setup.ledger()
-              ? PreflightIssue.refuses(SetupCode.PREVIOUS_SETUP_FOUND, 
-                  file + " and the cluster state belong to " + other.get() + ", but this is " + machine,
+              ? PreflightIssue.refuses(
+                  SetupCode.PREVIOUS_SETUP_FOUND,
+                  file
+                      + " and the cluster state belong to "
+                      + other.get()
+                      + ", but this is "
+                      + machine,
                   "if the server was renamed, run hostnamectl set-hostname "
                       + other.get()
                       + "; if its disk was cloned, run rm -r /var/lib/had "
                       + file)
-              : PreflightIssue.refuses(SetupCode.PREVIOUS_SETUP_FOUND, 
+              : PreflightIssue.refuses(
+                  SetupCode.PREVIOUS_SETUP_FOUND,
                   file + " was copied from " + other.get() + ", but this is " + machine,
                   "rm " + file));
     }
     return setup.key() && setup.node().isEmpty() && !setup.ledger()
         ? Optional.of(
-            PreflightIssue.warns(SetupCode.PREVIOUS_SETUP_FOUND, 
-                "a cluster key exists without a configuration, so it was copied to this server or left behind",
+            PreflightIssue.warns(
+                SetupCode.PREVIOUS_SETUP_FOUND,
+                "a cluster key exists without a configuration, so it was copied to this server or"
+                    + " left behind",
                 "rm " + KEY + " (unless you put it there for this setup)"))
         : Optional.empty();
   }

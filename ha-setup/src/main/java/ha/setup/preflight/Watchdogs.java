@@ -65,14 +65,17 @@ final class Watchdogs {
   static List<PreflightIssue> concerns(FactSource source, List<WatchdogFound> watchdogs) {
     if (watchdogs.isEmpty()) {
       return List.of(
-          PreflightIssue.warns(SetupCode.WATCHDOG_UNAVAILABLE, 
-              "there is no watchdog to reset this server if its daemon hangs; a watchdog is recommended but optional",
+          PreflightIssue.warns(
+              SetupCode.WATCHDOG_UNAVAILABLE,
+              "there is no watchdog to reset this server if its daemon hangs; a watchdog is"
+                  + " recommended but optional",
               "modprobe softdog && " + atEachBoot(source)));
     }
     WatchdogFound best = watchdogs.getFirst();
     return best.user().filter(user -> !OURS.contains(user)).stream()
         .map(user ->
-            PreflightIssue.warns(SetupCode.WATCHDOG_UNAVAILABLE, 
+            PreflightIssue.warns(
+                SetupCode.WATCHDOG_UNAVAILABLE,
                 best.device() + " is in use by " + user + ", so the cluster cannot use it",
                 release(user)))
         .toList();

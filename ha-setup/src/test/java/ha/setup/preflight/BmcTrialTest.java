@@ -7,8 +7,8 @@ import ha.fencing.ipmi.sim.BmcUser;
 import ha.fencing.ipmi.sim.MemoryPower;
 import ha.fencing.ipmi.sim.SimulatedBmc;
 import ha.fencing.ipmi.wire.Privilege;
-import ha.setup.preflight.PreflightIssue.Severity;
 import ha.setup.preflight.HostFacts.OwnBmc;
+import ha.setup.preflight.PreflightIssue.Severity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -137,7 +137,8 @@ class BmcTrialTest {
     try (SimulatedBmc bmc = bmc(true, Privilege.USER, BOB)) {
       assertThat(tried(bmc, bob))
           .singleElement()
-          .satisfies(c -> assertThat(c.remedy()).isEqualTo("give ha operator privilege on the BMC"));
+          .satisfies(
+              c -> assertThat(c.remedy()).isEqualTo("give ha operator privilege on the BMC"));
     }
   }
 

@@ -71,8 +71,7 @@ class HostPairTest {
   void initOnBothIsToldWithTheWayBack() {
     HostFacts bob = Machines.of("bob", Machines.at("eth0", "10.0.0.2", 24, 1500));
 
-    assertThat(
-            HostPair.compare(Machines.inCluster(ALICE, "alice"), Machines.inCluster(bob, "bob")))
+    assertThat(HostPair.compare(Machines.inCluster(ALICE, "alice"), Machines.inCluster(bob, "bob")))
         .singleElement()
         .satisfies(c -> assertThat(c.cause()).endsWith("each already belong to a cluster"));
     assertThat(
@@ -92,8 +91,7 @@ class HostPairTest {
   void clocksMayDifferByWhatTheAnswerTook() {
     Instant asked = Instant.parse("2026-01-01T00:00:00Z");
 
-    assertThat(HostPair.clocks("bob", asked, asked.plusSeconds(4), asked.plusSeconds(5)))
-        .isEmpty();
+    assertThat(HostPair.clocks("bob", asked, asked.plusSeconds(4), asked.plusSeconds(5))).isEmpty();
     assertThat(HostPair.clocks("bob", asked, asked.minusSeconds(60), asked.plusMillis(2)))
         .singleElement()
         .satisfies(c -> assertThat(c.cause()).startsWith("the clock of bob is 60 s behind"));

@@ -9,10 +9,10 @@ import ha.membership.ledger.LedgerStore;
 import ha.membership.ledger.LogEntry;
 import ha.model.Term;
 import ha.model.ledger.LedgerEntry;
-import ha.setup.preflight.PreflightIssue.Severity;
 import ha.setup.preflight.HostFacts.FormerSetup;
 import ha.setup.preflight.HostFacts.OwnAddress;
 import ha.setup.preflight.HostFacts.WatchdogFound;
+import ha.setup.preflight.PreflightIssue.Severity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -131,7 +131,8 @@ class HostPreflightTest {
 
     assertThat(look().concerns())
         .singleElement()
-        .satisfies(c -> assertThat(c.cause()).startsWith("192.168.9.1 on eth1 is assigned by DHCP"));
+        .satisfies(
+            c -> assertThat(c.cause()).startsWith("192.168.9.1 on eth1 is assigned by DHCP"));
   }
 
   @Test
@@ -179,7 +180,8 @@ class HostPreflightTest {
 
     assertThat(look().concerns())
         .containsExactly(
-            new PreflightIssue(Optional.of(SetupCode.PREVIOUS_SETUP_FOUND.code()), 
+            new PreflightIssue(
+                Optional.of(SetupCode.PREVIOUS_SETUP_FOUND.code()),
                 Severity.REFUSES,
                 "/etc/had/had.yaml was copied from bob, but this is alice",
                 "rm /etc/had/had.yaml"));
@@ -314,7 +316,8 @@ class HostPreflightTest {
               assertThat(command.errorsToo()).as("output is for parsing").isFalse();
               return ofIp;
             });
-    PreflightIssue refusal = PreflightIssue.refusal(HostPreflight.of(source, CONFIG).concerns()).orElseThrow();
+    PreflightIssue refusal =
+        PreflightIssue.refusal(HostPreflight.of(source, CONFIG).concerns()).orElseThrow();
     return refusal.cause() + "; " + refusal.remedy();
   }
 }

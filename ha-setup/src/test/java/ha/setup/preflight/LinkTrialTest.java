@@ -2,9 +2,9 @@ package ha.setup.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.setup.preflight.PreflightIssue.Severity;
 import ha.setup.preflight.LinkTrial.Heard;
 import ha.setup.preflight.LinkTrial.OverLink;
+import ha.setup.preflight.PreflightIssue.Severity;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

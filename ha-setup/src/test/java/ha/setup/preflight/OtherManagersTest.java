@@ -87,7 +87,9 @@ class OtherManagersTest {
     String rest = Stream.generate(() -> ABSENT).limit(5).collect(Collectors.joining("\n"));
     machine.says("systemctl show", drbd + "\n" + SCRIPT + "\n" + rest);
 
-    assertThat(found(RESOURCES)).extracting(PreflightIssue::remedy).contains("systemctl disable drbd");
+    assertThat(found(RESOURCES))
+        .extracting(PreflightIssue::remedy)
+        .contains("systemctl disable drbd");
     machine.says(
         "systemctl show",
         drbd + "\n" + SCRIPT.replaceAll("WantedBy=.*", "WantedBy=") + "\n" + rest);

@@ -239,8 +239,8 @@ public final class Oracle implements WorldObserver {
         .anyMatch(report ->
             report.inFlight().stream().anyMatch(f -> f.resource().base().equals(base))
                 || report.history().stream()
-                    .anyMatch(
-                        r -> r.resource().base().equals(base) && InterruptedOperation.isRecordedBy(r)));
+                    .anyMatch(r ->
+                        r.resource().base().equals(base) && InterruptedOperation.isRecordedBy(r)));
   }
 
   private static String knowledge(NodeName node, Incarnation life, String base) {

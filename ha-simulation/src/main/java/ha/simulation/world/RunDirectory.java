@@ -51,7 +51,8 @@ final class RunDirectory {
     String operation = action.operation();
     if (InterruptedOperation.changesResource(operation)) {
       unfinished.put(
-          action.resource(), new InterruptedOperation(action.resource(), action.agent(), operation));
+          action.resource(),
+          new InterruptedOperation(action.resource(), action.agent(), operation));
     }
     if (operation.equals("start") || operation.equals("migrate_from")) {
       remember(action);

@@ -1,7 +1,4 @@
 package ha.cli.command.agent;
-import ha.model.message.Fix;
-import ha.cli.CommandError;
-import ha.api.RequestError;
 
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
@@ -15,7 +12,9 @@ import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
+import ha.api.RequestError;
 import ha.api.ResourceStatus;
+import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -27,10 +26,10 @@ import ha.cli.text.Page;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.Shell;
 import ha.model.Term;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.message.Fix;
 import ha.model.system.SecretFile;
 import ha.model.yaml.YamlReader;
 import java.nio.file.Path;
@@ -75,7 +74,9 @@ public final class AgentRunCommand implements Callable<Integer> {
   @Option(
       names = "--file",
       paramLabel = "FILE",
-      description = "Use this configuration file instead of the current configuration. Works without a daemon.")
+      description =
+          "Use this configuration file instead of the current configuration. Works without a"
+              + " daemon.")
   private @Nullable String file;
 
   @Option(
@@ -119,10 +120,15 @@ public final class AgentRunCommand implements Callable<Integer> {
   private Operation operation() {
     return Operation.named(operation)
         .orElseThrow(() ->
-            new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "there is no operation '" + operation + "'", Fix.advice("one of "
-                    + String.join(
-                        ", ",
-                        Arrays.stream(Operation.values()).map(Operation::wireName).toList()))));
+            new CommandFailure(
+                Kind.USAGE,
+                RequestError.INVALID_ARGUMENT,
+                "there is no operation '" + operation + "'",
+                Fix.advice(
+                    "one of "
+                        + String.join(
+                            ", ",
+                            Arrays.stream(Operation.values()).map(Operation::wireName).toList()))));
   }
 
   private Definitions definitions() {
@@ -134,26 +140,43 @@ public final class AgentRunCommand implements Callable<Integer> {
         .read(read.label(), read.text())
         .definitions()
         .orElseThrow(() ->
-            new CommandFailure(Kind.INVALID, CommandError.INVALID_INPUT_FILE, read.label() + " has errors", Fix.hactl("check", read.label())));
+            new CommandFailure(
+                Kind.INVALID,
+                CommandError.INVALID_INPUT_FILE,
+                read.label() + " has errors",
+                Fix.hactl("check", read.label())));
   }
 
   /** The cluster must keep its hands off what is changed by hand. */
   private void permit(Primitive resource, Operation wanted, Optional<ClusterStatus> status) {
     Optional<ResourceStatus> known = status.flatMap(s -> StatusLookup.resource(s, resource.id()));
     if (known.filter(ResourceStatus::managed).isPresent()) {
-      throw new CommandFailure(Kind.REFUSED, RequestError.MAINTENANCE_REQUIRED, "the cluster manages '" + resource.id() + "' and would not know about this operation", Fix.hactl("maintenance", "on", resource.id()).after("put the resource in maintenance mode first"));
+      throw new CommandFailure(
+          Kind.REFUSED,
+          RequestError.MAINTENANCE_REQUIRED,
+          "the cluster manages '" + resource.id() + "' and would not know about this operation",
+          Fix.hactl("maintenance", "on", resource.id())
+              .after("put the resource in maintenance mode first"));
     }
     if (yes) {
       return;
     }
     String question =
-        wanted.wireName() + " " + resource.id() + " on this host, regardless of its state on other nodes?";
+        wanted.wireName()
+            + " "
+            + resource.id()
+            + " on this host, regardless of its state on other nodes?";
     if (!context.surroundings().inputIsTerminal() || context.json()) {
-      throw new CommandFailure(Kind.REFUSED, CommandError.CONFIRMATION_REQUIRED, "there is no terminal to confirm this: " + question, Fix.advice("repeat the command with --yes"));
+      throw new CommandFailure(
+          Kind.REFUSED,
+          CommandError.CONFIRMATION_REQUIRED,
+          "there is no terminal to confirm this: " + question,
+          Fix.advice("repeat the command with --yes"));
     }
     String answer = context.ask(question + " [y/N] ");
     if (!answer.equals("y") && !answer.equals("yes")) {
-      throw new CommandFailure(Kind.REFUSED, CommandError.NOT_CONFIRMED, "not confirmed; nothing was changed");
+      throw new CommandFailure(
+          Kind.REFUSED, CommandError.NOT_CONFIRMED, "not confirmed; nothing was changed");
     }
   }
 
@@ -163,7 +186,8 @@ public final class AgentRunCommand implements Callable<Integer> {
     try {
       return SecretFiles.read(call, agent, definitions.toAbsolutePath().resolveSibling("."));
     } catch (SecretFile.Unusable e) {
-      throw new CommandFailure(Kind.REFUSED, CommandError.AGENT_UNAVAILABLE, String.valueOf(e.getMessage()));
+      throw new CommandFailure(
+          Kind.REFUSED, CommandError.AGENT_UNAVAILABLE, String.valueOf(e.getMessage()));
     }
   }
 

@@ -1,8 +1,4 @@
 package ha.cli.command.agent;
-import ha.model.message.Fix;
-import ha.cli.CommandError;
-import ha.api.RequestError;
-import ha.cli.command.support.CommandGroup;
 
 import ha.agents.AgentDescription;
 import ha.agents.AgentMetadata;
@@ -15,9 +11,12 @@ import ha.agents.contract.ContractCheck;
 import ha.agents.contract.ContractKit;
 import ha.agents.contract.TestBench;
 import ha.api.ApiError.Kind;
+import ha.api.RequestError;
+import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
+import ha.cli.command.support.CommandGroup;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Table;
@@ -26,6 +25,7 @@ import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
+import ha.model.message.Fix;
 import ha.model.system.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -137,7 +137,11 @@ public record AgentsCommands(Context context) {
           switch (LocalAgents.find(local.all(), ref).describe()) {
             case AgentMetadata found -> found;
             case AgentDescription.Unavailable no ->
-                throw new CommandFailure(Kind.NOT_FOUND, CommandError.AGENT_UNAVAILABLE, no.reason(), Fix.hactl("agents", "list"));
+                throw new CommandFailure(
+                    Kind.NOT_FOUND,
+                    CommandError.AGENT_UNAVAILABLE,
+                    no.reason(),
+                    Fix.hactl("agents", "list"));
           };
       context.show(
           metadata,
@@ -267,12 +271,16 @@ public record AgentsCommands(Context context) {
         return;
       }
       if (!context.surroundings().inputIsTerminal()) {
-        throw new CommandFailure(Kind.REFUSED, CommandError.CONFIRMATION_REQUIRED, "this test starts and stops a resource on this host", Fix.advice("repeat the command with --yes"));
+        throw new CommandFailure(
+            Kind.REFUSED,
+            CommandError.CONFIRMATION_REQUIRED,
+            "this test starts and stops a resource on this host",
+            Fix.advice("repeat the command with --yes"));
       }
-      String answer =
-          context.ask("Start and stop " + ref + " on this host several times? [y/N] ");
+      String answer = context.ask("Start and stop " + ref + " on this host several times? [y/N] ");
       if (!answer.equals("y") && !answer.equals("yes")) {
-        throw new CommandFailure(Kind.REFUSED, CommandError.NOT_CONFIRMED, "not confirmed; nothing was changed");
+        throw new CommandFailure(
+            Kind.REFUSED, CommandError.NOT_CONFIRMED, "not confirmed; nothing was changed");
       }
     }
 
@@ -301,7 +309,11 @@ public record AgentsCommands(Context context) {
       for (String one : with) {
         int equals = one.indexOf('=');
         if (equals < 1) {
-          throw new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "'" + one + "' is not in the form NAME=VALUE", Fix.advice("use a form such as --with delay=1s"));
+          throw new CommandFailure(
+              Kind.USAGE,
+              RequestError.INVALID_ARGUMENT,
+              "'" + one + "' is not in the form NAME=VALUE",
+              Fix.advice("use a form such as --with delay=1s"));
         }
         parameters.put(one.substring(0, equals), one.substring(equals + 1));
       }

@@ -1,16 +1,16 @@
 package ha.cli.command.agent;
-import ha.api.ApiError;
-import ha.model.message.Fix;
-import ha.cli.CommandError;
 
 import ha.agents.AgentSettings;
 import ha.agents.Agents;
 import ha.agents.AgentsCatalog;
 import ha.agents.ResourceAgent;
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.model.Phrases;
 import ha.model.definition.AgentRef;
+import ha.model.message.Fix;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,7 +63,13 @@ final class LocalAgents {
     Optional<ResourceAgent> found = agents.find(ref);
     return found.orElseThrow(() -> {
       List<String> names = agents.names().stream().map(AgentRef::toString).toList();
-      return new CommandFailure(ApiError.of(Kind.NOT_FOUND, CommandError.AGENT_UNAVAILABLE, "this host has no agent '" + ref + "'", Fix.hactl("agents", "list")).at("", Phrases.perhaps(ref.toString(), names, "")));
+      return new CommandFailure(
+          ApiError.of(
+                  Kind.NOT_FOUND,
+                  CommandError.AGENT_UNAVAILABLE,
+                  "this host has no agent '" + ref + "'",
+                  Fix.hactl("agents", "list"))
+              .at("", Phrases.perhaps(ref.toString(), names, "")));
     });
   }
 
@@ -76,7 +82,11 @@ final class LocalAgents {
     try {
       return AgentRef.parse(text);
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(Kind.USAGE, CommandError.AGENT_UNAVAILABLE, String.valueOf(e.getMessage()), Fix.hactl("agents", "list"));
+      throw new CommandFailure(
+          Kind.USAGE,
+          CommandError.AGENT_UNAVAILABLE,
+          String.valueOf(e.getMessage()),
+          Fix.hactl("agents", "list"));
     }
   }
 }

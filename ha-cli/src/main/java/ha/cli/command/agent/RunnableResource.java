@@ -1,7 +1,7 @@
 package ha.cli.command.agent;
-import ha.cli.command.support.SimilarNames;
 
 import ha.cli.CommandFailure;
+import ha.cli.command.support.SimilarNames;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
@@ -62,6 +62,7 @@ record RunnableResource(
         parameters,
         left.isEmpty()
             ? Optional.empty()
-            : Optional.of("these parameters depend on rules and are ignored: " + String.join(", ", left)));
+            : Optional.of(
+                "these parameters depend on rules and are ignored: " + String.join(", ", left)));
   }
 }

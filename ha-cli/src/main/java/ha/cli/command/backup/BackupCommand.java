@@ -1,7 +1,4 @@
 package ha.cli.command.backup;
-import ha.model.message.Fix;
-import ha.cli.CommandError;
-import ha.api.RequestError;
 
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
@@ -9,6 +6,8 @@ import ha.api.ConfigRevisions;
 import ha.api.ConfigRevisions.ConfigRevision;
 import ha.api.Endpoints;
 import ha.api.Queries;
+import ha.api.RequestError;
+import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -16,6 +15,7 @@ import ha.cli.Session;
 import ha.cli.text.Line;
 import ha.model.json.Json;
 import ha.model.ledger.Revision;
+import ha.model.message.Fix;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.NodeConfigReader;
 import ha.model.yaml.NodeConfigReader.InvalidNodeConfig;
@@ -40,7 +40,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description = {
-      "Back up this node to a file: /etc/had with the key and passwords, the configuration with all its revisions, and the history.",
+      "Back up this node to a file: /etc/had with the key and passwords, the configuration with all"
+          + " its revisions, and the history.",
       "The file contains secrets. Use hactl restore to restore it."
     },
     footer = {"", "Example: hactl backup alice.zip"})
@@ -84,11 +85,20 @@ public final class BackupCommand implements Callable<Integer> {
               files)
           .write(file);
     } catch (InvalidNodeConfig e) {
-      throw new CommandFailure(Kind.USAGE, CommandError.BACKUP_FAILED, String.valueOf(e.getMessage()));
+      throw new CommandFailure(
+          Kind.USAGE, CommandError.BACKUP_FAILED, String.valueOf(e.getMessage()));
     } catch (FileAlreadyExistsException e) {
-      throw new CommandFailure(Kind.USAGE, RequestError.OUTPUT_FILE_EXISTS, file + " already exists", Fix.advice("choose another file"));
+      throw new CommandFailure(
+          Kind.USAGE,
+          RequestError.OUTPUT_FILE_EXISTS,
+          file + " already exists",
+          Fix.advice("choose another file"));
     } catch (IOException e) {
-      throw new CommandFailure(Kind.INTERNAL, CommandError.BACKUP_FAILED, "the backup failed: " + e.getMessage(), Fix.advice("run the command as root"));
+      throw new CommandFailure(
+          Kind.INTERNAL,
+          CommandError.BACKUP_FAILED,
+          "the backup failed: " + e.getMessage(),
+          Fix.advice("run the command as root"));
     }
     context.show(
         new Written(file.toString(), List.copyOf(files.keySet())),
@@ -96,7 +106,8 @@ public final class BackupCommand implements Callable<Integer> {
             page.add(Line.GOOD, file + ": " + files.size() + " files of this node")
                 .add(
                     Line.WARNING,
-                    "the backup contains the cluster key and passwords; store it where only you can read it"));
+                    "the backup contains the cluster key and passwords; store it where only you can"
+                        + " read it"));
     return ExitCode.OK;
   }
 

@@ -1,8 +1,7 @@
 package ha.cli.command.backup;
-import ha.model.message.Fix;
-import ha.cli.CommandError;
 
 import ha.api.ApiError.Kind;
+import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Consent;
 import ha.cli.Context;
@@ -11,6 +10,7 @@ import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Tone;
 import ha.model.Phrases;
+import ha.model.message.Fix;
 import ha.model.system.PrivateFiles;
 import ha.setup.StartAtBoot;
 import java.io.IOException;
@@ -31,9 +31,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Restore a node from a backup after the whole cluster was lost. The saved configuration becomes the initial configuration of a new cluster.",
+      "Restore a node from a backup after the whole cluster was lost. The saved configuration"
+          + " becomes the initial configuration of a new cluster.",
       "Verifies the whole backup first, and enables had.service.",
-      "Does nothing if the node still has a cluster state, because that state is newer than the backup."
+      "Does nothing if the node still has a cluster state, because that state is newer than the"
+          + " backup."
     },
     footer = {"", "Example: hactl restore alice.zip"})
 public final class RestoreCommand implements Callable<Integer> {
@@ -74,7 +76,11 @@ public final class RestoreCommand implements Callable<Integer> {
       }
       Files.deleteIfExists(plan.knownKeys());
     } catch (IOException | IllegalArgumentException e) {
-      throw new CommandFailure(Kind.INTERNAL, CommandError.RESTORE_FAILED, String.valueOf(e.getMessage()), Fix.advice("run the command as root"));
+      throw new CommandFailure(
+          Kind.INTERNAL,
+          CommandError.RESTORE_FAILED,
+          String.valueOf(e.getMessage()),
+          Fix.advice("run the command as root"));
     }
     Page page = context.page().add(Line.GOOD, "the files are restored");
     if (plan.isForTheService()) {
@@ -90,23 +96,40 @@ public final class RestoreCommand implements Callable<Integer> {
   private void refuseUnexpectedPaths(RestorePlan plan) {
     List<Path> unexpected = plan.unexpected(allowed);
     if (!unexpected.isEmpty()) {
-      throw new CommandFailure(Kind.REFUSED, CommandError.RESTORE_UNEXPECTED_PATH, "nothing was changed, because the backup has paths outside /etc/had: "
-              + Phrases.list(unexpected), Fix.advice("if they belong to this node, repeat the command with --allow-path PATH for each"));
+      throw new CommandFailure(
+          Kind.REFUSED,
+          CommandError.RESTORE_UNEXPECTED_PATH,
+          "nothing was changed, because the backup has paths outside /etc/had: "
+              + Phrases.list(unexpected),
+          Fix.advice(
+              "if they belong to this node, repeat the command with --allow-path PATH for each"));
     }
   }
 
   private Backup read() {
     String remedy = "use a file that hactl backup wrote";
     if (Files.notExists(file)) {
-      throw new CommandFailure(Kind.INVALID, CommandError.BACKUP_INVALID, "the backup file " + file + " does not exist", Fix.advice(remedy));
+      throw new CommandFailure(
+          Kind.INVALID,
+          CommandError.BACKUP_INVALID,
+          "the backup file " + file + " does not exist",
+          Fix.advice(remedy));
     }
     if (!Files.isReadable(file)) {
-      throw new CommandFailure(Kind.DENIED, CommandError.BACKUP_INVALID, "no permission to read " + file, Fix.advice("run this as root"));
+      throw new CommandFailure(
+          Kind.DENIED,
+          CommandError.BACKUP_INVALID,
+          "no permission to read " + file,
+          Fix.advice("run this as root"));
     }
     try {
       return Backup.read(file);
     } catch (IOException | IllegalArgumentException e) {
-      throw new CommandFailure(Kind.INVALID, CommandError.BACKUP_INVALID, String.valueOf(e.getMessage()), Fix.advice(remedy));
+      throw new CommandFailure(
+          Kind.INVALID,
+          CommandError.BACKUP_INVALID,
+          String.valueOf(e.getMessage()),
+          Fix.advice(remedy));
     }
   }
 
@@ -116,7 +139,13 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     try (Stream<Path> inside = Files.list(ledger)) {
       if (inside.findAny().isPresent()) {
-        throw new CommandFailure(Kind.REFUSED, CommandError.RESTORE_STATE_EXISTS, "this node still has a cluster state in " + ledger + ": nothing was changed", Fix.run("systemctl", "start", "had").after("to continue with that state, run"), Fix.hactl("config", "rollback", "REVISION").after("to return to an earlier configuration, start had and run"));
+        throw new CommandFailure(
+            Kind.REFUSED,
+            CommandError.RESTORE_STATE_EXISTS,
+            "this node still has a cluster state in " + ledger + ": nothing was changed",
+            Fix.run("systemctl", "start", "had").after("to continue with that state, run"),
+            Fix.hactl("config", "rollback", "REVISION")
+                .after("to return to an earlier configuration, start had and run"));
       }
     }
   }

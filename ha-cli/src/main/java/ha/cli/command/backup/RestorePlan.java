@@ -1,10 +1,10 @@
 package ha.cli.command.backup;
-import ha.model.message.Fix;
-import ha.cli.CommandError;
 
 import ha.api.ApiError.Kind;
+import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.model.json.Json;
+import ha.model.message.Fix;
 import ha.model.system.FileOwner;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.NodeConfigReader;
@@ -70,7 +70,11 @@ final class RestorePlan {
 
   private static Path normal(String path) {
     if (!NORMAL_PATH.matcher(path).matches()) {
-      throw new CommandFailure(Kind.INVALID, CommandError.BACKUP_INVALID, "the backup has the invalid path " + Json.text(path) + "; nothing was changed", Fix.advice("use a backup that has not been edited"));
+      throw new CommandFailure(
+          Kind.INVALID,
+          CommandError.BACKUP_INVALID,
+          "the backup has the invalid path " + Json.text(path) + "; nothing was changed",
+          Fix.advice("use a backup that has not been edited"));
     }
     return Path.of(path);
   }
@@ -81,7 +85,11 @@ final class RestorePlan {
       blocked |= files.containsKey(above) || Files.isRegularFile(above);
     }
     if (blocked) {
-      throw new CommandFailure(Kind.INVALID, CommandError.RESTORE_FAILED, file + " cannot be restored: a file and a directory have the same name", Fix.advice("nothing was changed; move the existing one away, or use another backup"));
+      throw new CommandFailure(
+          Kind.INVALID,
+          CommandError.RESTORE_FAILED,
+          file + " cannot be restored: a file and a directory have the same name",
+          Fix.advice("nothing was changed; move the existing one away, or use another backup"));
     }
   }
 

@@ -1,15 +1,15 @@
 package ha.cli.command.completion;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.cli.command.support.SimilarNames;
 
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Hactl;
 import ha.cli.Session;
+import ha.cli.command.support.SimilarNames;
+import ha.model.message.Fix;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "completion",
     description = {
-      "Print a shell completion script for commands, options, and the names of nodes and resources.",
+      "Print a shell completion script for commands, options, and the names of nodes and"
+          + " resources.",
       "In bash, run: source <(hactl completion bash). In zsh, use zsh instead of bash.",
       "In fish, run: hactl completion fish | source."
     })
@@ -27,7 +28,8 @@ public final class CompletionCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "bash|zsh|fish|names",
-      description = "The shell. The scripts use the value names to get the names of nodes and resources.")
+      description =
+          "The shell. The scripts use the value names to get the names of nodes and resources.")
   private String what = "";
 
   public CompletionCommand(Context context) {
@@ -44,7 +46,11 @@ public final class CompletionCommand implements Callable<Integer> {
               case "fish" -> FishCompletion.script(Hactl.commands());
               case "names" -> names(new Session(context).status());
               default ->
-                  throw new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "no completion for '" + what + "'", Fix.advice("use bash, zsh or fish"));
+                  throw new CommandFailure(
+                      Kind.USAGE,
+                      RequestError.INVALID_ARGUMENT,
+                      "no completion for '" + what + "'",
+                      Fix.advice("use bash, zsh or fish"));
             });
     return ExitCode.OK;
   }

@@ -1,6 +1,4 @@
 package ha.cli.command.drbd;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -9,11 +7,13 @@ import ha.api.FencePeerAnswer;
 import ha.api.FencePeerAnswer.Word;
 import ha.api.FencePeerRequest;
 import ha.api.Reply;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.model.NodeName;
+import ha.model.message.Fix;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,7 +31,8 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "fence-peer",
-    description = "Wait until a peer can no longer write. Used by the fence handlers of DRBD and DLM.")
+    description =
+        "Wait until a peer can no longer write. Used by the fence handlers of DRBD and DLM.")
 public final class DrbdFencePeerCommand implements Callable<Integer> {
   private static final Duration POLL = Duration.ofMillis(500);
   private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -91,9 +92,19 @@ public final class DrbdFencePeerCommand implements Callable<Integer> {
       }
       if (device.isPresent() && drbdadm.isConnected(device.get(), peer)) {
         // To ask again could have a peer fenced that has come back.
-        throw new CommandFailure(Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, device.get() + " is connected to " + peer + " again", Fix.hactl("drbd", "status"));
+        throw new CommandFailure(
+            Kind.REFUSED,
+            RequestError.FENCE_PEER_REFUSED,
+            device.get() + " is connected to " + peer + " again",
+            Fix.hactl("drbd", "status"));
       }
     } while (System.nanoTime() - began < timeout.toNanos());
-    throw new CommandFailure(Kind.REFUSED, RequestError.FENCE_PEER_REFUSED, "the peer may still write: " + last, Fix.hactl("status"), Fix.hactl("fence", "confirm", peer).after("if you are sure that " + peer + " is powered off, run"));
+    throw new CommandFailure(
+        Kind.REFUSED,
+        RequestError.FENCE_PEER_REFUSED,
+        "the peer may still write: " + last,
+        Fix.hactl("status"),
+        Fix.hactl("fence", "confirm", peer)
+            .after("if you are sure that " + peer + " is powered off, run"));
   }
 }

@@ -1,21 +1,21 @@
 package ha.cli.command.drbd;
-import ha.model.message.Fix;
-import ha.cli.CommandError;
-import ha.cli.command.support.RequestRunner;
-import ha.cli.command.support.RequestOptions;
 
 import ha.api.ApiError.Kind;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.Replica;
+import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.command.support.RequestRunner;
 import ha.cli.text.Line;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.message.Fix;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -30,13 +30,17 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "resolve",
     description =
-        "Resolve a DRBD split brain by keeping the data of one node. Run it first on the node whose changes you discard, then on the other node. If one node is permanently lost, run it only on the remaining node.")
+        "Resolve a DRBD split brain by keeping the data of one node. Run it first on the node whose"
+            + " changes you discard, then on the other node. If one node is permanently lost, run"
+            + " it only on the remaining node.")
 public final class DrbdResolveCommand implements Callable<Integer> {
   private final Context context;
 
   @Mixin private final RequestOptions options = new RequestOptions();
 
-  @Parameters(paramLabel = "RESOURCE", description = "Name of the resource in the cluster configuration.")
+  @Parameters(
+      paramLabel = "RESOURCE",
+      description = "Name of the resource in the cluster configuration.")
   private ResourceId resource = new ResourceId("none");
 
   @Option(
@@ -64,7 +68,9 @@ public final class DrbdResolveCommand implements Callable<Integer> {
     }
     if (own.isPrimary()) {
       throw refused(
-          "the replica on this node is promoted. First stop the resources that use it (hactl stop). Do not migrate a VM live, because it would continue on the other data and corrupt it",
+          "the replica on this node is promoted. First stop the resources that use it (hactl stop)."
+              + " Do not migrate a VM live, because it would continue on the other data and corrupt"
+              + " it",
           "run hactl standby %s and hactl unstandby %s, so that the replica returns unpromoted; then repeat this command"
               .formatted(here, here));
     }
@@ -93,11 +99,13 @@ public final class DrbdResolveCommand implements Callable<Integer> {
    *
    * @param alone no other node reports a replica, whose data might be the newer
    */
-  private int keepOurs(RequestRunner runner, Replica own, boolean alone) throws InterruptedException {
+  private int keepOurs(RequestRunner runner, Replica own, boolean alone)
+      throws InterruptedException {
     boolean outdated = alone && own.isOutdated();
     if (outdated) {
       runner.confirm(
-          List.of("The data on this node is outdated. Newer writes on the other node will be lost."),
+          List.of(
+              "The data on this node is outdated. Newer writes on the other node will be lost."),
           "Continue with the data on " + keep + "?");
     }
     String device = own.device();
@@ -111,7 +119,9 @@ public final class DrbdResolveCommand implements Callable<Integer> {
       demand("primary", drbdadm.run("primary", "--force", device));
     }
     context.print(
-        context.page().add(Line.GOOD, "the data on this node is kept, and the replica is reconnecting"));
+        context
+            .page()
+            .add(Line.GOOD, "the data on this node is kept, and the replica is reconnecting"));
     return ExitCode.OK;
   }
 
@@ -135,17 +145,23 @@ public final class DrbdResolveCommand implements Callable<Integer> {
         .filter(s -> s.node().equals(node))
         .findFirst()
         .orElseThrow(() ->
-            new CommandFailure(Kind.NOT_FOUND, CommandError.DRBD_RESOLVE_FAILED, node + " reports no replica of '" + resource + "'", Fix.hactl("drbd", "status")));
+            new CommandFailure(
+                Kind.NOT_FOUND,
+                CommandError.DRBD_RESOLVE_FAILED,
+                node + " reports no replica of '" + resource + "'",
+                Fix.hactl("drbd", "status")));
   }
 
   private static CommandFailure refused(String message, String remedy) {
-    return new CommandFailure(Kind.REFUSED, CommandError.DRBD_RESOLVE_FAILED, message, Fix.advice(remedy));
+    return new CommandFailure(
+        Kind.REFUSED, CommandError.DRBD_RESOLVE_FAILED, message, Fix.advice(remedy));
   }
 
   private static void demand(String command, int code) {
     if (code != 0) {
       throw refused(
-          "drbdadm " + command + " exited with code " + code, "check its output, then repeat this command");
+          "drbdadm " + command + " exited with code " + code,
+          "check its output, then repeat this command");
     }
   }
 }

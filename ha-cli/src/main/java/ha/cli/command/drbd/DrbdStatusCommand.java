@@ -24,7 +24,9 @@ import picocli.CommandLine.Command;
 /** {@code hactl drbd status}. */
 @Command(
     name = "status",
-    description = "Show the state of each DRBD volume on every node. Exits with code 3 if a volume is not in sync.")
+    description =
+        "Show the state of each DRBD volume on every node. Exits with code 3 if a volume is not in"
+            + " sync.")
 public record DrbdStatusCommand(Context context) implements Callable<Integer> {
   private static final String UP_TO_DATE = "UpToDate";
 
@@ -62,7 +64,8 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
         side.peers().stream()
             .map(p -> "to " + p.name() + ": " + p.connection() + peerDisk(p))
             .collect(Collectors.joining("; "));
-    String frozen = side.suspended().isEmpty() ? "" : "; I/O is suspended (" + side.suspended() + ")";
+    String frozen =
+        side.suspended().isEmpty() ? "" : "; I/O is suspended (" + side.suspended() + ")";
     return new Line[] {
       Line.of(Tone.STRONG, side.node().value()),
       Line.of(side.role()),

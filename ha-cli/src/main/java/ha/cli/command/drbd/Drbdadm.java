@@ -1,11 +1,11 @@
 package ha.cli.command.drbd;
-import ha.model.message.Fix;
-import ha.cli.CommandError;
 
 import ha.api.ApiError.Kind;
+import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.model.NodeName;
+import ha.model.message.Fix;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -30,7 +30,11 @@ final class Drbdadm {
     try {
       return tool(List.of("env"), arguments).inheritIO().start().waitFor();
     } catch (IOException e) {
-      throw new CommandFailure(Kind.REFUSED, CommandError.DRBD_RESOLVE_FAILED, "drbdadm cannot be run: " + e.getMessage(), Fix.hactl("drbd", "status"));
+      throw new CommandFailure(
+          Kind.REFUSED,
+          CommandError.DRBD_RESOLVE_FAILED,
+          "drbdadm cannot be run: " + e.getMessage(),
+          Fix.hactl("drbd", "status"));
     }
   }
 

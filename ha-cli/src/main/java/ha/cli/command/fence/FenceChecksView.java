@@ -48,7 +48,8 @@ record FenceChecksView(FenceChecks checks) {
     if (measured.isEmpty() && devices().stream().anyMatch(d -> d.proof() != Proof.NOT_NEEDED)) {
       page.add(
           Line.WARNING,
-          "The device's identity and latency were not recorded. This requires that the node is online before the test and that all nodes run the current version.");
+          "The device's identity and latency were not recorded. This requires that the node is"
+              + " online before the test and that all nodes run the current version.");
     }
     checks.warnings().forEach(warning -> warning(page, warning));
   }
@@ -101,7 +102,8 @@ record FenceChecksView(FenceChecks checks) {
 
   private void identity(Page page, Check device) {
     String belongs = device.device() + " belongs to " + checks.node();
-    String test = "never proved by a real test: hactl fence test " + checks.node() + " --power-cycle";
+    String test =
+        "never proved by a real test: hactl fence test " + checks.node() + " --power-cycle";
     Optional<Duration> latency = device.identity().flatMap(FenceIdentity::latency);
     String took = latency.map(d -> "; power-off latency " + Times.precise(d)).orElse("");
     switch (device.proof()) {

@@ -1,12 +1,11 @@
 package ha.cli.command.fence;
-import ha.model.message.Fix;
-import ha.cli.CommandError;
-import ha.cli.command.support.CommandGroup;
 
 import ha.api.ApiError.Kind;
+import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
+import ha.cli.command.support.CommandGroup;
 import ha.cli.text.Line;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
@@ -17,7 +16,7 @@ import ha.fencing.disk.DiskPresence;
 import ha.fencing.disk.FenceDisk;
 import ha.model.Incarnation;
 import ha.model.NodeName;
-import ha.model.Shell;
+import ha.model.message.Fix;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +45,8 @@ record FenceDiskCommands(Context context) {
   @Command(
       name = "create",
       description = {
-        "Initialize a shared disk for fencing. Run it once, on one node. It overwrites the start of the disk.",
+        "Initialize a shared disk for fencing. Run it once, on one node. It overwrites the start of"
+            + " the disk.",
         "Example: hactl fence disk create /dev/disk/by-id/wwn-0x5 --node alice,bob"
       })
   private final class Create implements Callable<Integer> {
@@ -63,13 +63,17 @@ record FenceDiskCommands(Context context) {
         description = "The nodes that get a message slot.")
     private List<NodeName> nodes = new ArrayList<>();
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "Cluster name to store on the disk as a label.")
+    @Option(
+        names = "--cluster",
+        paramLabel = "NAME",
+        description = "Cluster name to store on the disk as a label.")
     private String cluster = "";
 
     @Option(
         names = "--loss-timeout",
         paramLabel = "TIME",
-        description = "The disk counts as lost after this time without a successful read (default: 5s).")
+        description =
+            "The disk counts as lost after this time without a successful read (default: 5s).")
     private Duration lossTimeout = Duration.ofSeconds(5);
 
     @Option(names = "--yes", description = "Overwrite a disk that is already initialized.")
@@ -79,11 +83,20 @@ record FenceDiskCommands(Context context) {
     public Integer call() {
       try {
         if (!yes && FenceDisk.isPrepared(device)) {
-          throw new CommandFailure(Kind.REFUSED, CommandError.FENCE_DISK_EXISTS, device + " is already initialized, and nodes may be using it", Fix.hactl("fence", "disk", "list", device), Fix.advice("repeat the command with --yes to initialize it again"));
+          throw new CommandFailure(
+              Kind.REFUSED,
+              CommandError.FENCE_DISK_EXISTS,
+              device + " is already initialized, and nodes may be using it",
+              Fix.hactl("fence", "disk", "list", device),
+              Fix.advice("repeat the command with --yes to initialize it again"));
         }
         FenceDisk.create(device, cluster, nodes, lossTimeout, context.now());
       } catch (IOException e) {
-        throw new CommandFailure(Kind.INTERNAL, CommandError.FENCE_DISK_ERROR, "cannot initialize the disk: " + e.getMessage(), Fix.advice("check the device, and run the command as root"));
+        throw new CommandFailure(
+            Kind.INTERNAL,
+            CommandError.FENCE_DISK_ERROR,
+            "cannot initialize the disk: " + e.getMessage(),
+            Fix.advice("check the device, and run the command as root"));
       }
       context.print(context.page().add(Line.GOOD.plus(device + " has slots for " + nodes)));
       return ExitCode.OK;
@@ -93,7 +106,8 @@ record FenceDiskCommands(Context context) {
   /** {@code hactl fence disk list}. */
   @Command(
       name = "list",
-      description = "Show the slots of a shared disk: the nodes that monitor it, and their fence messages.")
+      description =
+          "Show the slots of a shared disk: the nodes that monitor it, and their fence messages.")
   private final class ListSlots implements Callable<Integer> {
     @Parameters(paramLabel = "DEVICE", description = "The disk.")
     private Path device = Path.of("/");
@@ -138,7 +152,11 @@ record FenceDiskCommands(Context context) {
         }
         return new Listing(disk.header(), slots);
       } catch (IOException e) {
-        throw new CommandFailure(Kind.INTERNAL, CommandError.FENCE_DISK_ERROR, String.valueOf(e.getMessage()), Fix.advice("check the device, and run the command as root"));
+        throw new CommandFailure(
+            Kind.INTERNAL,
+            CommandError.FENCE_DISK_ERROR,
+            String.valueOf(e.getMessage()),
+            Fix.advice("check the device, and run the command as root"));
       }
     }
 
@@ -170,8 +188,10 @@ record FenceDiskCommands(Context context) {
   @Command(
       name = "clear",
       description = {
-        "Clear the fence message in a node's slot, or repair a damaged slot. This is rarely needed, because a",
-        "message expires when the node's daemon restarts. A fence that is in progress will not be confirmed."
+        "Clear the fence message in a node's slot, or repair a damaged slot. This is rarely needed,"
+            + " because a",
+        "message expires when the node's daemon restarts. A fence that is in progress will not be"
+            + " confirmed."
       })
   private final class Clear implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "DEVICE", description = "The disk.")
@@ -191,7 +211,11 @@ record FenceDiskCommands(Context context) {
             context.now(),
             "cleared manually");
       } catch (IOException e) {
-        throw new CommandFailure(Kind.INTERNAL, CommandError.FENCE_DISK_ERROR, String.valueOf(e.getMessage()), Fix.advice("check the device, and run the command as root"));
+        throw new CommandFailure(
+            Kind.INTERNAL,
+            CommandError.FENCE_DISK_ERROR,
+            String.valueOf(e.getMessage()),
+            Fix.advice("check the device, and run the command as root"));
       }
       context.print(context.page().add(Line.GOOD.plus("the slot of " + node + " is clear")));
       return ExitCode.OK;

@@ -1,22 +1,22 @@
 package ha.cli.command.fence;
-import ha.model.message.Fix;
-import ha.api.RequestError;
-import ha.cli.command.support.WithoutOption;
 
 import ha.api.ApiError.Kind;
 import ha.api.Endpoints;
 import ha.api.FencePasswordChange;
 import ha.api.FencePasswordChanged;
 import ha.api.FencePasswordChanged.OnNode;
+import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
+import ha.cli.command.support.WithoutOption;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.Phrases;
+import ha.model.message.Fix;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,8 +32,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "password",
     description = {
-      "Change the password of a fence device on all nodes. They keep the old password until the new one works.",
-      "The password is read from a prompt or from standard input. Without quorum, it is changed only on this node."
+      "Change the password of a fence device on all nodes. They keep the old password until the new"
+          + " one works.",
+      "The password is read from a prompt or from standard input. Without quorum, it is changed"
+          + " only on this node."
     })
 final class FencePasswordCommand implements Callable<Integer> {
   private final Context context;
@@ -43,7 +45,9 @@ final class FencePasswordCommand implements Callable<Integer> {
 
   @Option(
       names = "--at-device",
-      description = "Also set the password on the device (ipmi agent only; the account must be an administrator).")
+      description =
+          "Also set the password on the device (ipmi agent only; the account must be an"
+              + " administrator).")
   private boolean atDevice;
 
   @Mixin private final WithoutOption without = new WithoutOption();
@@ -70,7 +74,10 @@ final class FencePasswordCommand implements Callable<Integer> {
           on.works() ? Line.GOOD : Line.WARNING,
           on.works()
               ? Line.of(on.node() + " uses the new password: " + on.detail())
-              : Line.of(on.node() + " could not verify the new password yet, so it also keeps the old one: ")
+              : Line.of(
+                      on.node()
+                          + " could not verify the new password yet, so it also keeps the old one:"
+                          + " ")
                   .plus(on.detail()));
     }
     if (!changed.skipped().isEmpty()) {
@@ -82,7 +89,8 @@ final class FencePasswordCommand implements Callable<Integer> {
       return;
     }
     for (NodeName node : without.nodes()) {
-      page.add(Line.WARNING, node + " still has the old password; repeat this command when it is back");
+      page.add(
+          Line.WARNING, node + " still has the old password; repeat this command when it is back");
     }
   }
 
@@ -98,7 +106,11 @@ final class FencePasswordCommand implements Callable<Integer> {
     char[] first = console.readPassword("New password of %s: ", device);
     char[] second = console.readPassword("Repeat the password: ");
     if (first == null || !Arrays.equals(first, second)) {
-      throw new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "the passwords do not match", Fix.advice("try again"));
+      throw new CommandFailure(
+          Kind.USAGE,
+          RequestError.INVALID_ARGUMENT,
+          "the passwords do not match",
+          Fix.advice("try again"));
     }
     return new String(first);
   }
@@ -108,13 +120,21 @@ final class FencePasswordCommand implements Callable<Integer> {
       String text = new String(context.in().readAllBytes(), StandardCharsets.UTF_8);
       return text.lines().findFirst().orElse("");
     } catch (IOException e) {
-      throw new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "the password cannot be read: " + e.getMessage(), Fix.advice("enter it again"));
+      throw new CommandFailure(
+          Kind.USAGE,
+          RequestError.INVALID_ARGUMENT,
+          "the password cannot be read: " + e.getMessage(),
+          Fix.advice("enter it again"));
     }
   }
 
   private static String given(String password) {
     if (password.isEmpty()) {
-      throw new CommandFailure(Kind.USAGE, RequestError.INVALID_ARGUMENT, "no password was given", Fix.advice("type it, or write it to standard input"));
+      throw new CommandFailure(
+          Kind.USAGE,
+          RequestError.INVALID_ARGUMENT,
+          "no password was given",
+          Fix.advice("type it, or write it to standard input"));
     }
     return password;
   }

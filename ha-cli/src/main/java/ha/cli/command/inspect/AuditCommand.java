@@ -1,5 +1,4 @@
 package ha.cli.command.inspect;
-import ha.cli.command.support.TimeArguments;
 
 import ha.api.ApiError;
 import ha.api.AuditEntry;
@@ -11,6 +10,7 @@ import ha.api.Reply;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
+import ha.cli.command.support.TimeArguments;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Times;
@@ -32,7 +32,8 @@ import picocli.CommandLine.Option;
 /** {@code hactl audit}. */
 @Command(
     name = "audit",
-    description = "Show the audit log: changes and refused requests, with user, role, origin and reason.")
+    description =
+        "Show the audit log: changes and refused requests, with user, role, origin and reason.")
 public final class AuditCommand implements Callable<Integer> {
 
   private final Context context;

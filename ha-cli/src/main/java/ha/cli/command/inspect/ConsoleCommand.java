@@ -24,12 +24,15 @@ import picocli.CommandLine.Option;
     name = "console",
     description = {
       "Start this node's web console and print a one-time login link.",
-      "The browser session gets your permissions. The port closes automatically when the last session ends."
+      "The browser session gets your permissions. The port closes automatically when the last"
+          + " session ends."
     })
 public final class ConsoleCommand implements Callable<Integer> {
   private final Context context;
 
-  @Option(names = "--close", description = "End all links and sessions on this node, and close the port.")
+  @Option(
+      names = "--close",
+      description = "End all links and sessions on this node, and close the port.")
   private boolean close;
 
   public ConsoleCommand(Context context) {
@@ -72,8 +75,7 @@ public final class ConsoleCommand implements Callable<Integer> {
             link.byAddress().forEach(other -> page.exactly(Line.of("  " + other)));
             page.gap();
           }
-          page.add(
-              "If the browser warns about the certificate, compare its SHA-256 fingerprint:");
+          page.add("If the browser warns about the certificate, compare its SHA-256 fingerprint:");
           page.exactly(Line.of(Tone.FAINT, "  " + link.fingerprint()));
         });
   }
@@ -85,7 +87,9 @@ public final class ConsoleCommand implements Callable<Integer> {
     }
     String ended = Phrases.counted(closed.sessions(), "session");
     String port =
-        closed.listening() ? " stays open, because its had.yaml sets console: always" : " is closed";
+        closed.listening()
+            ? " stays open, because its had.yaml sets console: always"
+            : " is closed";
     Page page = context.page();
     page.add(Line.GOOD, "the console of " + closed.node() + port + "; " + ended + " ended");
     context.print(page);

@@ -14,9 +14,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /** {@code hactl metrics}. */
-@Command(
-    name = "metrics",
-    description = "Print this node's metrics in the Prometheus text format.")
+@Command(name = "metrics", description = "Print this node's metrics in the Prometheus text format.")
 public record MetricsCommand(Context context) implements Callable<Integer> {
   @Override
   public Integer call() {

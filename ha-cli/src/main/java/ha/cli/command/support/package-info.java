@@ -1,4 +1,6 @@
-/** Code that commands share: common options, sending a request, and showing its plan and progress. */
+/**
+ * Code that commands share: common options, sending a request, and showing its plan and progress.
+ */
 @NullMarked
 package ha.cli.command.support;
 

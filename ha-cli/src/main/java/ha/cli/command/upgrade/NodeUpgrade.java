@@ -1,10 +1,4 @@
 package ha.cli.command.upgrade;
-import ha.api.StatusProblem;
-import java.util.List;
-import java.util.HashSet;
-import ha.model.message.Fix;
-import ha.cli.CommandError;
-import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
@@ -17,6 +11,9 @@ import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.Queries;
 import ha.api.Reply;
+import ha.api.RequestError;
+import ha.api.StatusProblem;
+import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.Session;
@@ -26,10 +23,13 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.ledger.OperatorOverride;
+import ha.model.message.Fix;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -97,7 +97,8 @@ final class NodeUpgrade {
   }
 
   private static Optional<ApiError> doubt(String message, String remedy) {
-    return Optional.of(ApiError.of(Kind.REFUSED, CommandError.UPGRADE_NOT_SAFE, message, Fix.advice(remedy)));
+    return Optional.of(
+        ApiError.of(Kind.REFUSED, CommandError.UPGRADE_NOT_SAFE, message, Fix.advice(remedy)));
   }
 
   /** Whether it was defined, and has never been there; without a vote it is not missed. */
@@ -152,7 +153,12 @@ final class NodeUpgrade {
     }
     refused.ifPresent(NodeUpgrade::stop);
     if (!back) {
-      stop(ApiError.of(Kind.TIMED_OUT, CommandError.UPGRADE_STEP_FAILED, node + " was not restarted", Fix.hactl("upgrade").after("to retry, run")));
+      stop(
+          ApiError.of(
+              Kind.TIMED_OUT,
+              CommandError.UPGRADE_STEP_FAILED,
+              node + " was not restarted",
+              Fix.hactl("upgrade").after("to retry, run")));
     }
     look(outdated, runs, seen);
   }
@@ -162,29 +168,49 @@ final class NodeUpgrade {
     String version = of(node).version().orElse("");
     if (!version.equals(outdated.installed())) {
       stop(
-          ApiError.of(Kind.REFUSED, CommandError.UPGRADE_STEP_FAILED, node + " is back, but runs " + version + " and not " + outdated.installed(), Fix.advice("install the new version on that node; systemctl cat had shows which program is started")));
+          ApiError.of(
+              Kind.REFUSED,
+              CommandError.UPGRADE_STEP_FAILED,
+              node + " is back, but runs " + version + " and not " + outdated.installed(),
+              Fix.advice(
+                  "install the new version on that node; systemctl cat had shows which program is"
+                      + " started")));
     }
     if (!seen) {
       Set<ResourceId> lost = new TreeSet<>(runs);
       lost.removeAll(running(node));
       stop(
-          ApiError.of(Kind.REFUSED, CommandError.UPGRADE_STEP_FAILED, node + " is back, and " + lost + " not running there", Fix.hactl("status")));
+          ApiError.of(
+              Kind.REFUSED,
+              CommandError.UPGRADE_STEP_FAILED,
+              node + " is back, and " + lost + " not running there",
+              Fix.hactl("status")));
     }
     if (!await(status -> status.settled() && doubt().isEmpty())) {
       stop(
           doubt()
               .orElseGet(() ->
-                  ApiError.of(Kind.TIMED_OUT, CommandError.UPGRADE_STEP_FAILED, "the cluster has not settled", Fix.hactl("status"))));
+                  ApiError.of(
+                      Kind.TIMED_OUT,
+                      CommandError.UPGRADE_STEP_FAILED,
+                      "the cluster has not settled",
+                      Fix.hactl("status"))));
     }
   }
 
   private ApiError away(NodeName node, Optional<Instant> end) {
-    return ApiError.of(Kind.TIMED_OUT, CommandError.UPGRADE_STEP_FAILED, node
+    return ApiError.of(
+        Kind.TIMED_OUT,
+        CommandError.UPGRADE_STEP_FAILED,
+        node
             + "'s daemon is not back after "
             + Times.rough(timeout)
             + "; its resources keep running but are not monitored"
-            + end.map(t -> ", until " + Times.clock(t, context.zone()) + ", when the node is fenced")
-                .orElse(""), Fix.hactl("upgrade").after("on " + node + ", check journalctl -u had and start had, then run"));
+            + end.map(
+                    t -> ", until " + Times.clock(t, context.zone()) + ", when the node is fenced")
+                .orElse(""),
+        Fix.hactl("upgrade")
+            .after("on " + node + ", check journalctl -u had and start had, then run"));
   }
 
   private static void stop(ApiError why) {
@@ -194,7 +220,11 @@ final class NodeUpgrade {
   private NodeStatus of(NodeName node) {
     return last.node(node)
         .orElseThrow(() ->
-            new CommandFailure(Kind.NOT_FOUND, RequestError.NO_SUCH_NODE, node + " is no longer in the configuration", Fix.hactl("status")));
+            new CommandFailure(
+                Kind.NOT_FOUND,
+                RequestError.NO_SUCH_NODE,
+                node + " is no longer in the configuration",
+                Fix.hactl("status")));
   }
 
   private boolean isMember(NodeName node) {
@@ -229,7 +259,8 @@ final class NodeUpgrade {
           .err()
           .println(
               outdated.node()
-                  + " runs a version that cannot restart itself. Run this on that node now: systemctl restart had");
+                  + " runs a version that cannot restart itself. Run this on that node now:"
+                  + " systemctl restart had");
       return Optional.empty();
     }
     Queries.OfNode node = new Queries.OfNode(outdated.node());

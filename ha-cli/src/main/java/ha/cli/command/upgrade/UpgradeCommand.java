@@ -20,13 +20,15 @@ import picocli.CommandLine.Option;
 @Command(
     name = "upgrade",
     description = {
-      "Restart the daemons with the installed version, one node at a time and the leader last. Resources keep running.",
+      "Restart the daemons with the installed version, one node at a time and the leader last."
+          + " Resources keep running.",
       "Stops at the first problem and shows what to do. You can then run it again."
     })
 public final class UpgradeCommand implements Callable<Integer> {
   private static final List<String> CONSEQUENCES =
       List.of(
-          "The daemons are restarted one at a time. Resources keep running, but are not monitored and cannot fail over during the few seconds of their node's restart.");
+          "The daemons are restarted one at a time. Resources keep running, but are not monitored"
+              + " and cannot fail over during the few seconds of their node's restart.");
 
   private final Context context;
 

@@ -1,9 +1,9 @@
 package ha.daemon.api.config;
-import ha.daemon.api.view.ForbiddenNodes;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.NodeNeeds;
 import ha.api.NodeNeeds.Need;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.ForbiddenNodes;
 import ha.daemon.controller.plan.Decider;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -25,7 +25,8 @@ public final class ResourcePrerequisites {
   private ResourcePrerequisites() {}
 
   /** Of all that is defined, wherever it may run: as a cluster looks for it that has just begun. */
-  public static SortedMap<NodeName, NodeNeeds> of(Definitions definitions, ApiView s, Decider decider) {
+  public static SortedMap<NodeName, NodeNeeds> of(
+      Definitions definitions, ApiView s, Decider decider) {
     Plan first = decider.decide(definitions, WhatIf.allUp(definitions), s.at());
     ForbiddenNodes forbidden = new ForbiddenNodes(definitions, first);
     return needs(

@@ -1,7 +1,7 @@
 package ha.daemon.api.replica;
-import ha.daemon.api.view.InstanceStates;
-import ha.daemon.api.view.ApiView;
 
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.InstanceStates;
 import ha.daemon.controller.state.NodeReport;
 import ha.daemon.controller.state.Priorities;
 import ha.model.NodeName;

@@ -1,10 +1,10 @@
 package ha.daemon.api.replica;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.NodeAttributes;
 import ha.api.Replica;
 import ha.api.ReplicatedVolumes;
 import ha.api.ReplicatedVolumes.Volume;
+import ha.daemon.api.view.ApiView;
 import ha.model.ResourceId;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
 import ha.model.snapshot.Standing;

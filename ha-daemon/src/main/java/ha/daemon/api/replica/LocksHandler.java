@@ -1,5 +1,4 @@
 package ha.daemon.api.replica;
-import ha.model.definition.AgentTrait;
 
 import ha.api.FencePeerAnswer;
 import ha.api.FencePeerAnswer.Word;
@@ -12,6 +11,7 @@ import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.NodeReport;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.LedgerEntry;
@@ -22,7 +22,6 @@ import ha.model.snapshot.OperationRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Whether a lock manager that has lost a node may give away the locks of that node. It asks again
@@ -34,7 +33,6 @@ final class LocksHandler {
    * it asks (post_join_delay).
    */
   private static final Duration MEETING = Duration.ofSeconds(30);
-
 
   private final ApiView situation;
   private final Definitions definitions;
@@ -50,7 +48,8 @@ final class LocksHandler {
     this.call = call;
     this.managers =
         definitions.primitives().stream()
-            .filter(p -> AgentTrait.LOCK_MANAGER.argument(p.agent().toString()).equals(Optional.of("gfs2")))
+            .filter(p ->
+                AgentTrait.LOCK_MANAGER.argument(p.agent().toString()).equals(Optional.of("gfs2")))
             .map(Primitive::id)
             .map(ResourceId::value)
             .toList();

@@ -230,7 +230,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   private String stillAway(NodeName node) {
     return DaemonAbsence.is(situation.record().node(node))
         ? "; its daemon is still stopped, and the cluster waits indefinitely for its resources."
-              + " Start had on "
+            + " Start had on "
             + node
             + ", or run: hactl fence now "
             + node

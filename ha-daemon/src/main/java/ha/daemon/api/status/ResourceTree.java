@@ -1,12 +1,12 @@
 package ha.daemon.api.status;
-import ha.daemon.api.view.InstanceStates;
-import ha.daemon.api.view.ApiView;
 
 import ha.api.ResourceStatus;
 import ha.api.ResourceStatus.Failure;
 import ha.api.ResourceStatus.Instance;
 import ha.api.ResourceStatus.Kind;
 import ha.api.ResourceStatus.State;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.InstanceStates;
 import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.NodeReport;

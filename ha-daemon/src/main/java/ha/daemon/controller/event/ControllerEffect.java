@@ -1,9 +1,9 @@
 package ha.daemon.controller.event;
-import ha.daemon.controller.plan.PreparedPlan;
-import ha.daemon.controller.plan.PlanInputs;
-import ha.daemon.controller.plan.Decider;
 
 import ha.api.ProgressPage.ProgressEvent;
+import ha.daemon.controller.plan.Decider;
+import ha.daemon.controller.plan.PlanInputs;
+import ha.daemon.controller.plan.PreparedPlan;
 import ha.membership.agreement.AgreementEvent;
 import java.util.function.Supplier;
 

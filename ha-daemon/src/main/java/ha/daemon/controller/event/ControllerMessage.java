@@ -1,9 +1,9 @@
 package ha.daemon.controller.event;
-import ha.daemon.controller.state.OperationNote;
-import ha.daemon.controller.state.IncomingMigration;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import ha.daemon.controller.state.IncomingMigration;
+import ha.daemon.controller.state.OperationNote;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -70,7 +70,8 @@ public sealed interface ControllerMessage {
       implements MemberCommand {}
 
   /** A live migration to you begins once you have forgotten what you know of the resource. */
-  record ExpectArrival(Term term, @JsonProperty("orderId") String commandId, IncomingMigration arrival)
+  record ExpectArrival(
+      Term term, @JsonProperty("orderId") String commandId, IncomingMigration arrival)
       implements MemberCommand {
     @Override
     public ResourceId resource() {

@@ -1,14 +1,14 @@
 package ha.daemon.controller.event;
-import ha.daemon.controller.plan.PreparedPlan;
-import ha.daemon.controller.state.OperationNote;
-import ha.daemon.controller.state.OrphanedResource;
-import ha.daemon.controller.state.InterruptedOperation;
 
 import ha.api.NodeStatus.LinkStatus;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.state.InterruptedOperation;
+import ha.daemon.controller.state.OperationNote;
+import ha.daemon.controller.state.OrphanedResource;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.PeerMessage;
 import ha.model.FixedMap;

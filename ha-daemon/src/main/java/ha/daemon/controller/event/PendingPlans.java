@@ -1,8 +1,8 @@
 package ha.daemon.controller.event;
-import ha.daemon.controller.state.ControllerView;
-import ha.daemon.controller.plan.PreparedPlan;
-import ha.daemon.controller.plan.PlanInputs;
 
+import ha.daemon.controller.plan.PlanInputs;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.state.ControllerView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package ha.daemon.controller.event;
-import ha.daemon.controller.state.Now;
 
 import ha.api.ProgressPage.Kind;
 import ha.api.ProgressPage.ProgressEvent;
+import ha.daemon.controller.state.Now;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.MonoTime;
 import ha.model.NodeName;

@@ -1,4 +1,7 @@
-/** The events that the core receives, the effects that it returns, and the messages between controllers. */
+/**
+ * The events that the core receives, the effects that it returns, and the messages between
+ * controllers.
+ */
 @NullMarked
 package ha.daemon.controller.event;
 

@@ -1,8 +1,8 @@
 package ha.daemon.controller.leader;
-import ha.daemon.controller.state.ControllerView;
-import ha.daemon.controller.state.IndexedDefinitions;
-import ha.daemon.controller.state.FailureRules;
 
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.state.FailureRules;
+import ha.daemon.controller.state.IndexedDefinitions;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
@@ -23,7 +23,8 @@ final class FenceCauses {
   private FenceCauses() {}
 
   /** One entry for each such resource that the record does not name for this node yet. */
-  static List<LedgerEntry> unrecorded(NodeName node, MemberState member, ControllerView view, Instant at) {
+  static List<LedgerEntry> unrecorded(
+      NodeName node, MemberState member, ControllerView view, Instant at) {
     IndexedDefinitions indexed = view.indexed().orElseThrow();
     List<LedgerEntry> entries = new ArrayList<>();
     for (ResourceId resource : member.history().failed()) {

@@ -1,6 +1,6 @@
 package ha.daemon.controller.leader;
-import ha.daemon.controller.plan.PreparedPlan;
 
+import ha.daemon.controller.plan.PreparedPlan;
 import ha.model.NodeName;
 import java.util.SortedMap;
 

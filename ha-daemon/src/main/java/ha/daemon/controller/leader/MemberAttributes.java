@@ -1,9 +1,9 @@
 package ha.daemon.controller.leader;
-import ha.daemon.controller.state.WatchdogReport;
-import ha.daemon.controller.event.Step;
-import ha.daemon.controller.state.HostProblem;
-import ha.daemon.controller.state.FenceCheckResult;
 
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.state.FenceCheckResult;
+import ha.daemon.controller.state.HostProblem;
+import ha.daemon.controller.state.WatchdogReport;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;

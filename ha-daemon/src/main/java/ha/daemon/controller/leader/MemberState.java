@@ -1,16 +1,16 @@
 package ha.daemon.controller.leader;
+
+import ha.daemon.controller.event.ControllerMessage;
 import ha.daemon.controller.event.Step;
 import ha.daemon.controller.plan.PreparedPlan;
-import ha.daemon.controller.state.NodeReport;
-import ha.daemon.controller.state.NodeHistory;
-import ha.daemon.controller.state.MemberFacts;
-import ha.daemon.controller.state.OrphanTracker;
-import ha.daemon.controller.state.IndexedDefinitions;
 import ha.daemon.controller.state.InFlight;
-import ha.daemon.controller.event.ControllerMessage;
-import ha.daemon.controller.state.IncomingMigrations;
 import ha.daemon.controller.state.IncomingMigration;
-
+import ha.daemon.controller.state.IncomingMigrations;
+import ha.daemon.controller.state.IndexedDefinitions;
+import ha.daemon.controller.state.MemberFacts;
+import ha.daemon.controller.state.NodeHistory;
+import ha.daemon.controller.state.NodeReport;
+import ha.daemon.controller.state.OrphanTracker;
 import ha.membership.agreement.AgreementEffect;
 import ha.model.Incarnation;
 import ha.model.MonoTime;

@@ -1,6 +1,6 @@
 package ha.daemon.controller.leader;
-import ha.daemon.controller.event.Step;
 
+import ha.daemon.controller.event.Step;
 import ha.model.Term;
 import ha.model.ledger.LedgerEntry;
 import java.util.List;

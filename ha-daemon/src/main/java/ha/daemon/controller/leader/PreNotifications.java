@@ -1,6 +1,6 @@
 package ha.daemon.controller.leader;
-import ha.daemon.controller.plan.Transition;
 
+import ha.daemon.controller.plan.Transition;
 import ha.daemon.controller.plan.Transition.Progress;
 import ha.model.NodeName;
 import ha.model.ResourceId;

@@ -1,4 +1,7 @@
-/** The part of the controller that runs only on the leader. It requests plans, executes them and fences nodes. */
+/**
+ * The part of the controller that runs only on the leader. It requests plans, executes them and
+ * fences nodes.
+ */
 @NullMarked
 package ha.daemon.controller.leader;
 

@@ -1,7 +1,7 @@
 package ha.daemon.controller.member;
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.event.ControllerMessage;
 
+import ha.daemon.controller.event.ControllerMessage;
+import ha.daemon.controller.event.CoreEvent;
 import ha.model.NodeName;
 import ha.model.Term;
 import java.util.ArrayList;

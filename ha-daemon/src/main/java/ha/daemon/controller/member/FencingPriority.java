@@ -1,7 +1,7 @@
 package ha.daemon.controller.member;
-import ha.daemon.controller.state.IndexedDefinitions;
-import ha.daemon.controller.event.ControllerEffect;
 
+import ha.daemon.controller.event.ControllerEffect;
+import ha.daemon.controller.state.IndexedDefinitions;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.ResourceId;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package ha.daemon.controller.member;
-import ha.daemon.controller.state.NodeHistory;
-import ha.daemon.controller.state.IndexedDefinitions;
 
+import ha.daemon.controller.state.IndexedDefinitions;
+import ha.daemon.controller.state.NodeHistory;
 import java.util.Optional;
 import java.util.TreeSet;
 

@@ -1,7 +1,7 @@
 package ha.daemon.controller.plan;
-import ha.daemon.controller.state.MemberFacts;
-import ha.daemon.controller.state.LeaderView;
 
+import ha.daemon.controller.state.LeaderView;
+import ha.daemon.controller.state.MemberFacts;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;

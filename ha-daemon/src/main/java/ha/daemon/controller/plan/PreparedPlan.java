@@ -1,6 +1,6 @@
 package ha.daemon.controller.plan;
-import ha.daemon.controller.state.ResultText;
 
+import ha.daemon.controller.state.ResultText;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;

@@ -1,11 +1,11 @@
 package ha.daemon.controller.plan;
-import ha.daemon.controller.state.MemberFacts;
-import ha.daemon.controller.state.IndexedDefinitions;
-import ha.daemon.controller.state.InFlight;
-import ha.daemon.controller.state.FailureRules;
-import ha.daemon.controller.state.DaemonAbsence;
-import ha.daemon.controller.state.FenceRequests;
 
+import ha.daemon.controller.state.DaemonAbsence;
+import ha.daemon.controller.state.FailureRules;
+import ha.daemon.controller.state.FenceRequests;
+import ha.daemon.controller.state.InFlight;
+import ha.daemon.controller.state.IndexedDefinitions;
+import ha.daemon.controller.state.MemberFacts;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;

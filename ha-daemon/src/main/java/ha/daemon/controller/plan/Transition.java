@@ -68,7 +68,8 @@ public final class Transition {
   /**
    * The operation that runs by this plan and is that one; {@code same} tells notifications apart.
    */
-  public OptionalInt running(NodeName node, OperationKey key, Predicate<PlannedAction.Operation> same) {
+  public OptionalInt running(
+      NodeName node, OperationKey key, Predicate<PlannedAction.Operation> same) {
     for (int i : prepared.operationsOn(key.resource())) {
       if (progress[i] == Progress.RUNNING
           && action(i) instanceof PlannedAction.Operation o

@@ -25,7 +25,11 @@ public final class CrashLoops {
    * @param before the node's results for the resource before this one, oldest first
    */
   public static Optional<Integer> streak(
-      OperationRecord failure, List<OperationRecord> before, NodeName node, ControllerView view, Instant at) {
+      OperationRecord failure,
+      List<OperationRecord> before,
+      NodeName node,
+      ControllerView view,
+      Instant at) {
     if (!RESTARTING.contains(failure.operation())
         || view.indexed().orElseThrow().hasMigrationThreshold(failure.resource(), at)) {
       return Optional.empty();

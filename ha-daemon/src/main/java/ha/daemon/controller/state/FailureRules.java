@@ -118,7 +118,8 @@ public final class FailureRules {
    * Whether an interrupted operation still waits for its stop. A cleanup must not replace that stop
    * with a probe (safety rule S6), unless {@code on-fail: block} leaves the resource to a person.
    */
-  public static boolean owesStop(ResourceId resource, NodeHistory history, ControllerView view, Instant at) {
+  public static boolean owesStop(
+      ResourceId resource, NodeHistory history, ControllerView view, Instant at) {
     List<OperationRecord> results = history.latest(resource);
     return !results.isEmpty()
         && InterruptedOperation.isRecordedBy(results.getLast())
@@ -129,7 +130,8 @@ public final class FailureRules {
   }
 
   /** What {@code on-fail} says, with rules as of a time; empty if it is written nowhere. */
-  public static Optional<String> reaction(OperationRecord result, IndexedDefinitions indexed, Instant at) {
+  public static Optional<String> reaction(
+      OperationRecord result, IndexedDefinitions indexed, Instant at) {
     Primitive primitive = indexed.primitive(result.resource()).orElse(null);
     if (primitive == null) {
       return Optional.empty();

@@ -1,6 +1,4 @@
 package ha.daemon.runtime.agent;
-import ha.daemon.runtime.loop.WorkThread;
-import ha.daemon.runtime.loop.Loop;
 
 import ha.agents.AgentSettings;
 import ha.agents.Agents;
@@ -15,6 +13,8 @@ import ha.api.NodeLacks.Lack;
 import ha.api.NodeNeeds;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.state.OperationNote;
+import ha.daemon.runtime.loop.Loop;
+import ha.daemon.runtime.loop.WorkThread;
 import ha.fencing.watchdog.RealTimePriority;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -26,8 +26,8 @@ import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.PromotionScore;
 import ha.model.snapshot.Snapshot;
-import ha.model.yaml.read.AgentCatalog;
 import ha.model.yaml.NodeConfig;
+import ha.model.yaml.read.AgentCatalog;
 import ha.policy.whatif.LookAhead;
 import java.io.IOException;
 import java.time.Duration;
@@ -87,7 +87,8 @@ public final class AgentAdapter implements AutoCloseable {
     settings
         .journal()
         .endLeftovers()
-        .forEach(left -> LOG.warn("killed processes that the previous daemon left running: {}", left));
+        .forEach(
+            left -> LOG.warn("killed processes that the previous daemon left running: {}", left));
     Agents agents =
         config
             .agentDirectory()
@@ -171,8 +172,7 @@ public final class AgentAdapter implements AutoCloseable {
               new CoreEvent.StopForced(f.request().action().resource(), f.why());
           case OperationResult.Excused e ->
               new CoreEvent.OperationRemarked(
-                  new OperationNote.TimedOut(
-                      e.request().action().resource(), e.result().reason()));
+                  new OperationNote.TimedOut(e.request().action().resource(), e.result().reason()));
           case OperationResult.Finished f ->
               new CoreEvent.OperationEnded(Optional.of(f.request().operationId()), noted(f));
           case OperationResult.Refused r ->

@@ -27,7 +27,9 @@ final class OperationJournal {
   OperationJournal(Path directory) {
     this.notes = new ResourceNotes(directory);
     // The first serialization of a type is slow, and a takeover must not wait for it.
-    var _ = Json.text(new InterruptedOperation(new ResourceId("warm-up"), AgentRef.parse("dummy"), "start"));
+    var _ =
+        Json.text(
+            new InterruptedOperation(new ResourceId("warm-up"), AgentRef.parse("dummy"), "start"));
   }
 
   /**
@@ -36,7 +38,9 @@ final class OperationJournal {
    * @throws IOException if the journal cannot be read
    */
   List<InterruptedOperation> interrupted() throws IOException {
-    return notes.all().values().stream().map(text -> Json.read(text, InterruptedOperation.class)).toList();
+    return notes.all().values().stream()
+        .map(text -> Json.read(text, InterruptedOperation.class))
+        .toList();
   }
 
   void beginning(PlannedAction.Operation action) {
@@ -46,7 +50,8 @@ final class OperationJournal {
     try {
       notes.put(
           action.resource(),
-          Json.text(new InterruptedOperation(action.resource(), action.agent(), action.operation())));
+          Json.text(
+              new InterruptedOperation(action.resource(), action.agent(), action.operation())));
     } catch (IOException e) {
       LOG.warn(
           "Cannot record the {} of {}. If had dies now, the resource is probed but not stopped: {}",

@@ -74,7 +74,8 @@ public record Addresses(
             restart.add(
                 "the links of "
                     + node
-                    + " have changed, but the old ones stay in use until the daemons are restarted: "
+                    + " have changed, but the old ones stay in use until the daemons are restarted:"
+                    + " "
                     + LinkChanges.RESTART);
           }
           next.put(node, used);
@@ -108,7 +109,8 @@ public record Addresses(
                 + node
                 + ", is "
                 + address.getHostAddress()
-                + " on this node, which other nodes cannot reach; use an IP address in the configuration");
+                + " on this node, which other nodes cannot reach; use an IP address in the"
+                + " configuration");
       }
       return new InetSocketAddress(address, port);
     } catch (UnknownHostException e) {

@@ -3,9 +3,9 @@ package ha.daemon.runtime.config;
 import ha.agents.DefaultTimeouts;
 import ha.membership.ledger.Electorate;
 import ha.model.definition.Definitions;
-import ha.model.yaml.read.AgentCatalog;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
+import ha.model.yaml.read.AgentCatalog;
 import ha.policy.options.QuartzCron;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package ha.daemon.runtime.fence;
-import ha.daemon.runtime.loop.WorkThread;
 
 import ha.daemon.identity.LevelEvidence;
 import ha.daemon.identity.PowerLevel;
 import ha.daemon.identity.SharedEvidence;
+import ha.daemon.runtime.loop.WorkThread;
 import ha.model.json.Json;
 import ha.model.system.PrivateFiles;
 import java.io.IOException;

@@ -153,7 +153,8 @@ final class PowerOffGuard {
     if (speaks.test(node)) {
       // With several supplies, the node runs until the last one is off.
       return single
-          ? FenceResult.failed(Cause.TIMEOUT, "the device reported off, but " + node + " is still online")
+          ? FenceResult.failed(
+              Cause.TIMEOUT, "the device reported off, but " + node + " is still online")
           : result;
     }
     boolean off = single || SwapCheck.read(node, guarded.all(), READ_TIMEOUT) == PowerState.OFF;

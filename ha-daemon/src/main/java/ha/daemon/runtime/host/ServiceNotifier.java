@@ -82,7 +82,9 @@ public final class ServiceNotifier {
       nextSign = Optional.of(now.plus(patience.get().dividedBy(SIGNS)));
       // The timeout is repeated in each message, because a message can be lost.
       long micros = TimeUnit.MICROSECONDS.convert(Durations.max(patience.get(), minimumTimeout));
-      send("WATCHDOG_USEC=" + micros + "\nWATCHDOG=1", "the systemd watchdog is not being notified: ");
+      send(
+          "WATCHDOG_USEC=" + micros + "\nWATCHDOG=1",
+          "the systemd watchdog is not being notified: ");
     }
   }
 

@@ -1,4 +1,7 @@
-/** Monitors the host of the daemon (state disk, file descriptors, installed version) and reports to systemd. */
+/**
+ * Monitors the host of the daemon (state disk, file descriptors, installed version) and reports to
+ * systemd.
+ */
 @NullMarked
 package ha.daemon.runtime.host;
 

@@ -1,14 +1,14 @@
 package ha.daemon.runtime.messaging;
-import ha.model.message.Fix;
-import ha.api.RequestError;
 
 import ha.api.ApiError;
 import ha.api.ApiJson;
+import ha.api.RequestError;
 import ha.daemon.call.ApiReply;
 import ha.membership.agreement.PeerMessage;
 import ha.membership.links.Links;
 import ha.model.NodeName;
 import ha.model.json.Json;
+import ha.model.message.Fix;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -46,6 +46,10 @@ final class MessageCodec {
 
   /** The answer to a call that cannot be forwarded to or from {@code node}. */
   static ApiReply tooLarge(String what, NodeName node) {
-    return ApiReply.failed(ApiError.Kind.USAGE, RequestError.REQUEST_TOO_LARGE, what + " is too large to be sent between nodes", Fix.advice("run the command on " + node));
+    return ApiReply.failed(
+        ApiError.Kind.USAGE,
+        RequestError.REQUEST_TOO_LARGE,
+        what + " is too large to be sent between nodes",
+        Fix.advice("run the command on " + node));
   }
 }

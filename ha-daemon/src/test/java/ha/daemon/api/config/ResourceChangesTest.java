@@ -1,6 +1,4 @@
 package ha.daemon.api.config;
-import ha.daemon.api.HandlerScene;
-import ha.daemon.api.request.OperatorRequestHandler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ha.api.ApplyRequest;
 import ha.api.Order;
 import ha.api.Refusal;
+import ha.daemon.api.HandlerScene;
+import ha.daemon.api.request.OperatorRequestHandler;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.state.InFlight;
 import ha.model.Incarnation;
@@ -89,7 +89,10 @@ final class ResourceChangesTest extends HandlerScene {
     apply("www: {agent: dummy}");
     Order cleanup = new Order.CleanupOrder(Optional.of(WEB), Optional.empty(), "");
 
-    assertThat(new OperatorRequestHandler(leading(), inForce.orElseThrow(), "root").take(cleanup).entries())
+    assertThat(
+            new OperatorRequestHandler(leading(), inForce.orElseThrow(), "root")
+                .take(cleanup)
+                .entries())
         .singleElement()
         .isInstanceOfSatisfying(
             LedgerEntry.FailuresCleared.class,

@@ -1,10 +1,10 @@
 package ha.daemon.api.replica;
-import ha.daemon.api.HandlerScene;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.Endpoints;
 import ha.api.ReplicatedVolumes;
+import ha.daemon.api.HandlerScene;
 import ha.model.NodeName;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;

@@ -1,10 +1,10 @@
 package ha.daemon.api.replica;
-import ha.daemon.api.FencePeerScene;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.FencePeerAnswer.Word;
 import ha.api.FencePeerRequest;
+import ha.daemon.api.FencePeerScene;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.NodeReport;

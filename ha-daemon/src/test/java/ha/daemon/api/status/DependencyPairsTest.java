@@ -1,11 +1,11 @@
 package ha.daemon.api.status;
-import ha.daemon.api.HandlerScene;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.Dependencies;
 import ha.api.Dependencies.Dependency;
 import ha.api.Endpoints;
+import ha.daemon.api.HandlerScene;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,4 @@
 package ha.daemon.api.status;
-import ha.daemon.api.HandlerScene;
-import ha.daemon.api.view.ApiView;
-import ha.daemon.api.ApiHandler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -9,6 +6,9 @@ import static org.assertj.core.api.Assertions.tuple;
 import ha.api.Endpoints;
 import ha.api.MetricFacts;
 import ha.api.MetricFacts.NodePreference;
+import ha.daemon.api.ApiHandler;
+import ha.daemon.api.HandlerScene;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.model.DeviceId;
 import ha.model.Role;

@@ -1,9 +1,9 @@
 package ha.daemon.api.view;
-import ha.daemon.api.Ended;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ResourceStatus.State;
+import ha.daemon.api.Ended;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.snapshot.NodeState;

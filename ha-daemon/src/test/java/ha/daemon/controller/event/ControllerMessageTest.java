@@ -1,8 +1,8 @@
 package ha.daemon.controller.event;
-import ha.daemon.controller.Samples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.controller.Samples;
 import ha.daemon.controller.event.ControllerMessage.CommandAccepted;
 import ha.daemon.controller.event.ControllerMessage.RunOperation;
 import ha.daemon.controller.event.ControllerMessage.Withdraw;

@@ -1,13 +1,13 @@
 package ha.daemon.controller.leader;
-import ha.daemon.controller.Stage;
-import ha.daemon.controller.Samples;
-import ha.daemon.controller.event.ControllerEffect;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.executor.OperationRequest;
+import ha.daemon.controller.Samples;
+import ha.daemon.controller.Stage;
+import ha.daemon.controller.event.ControllerEffect;
 import ha.daemon.controller.event.CoreEvent.OperationEnded;
 import ha.model.ResourceId;
 import ha.model.ledger.LedgerEntry;

@@ -1,11 +1,11 @@
 package ha.daemon.controller.leader;
-import ha.daemon.controller.Together;
-import ha.daemon.controller.Samples;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.controller.Samples;
+import ha.daemon.controller.Together;
 import ha.model.ledger.LedgerEntry;
 import ha.model.snapshot.OcfExitCode;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package ha.daemon.controller.plan;
-import ha.daemon.controller.Samples;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.EPOCH;
 import static ha.daemon.controller.Samples.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.controller.Samples;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.definition.Definitions;

@@ -1,12 +1,12 @@
 package ha.daemon.controller.state;
-import ha.daemon.controller.Together;
-import ha.daemon.controller.Samples;
-import ha.daemon.controller.event.CoreEvent;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.controller.Samples;
+import ha.daemon.controller.Together;
+import ha.daemon.controller.event.CoreEvent;
 import ha.model.MonoTime;
 import java.util.List;
 import java.util.Optional;

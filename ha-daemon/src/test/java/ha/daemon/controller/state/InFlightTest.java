@@ -1,8 +1,8 @@
 package ha.daemon.controller.state;
-import ha.daemon.controller.Samples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.controller.Samples;
 import ha.model.Term;
 import ha.model.json.Json;
 import org.junit.jupiter.api.Test;

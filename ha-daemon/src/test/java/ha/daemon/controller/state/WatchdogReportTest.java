@@ -1,11 +1,11 @@
 package ha.daemon.controller.state;
-import ha.daemon.controller.Stage;
-import ha.daemon.controller.Samples;
 
 import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.controller.Samples;
+import ha.daemon.controller.Stage;
 import ha.daemon.controller.event.ControllerMessage.Change;
 import ha.daemon.controller.event.ControllerMessage.Report;
 import ha.model.Incarnation;

@@ -57,7 +57,9 @@ final class ClusterFactsTest {
 
   private CompletableFuture<ApiReply> answer(ApiCall call) {
     if (!answers) {
-      ApiError error = new ApiError(ApiError.Kind.NO_QUORUM, "nobody leads", "", "", "", Optional.empty(), List.of());
+      ApiError error =
+          new ApiError(
+              ApiError.Kind.NO_QUORUM, "nobody leads", "", "", "", Optional.empty(), List.of());
       return CompletableFuture.completedFuture(ApiReply.failed(error));
     }
     if (call.path().equals(Endpoints.FENCE_PEER.path())) {

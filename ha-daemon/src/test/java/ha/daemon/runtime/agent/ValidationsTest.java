@@ -70,7 +70,9 @@ class ValidationsTest {
                     .isEqualTo("user: parameter 'user': this node has no user 'no-such-user'"),
             l -> assertThat(l).startsWith("program: program '/nowhere/program' is not there"),
             l -> assertThat(l).startsWith("secret: ").endsWith("nowhere does not exist"),
-            l -> assertThat(l).startsWith("script: agent 'ocf:nobody:Nothing' is not installed on this node"),
+            l ->
+                assertThat(l)
+                    .startsWith("script: agent 'ocf:nobody:Nothing' is not installed on this node"),
             l -> assertThat(l).isEqualTo("plugin: this node has no agent 'no-such-agent'"));
   }
 }

@@ -1,5 +1,4 @@
 package ha.daemon.runtime.config;
-import java.util.TreeMap;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -140,7 +139,15 @@ final class SetLinksTest {
             call -> {
               applied.add(call.read(ApplyRequest.class));
               return CompletableFuture.completedFuture(
-                  ApiReply.failed(new ApiError(ApiError.Kind.CONFLICT, "changed meanwhile", "", "", "", Optional.empty(), List.of())));
+                  ApiReply.failed(
+                      new ApiError(
+                          ApiError.Kind.CONFLICT,
+                          "changed meanwhile",
+                          "",
+                          "",
+                          "",
+                          Optional.empty(),
+                          List.of())));
             },
             Runnable::run);
     String newer = YAML + "resources: {web: {agent: dummy}}\n";

@@ -1,5 +1,4 @@
 package ha.daemon.runtime.fence;
-import ha.daemon.runtime.config.ConfigLoader;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.runtime.config.ConfigLoader;
 import ha.fencing.ipmi.sim.BmcUser;
 import ha.fencing.ipmi.sim.MemoryPower;
 import ha.fencing.ipmi.sim.SimulatedBmc;
@@ -57,7 +57,8 @@ class FenceAdapterTest {
   void define(@TempDir Path directory) throws IOException {
     PrivateFiles.replace(directory.resolve("password"), "secret");
     edge = new FenceAdapter(directory, new NodeName("alice"), LIFE, told::add);
-    edge.use(ConfigLoader.recorded(YAML.replace("PORT", Integer.toString(bmc.port()))).orElseThrow());
+    edge.use(
+        ConfigLoader.recorded(YAML.replace("PORT", Integer.toString(bmc.port()))).orElseThrow());
   }
 
   private void checkUntil(String word) {

@@ -1,9 +1,9 @@
 package ha.daemon.runtime.fence;
-import ha.daemon.runtime.config.ConfigLoader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.runtime.config.ConfigLoader;
 import ha.fencing.FenceAttempt;
 import ha.fencing.NodeCheck;
 import ha.fencing.device.Cause;

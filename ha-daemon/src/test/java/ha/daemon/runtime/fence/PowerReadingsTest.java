@@ -1,10 +1,10 @@
 package ha.daemon.runtime.fence;
-import ha.daemon.runtime.config.ConfigLoader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.daemon.identity.DeviceFault;
 import ha.daemon.identity.PowerLevel;
+import ha.daemon.runtime.config.ConfigLoader;
 import ha.fencing.Fencer;
 import ha.fencing.FencerSettings;
 import ha.fencing.device.Cause;

@@ -1,8 +1,8 @@
 package ha.daemon.runtime.host;
-import ha.daemon.runtime.DatagramSocket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.daemon.runtime.DatagramSocket;
 import ha.model.MonoTime;
 import ha.model.definition.ClusterSettings;
 import java.nio.file.Path;
@@ -101,7 +101,8 @@ final class ServiceNotifierTest {
 
     notifier(Map.of("NOTIFY_SOCKET", "/nowhere", "WATCHDOG_USEC", "10000000")).loopIsAlive(at(0));
     assertThat(troubles)
-        .containsExactly("the systemd watchdog is not being notified: cannot notify systemd at /nowhere");
+        .containsExactly(
+            "the systemd watchdog is not being notified: cannot notify systemd at /nowhere");
   }
 
   @Test

@@ -65,7 +65,8 @@ final class RecentLogTest {
       LoggerFactory.getLogger(name + ".audit").error("{\"user\":\"ada\"}");
       LOG.error("other");
       HttpCaller root = new HttpCaller("root@alice", Optional.empty(), Optional.empty());
-      HttpCaller operator = new HttpCaller("olga@alice", Optional.of(List.of("ops")), Optional.empty());
+      HttpCaller operator =
+          new HttpCaller("olga@alice", Optional.of(List.of("ops")), Optional.empty());
 
       assertThat(log.linesFor(root.call(Endpoints.NODE_FACTS))).hasSize(2);
       assertThat(log.linesFor(operator.call(Endpoints.NODE_FACTS)))

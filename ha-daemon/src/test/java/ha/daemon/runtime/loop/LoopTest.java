@@ -1,6 +1,4 @@
 package ha.daemon.runtime.loop;
-import ha.daemon.runtime.config.ConfigLoader;
-import ha.daemon.runtime.Bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +9,8 @@ import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.core.NodeCore;
+import ha.daemon.runtime.Bootstrap;
+import ha.daemon.runtime.config.ConfigLoader;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.ledger.Durable;
 import ha.model.Incarnation;

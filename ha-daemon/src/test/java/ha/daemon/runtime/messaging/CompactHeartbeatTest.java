@@ -90,7 +90,8 @@ class CompactHeartbeatTest {
   @Test
   void whatALaterVersionAppendsIsOverlooked() {
     byte[] bytes = CompactHeartbeat.write(LIFE, FULL);
-    assertThat(CompactHeartbeat.read(Arrays.copyOf(bytes, bytes.length + 9)).message()).isEqualTo(FULL);
+    assertThat(CompactHeartbeat.read(Arrays.copyOf(bytes, bytes.length + 9)).message())
+        .isEqualTo(FULL);
   }
 
   @Test

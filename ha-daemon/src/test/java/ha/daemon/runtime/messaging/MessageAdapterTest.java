@@ -190,7 +190,8 @@ final class MessageAdapterTest {
               .atMost(SOON)
               .until(
                   () -> {
-                    other.beat(_ -> true, () -> CompactHeartbeat.write(life, CompactHeartbeatTest.FULL));
+                    other.beat(
+                        _ -> true, () -> CompactHeartbeat.write(life, CompactHeartbeatTest.FULL));
                     return arrival(leader, send, heard);
                   },
                   payload -> payload.length < LONG.body().length() / 10);
@@ -234,7 +235,8 @@ final class MessageAdapterTest {
             JsonText.written("{}")));
   }
 
-  private static byte[] arrival(MessageAdapter from, AgreementEffect.Send send, Queue<byte[]> heard) {
+  private static byte[] arrival(
+      MessageAdapter from, AgreementEffect.Send send, Queue<byte[]> heard) {
     from.send(send);
     await().atMost(SOON).until(() -> !heard.isEmpty());
     return heard.remove();

@@ -79,7 +79,15 @@ final class MetricServerTest {
     return CompletableFuture.completedFuture(
         call.path().equals(Endpoints.METRIC_FACTS.path())
             ? FACTS
-            : ApiReply.failed(new ApiError(ApiError.Kind.NO_QUORUM, "nobody leads", "", "", "", Optional.empty(), List.of())));
+            : ApiReply.failed(
+                new ApiError(
+                    ApiError.Kind.NO_QUORUM,
+                    "nobody leads",
+                    "",
+                    "",
+                    "",
+                    Optional.empty(),
+                    List.of())));
   }
 
   private CompletableFuture<HttpResponse<String>> ask(HttpClient client, String method) {

@@ -1,10 +1,10 @@
 package ha.model.yaml.check;
-import ha.model.yaml.read.ReadContext;
-import ha.model.yaml.syntax.Findings;
 
 import ha.model.definition.Definitions;
 import ha.model.definition.Foundation;
 import ha.model.definition.Foundations;
+import ha.model.yaml.read.ReadContext;
+import ha.model.yaml.syntax.Findings;
 import java.util.List;
 
 /** What can only be said of the definitions as a whole. Each check tells of its findings once. */

@@ -1,4 +1,7 @@
-/** Parses YAML text into a tree with source positions, reports syntax errors, and edits YAML text in place. */
+/**
+ * Parses YAML text into a tree with source positions, reports syntax errors, and edits YAML text in
+ * place.
+ */
 @NullMarked
 package ha.model.yaml.syntax;
 

@@ -1,5 +1,4 @@
 package ha.model.yaml.write;
-import ha.model.yaml.read.BundleReader;
 
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Bundle;
@@ -7,6 +6,7 @@ import ha.model.definition.ResourceDefinition.Container;
 import ha.model.definition.ResourceDefinition.Mount;
 import ha.model.definition.ResourceDefinition.Network;
 import ha.model.definition.ResourceDefinition.Port;
+import ha.model.yaml.read.BundleReader;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

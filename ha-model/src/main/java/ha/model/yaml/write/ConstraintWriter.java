@@ -1,7 +1,4 @@
 package ha.model.yaml.write;
-import ha.model.yaml.read.SetReader;
-import ha.model.yaml.read.LocationReader;
-import ha.model.yaml.read.ConstraintReader;
 
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -21,6 +18,9 @@ import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.key.Spelling;
+import ha.model.yaml.read.ConstraintReader;
+import ha.model.yaml.read.LocationReader;
+import ha.model.yaml.read.SetReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

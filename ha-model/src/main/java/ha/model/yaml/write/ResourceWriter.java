@@ -1,6 +1,4 @@
 package ha.model.yaml.write;
-import ha.model.yaml.read.OperationReader;
-import ha.model.yaml.read.CloneReader;
 
 import ha.model.Durations;
 import ha.model.ResourceId;
@@ -14,6 +12,8 @@ import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.definition.ResourceDefinition.Group;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.yaml.read.CloneReader;
+import ha.model.yaml.read.OperationReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package ha.model.yaml.write;
-import ha.model.yaml.read.RuleReader;
 
 import ha.model.definition.Rule;
 import ha.model.definition.Rule.Expression;
+import ha.model.yaml.read.RuleReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package ha.model.yaml.write;
-import ha.model.yaml.read.OptionReader;
 
 import ha.model.Score;
 import ha.model.definition.AttributeSet;
+import ha.model.yaml.read.OptionReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

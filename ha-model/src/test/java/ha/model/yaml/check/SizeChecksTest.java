@@ -1,9 +1,9 @@
 package ha.model.yaml.check;
-import ha.model.yaml.YamlReader;
-import ha.model.yaml.ReadResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.model.yaml.ReadResult;
+import ha.model.yaml.YamlReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
