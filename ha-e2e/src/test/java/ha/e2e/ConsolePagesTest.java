@@ -159,7 +159,7 @@ class ConsolePagesTest {
     String ready = "!document.querySelector('dialog .primary').disabled";
 
     browser.click("Fence");
-    browser.awaitText("dialog", "bob is switched off");
+    browser.awaitText("dialog", "bob is powered off, which interrupts");
     browser.tabTo("Reason");
     browser.press("test", Keys.TAB, "bo", Keys.ENTER);
     assertThat(browser.holds(ready)).isFalse();
@@ -189,7 +189,7 @@ class ConsolePagesTest {
     assertThat(browser.barriers()).isEmpty();
 
     browser.open(link(cluster, survivor));
-    browser.awaitText("thead th", "off (fenced)");
+    browser.awaitText("thead th", "booting (fenced)");
     cluster.awaitWebElsewhere(victim);
     assertThat(cluster.webNode()).isEqualTo(heir);
     TestCluster.await("the map follows", () -> webRow(browser).endsWith("started on " + heir));
