@@ -6,11 +6,11 @@ import ha.api.ApiError.Kind;
 import ha.api.Queries.OfResource;
 import ha.model.ResourceId;
 import ha.model.ledger.Revision;
-import ha.model.message.Fix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,19 +57,21 @@ class ApiClientTest {
   }
 
   @Test
-  void returnsTheDaemonsError() throws Exception {
+  void returnsTheErrorOfAnOlderDaemon() throws Exception {
     String error =
         "{\"kind\":\"NOT_FOUND\",\"message\":\"no resource weg\",\"where\":\"\","
             + "\"expected\":\"one of: web\",\"remedy\":\"hactl status\"}";
     try (ScriptedServer server = serve(answer("404 Not Found", error))) {
       assertThat(failed(server))
           .isEqualTo(
-              ApiError.of(
-                      Kind.NOT_FOUND,
-                      RequestError.NO_SUCH_RESOURCE,
-                      "no resource weg",
-                      Fix.hactl("status"))
-                  .at("", "one of: web"));
+              new ApiError(
+                  Kind.NOT_FOUND,
+                  "no resource weg",
+                  "",
+                  "one of: web",
+                  "hactl status",
+                  Optional.empty(),
+                  List.of()));
     }
   }
 
@@ -100,7 +102,7 @@ class ApiClientTest {
       assertThat(client.call(Endpoints.STATUS, new Queries.All()))
           .isInstanceOfSatisfying(
               Reply.Failed.class,
-              f -> assertThat(f.error().message()).contains("did not answer within 50 ms"));
+              f -> assertThat(f.error().message()).contains("did not respond within 50 ms"));
     }
   }
 
