@@ -3,17 +3,22 @@ package ha.daemon.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ClusterStatus;
+import ha.api.ClusterStatus.DownService;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.Explanation;
 import ha.api.NodeStatus;
 import ha.api.Order;
 import ha.api.OrderRequest;
+import ha.daemon.api.view.QuorumProblems;
 import ha.daemon.api.view.QuorumProblems.FencingFailed;
+import ha.daemon.api.view.QuorumProblems.FencingPeer;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
 import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.FenceCheckResult;
 import ha.membership.ledger.Durable;
 import ha.membership.ledger.LogEntry;
+import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Term;
@@ -124,6 +129,42 @@ final class TwoNodesAdviceTest {
             TroubledClusters.link(
                 NodeStatus.LinkState.UP, Optional.empty(), Optional.empty(), Optional.empty())));
     assertThat(wayOut(bus)).startsWith("wait: bob is running");
+  }
+
+  @Test
+  void theSurvivorReportsTheOutageAndNeedsActionOnceTheFenceDeviceFails() {
+    Bus bus = running(ALICE, BOB);
+    order(bus, new Order.StandbyOrder(ALICE, true, Optional.empty(), ""));
+    bus.pass(Duration.ofSeconds(10));
+    Instant lost = status(bus).at();
+    bus.silent.add(BOB);
+    bus.pass(Duration.ofSeconds(3));
+
+    ClusterStatus fencing = status(bus);
+    assertThat(fencing.problems()).singleElement().matches(p -> p.is(FencingPeer.class));
+    assertThat(fencing.node(BOB).orElseThrow().since().orElseThrow())
+        .isBetween(lost.minusSeconds(1), lost.plusSeconds(1));
+    assertThat(fencing.down())
+        .singleElement()
+        .satisfies(down -> {
+          assertThat(down.text()).isEqualTo("web is down (last ran on bob)");
+          assertThat(down.since().orElseThrow())
+              .isBetween(lost.minusSeconds(1), lost.plusSeconds(1));
+          assertThat(down.needsAction()).isFalse();
+        });
+
+    var attempt = new FenceCheckResult(ALICE, new DeviceId("pdu"), BOB, false, lost, "no answer");
+    bus.step(ALICE, new CoreEvent.AttributeSet(attempt.attribute(), Optional.of(attempt.value())));
+
+    ClusterStatus failed = status(bus);
+    assertThat(failed.errors())
+        .singleElement()
+        .satisfies(problem -> {
+          assertThat(problem.text()).isEqualTo("fencing of bob with pdu failed: no answer");
+          assertThat(problem.needsAction()).contains(true);
+          assertThat(problem.fixes().getFirst()).isEqualTo(QuorumProblems.confirmOff(BOB));
+        });
+    assertThat(failed.down()).singleElement().matches(DownService::needsAction);
   }
 
   @Test
