@@ -36,7 +36,8 @@ final class AccessCommandsTest extends CommandTest {
                     AccessRole.VIEWER));
 
     assertThat(run().hactl("console").out())
-        .contains("for anna as viewer", "  " + LINK + "\n", "  " + BY_ADDRESS + "\n", "AB:CD");
+        .contains(
+            "for anna with the role viewer", "  " + LINK + "\n", "  " + BY_ADDRESS + "\n", "AB:CD");
     assertThat(Json.read(run().hactl("console", "-o", "json").out(), ConsoleLink.class).link())
         .isEqualTo(LINK);
   }

@@ -68,7 +68,7 @@ class AgentsTest extends CommandTest {
     Run run = alone("agents", "show", "ip");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
     assertThat(run.out())
-        .contains("an address that moves between nodes")
+        .contains("a virtual IP address that moves between nodes")
         .contains("duplicate-check")
         .contains("= 300ms")
         .contains("required")

@@ -49,7 +49,7 @@ class AnswersTest extends CommandTest {
     Run run = run().env("HACTL_ANSWER", "soon").hactl("history");
 
     assertThat(run.code()).isEqualTo(ExitCode.USAGE);
-    assertThat(run.err()).contains("HACTL_ANSWER is 'soon'").contains("write it as 30s");
+    assertThat(run.err()).contains("HACTL_ANSWER is 'soon'").contains("use a value such as 30s");
   }
 
   @Test
@@ -266,7 +266,7 @@ class AnswersTest extends CommandTest {
     assertThat(run().hactl("quorum").out())
         .isEqualTo(
             """
-            ✔ quorum · 3 of 3 votes, 2 needed · led by alice, term 7
+            ✔ quorum · 3 of 3 votes, 2 needed · leader alice, term 7
               more than half of the votes are here
             """);
   }
@@ -279,7 +279,7 @@ class AnswersTest extends CommandTest {
 
     assertThat(run.out())
         .contains("✖ no quorum · 1 of 2 votes, 2 needed · no leader")
-        .contains("for bob, since 3 min")
+        .contains("waited 3 min for bob")
         .contains("hactl quorum lead-alone --off bob");
     assertThat(run.code()).isEqualTo(ExitCode.NO_QUORUM);
   }

@@ -88,7 +88,7 @@ class BackupTest extends CommandTest {
   void whatWasLostIsBackWithTheNewestDefinitions() throws IOException {
     Run written = backup();
     assertThat(written.code()).as(written.err()).isEqualTo(ExitCode.OK);
-    assertThat(written.out()).contains("holds the cluster's key and passwords");
+    assertThat(written.out()).contains("contains the cluster key and passwords");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
     delete(etc);
@@ -124,7 +124,8 @@ class BackupTest extends CommandTest {
 
     Run refused = run().hactl("restore", file.toString(), "--yes");
     assertThat(refused.code()).isEqualTo(ExitCode.REFUSED);
-    assertThat(refused.err()).contains("this node has a record", "nothing was changed");
+    assertThat(refused.err())
+        .contains("still has a cluster state", "nothing was changed");
     assertThat(root.resolve("key")).doesNotExist();
   }
 
@@ -133,7 +134,7 @@ class BackupTest extends CommandTest {
     Run failed = run().hactl("restore", root.resolve("typo.zip").toString(), "--yes");
 
     assertThat(failed.code()).isEqualTo(1);
-    assertThat(failed.err()).contains("typo.zip does not exist").doesNotContain("are you root?");
+    assertThat(failed.err()).contains("typo.zip does not exist").doesNotContain("run the command as root");
   }
 
   @Test
@@ -153,8 +154,8 @@ class BackupTest extends CommandTest {
   @Test
   void anotherFileIsNoBackupAndNoneIsOverwritten() throws IOException {
     Files.writeString(file, "something else");
-    assertThat(backup().err()).contains("is there already");
-    assertThat(run().hactl("restore", file.toString(), "--yes").err()).contains("is no backup");
+    assertThat(backup().err()).contains("already exists");
+    assertThat(run().hactl("restore", file.toString(), "--yes").err()).contains("is not a backup");
   }
 
   /** Makes a backup, and changes its entries as someone with a ZIP tool would. */
@@ -226,7 +227,7 @@ class BackupTest extends CommandTest {
     Files.writeString(etc.resolve("had.yaml"), "node: alice\nstate-directory: ../moved\n");
     Files.writeString(Files.createDirectories(root.resolve("moved/ledger")).resolve("meta"), "{}");
 
-    assertThat(refusal()).contains("this node has a record", "moved/ledger");
+    assertThat(refusal()).contains("this node still has a cluster state", "moved/ledger");
   }
 
   @Test

@@ -25,7 +25,8 @@ class CommandLineTest {
     assertThat(run.code()).isEqualTo(ExitCode.NO_QUORUM);
     assertThat(run.out()).isEmpty();
     assertThat(run.err())
-        .startsWith("error: the daemon is not running\n  where:    " + directory)
+        .startsWith(
+            "error: the daemon is not running [daemon-not-running]\n  where:    " + directory)
         .contains("systemctl start had");
   }
 

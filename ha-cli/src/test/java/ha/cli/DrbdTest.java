@@ -136,7 +136,7 @@ class DrbdTest extends CommandTest {
     clusterIs(with(Standing.MEMBER, behind(), new ReplicaBehind(new ResourceId("disk"), ALICE, 8)));
 
     assertThat(run().hactl("drbd", "status").out())
-        .contains("the replica on alice is behind")
+        .contains("the replica on alice fell behind")
         .contains("the replica on bob is behind");
   }
 
@@ -254,7 +254,7 @@ class DrbdTest extends CommandTest {
         drbdadm("exit 0").hactl("drbd", "resolve", "disk", "--keep", "bob", "--reason", "newer");
 
     assertThat(ours.code()).isEqualTo(ExitCode.OK);
-    assertThat(ours.err()).doesNotContain("Give up");
+    assertThat(ours.err()).doesNotContain("Discard the changes");
     assertThat(orders())
         .singleElement()
         .isEqualTo(new Order.ReplicaCurrentOrder(new ResourceId("disk"), BOB, "newer"));

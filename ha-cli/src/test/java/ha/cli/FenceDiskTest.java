@@ -41,11 +41,11 @@ class FenceDiskTest extends CommandTest {
     }
 
     assertThat(run().hactl("fence", "disk", "list", disk()).out())
-        .contains("alice  watched by nobody  no message")
-        .contains("be reset (life 17), from alice at 2026-03-04");
+        .contains("alice  not monitored  no message")
+        .contains("fence message (incarnation 17), from alice at 2026-03-04");
     assertThat(run().hactl("fence", "disk", "clear", disk(), "bob").out())
         .isEqualTo("✔ the slot of bob is clear\n");
-    assertThat(run().hactl("fence", "disk", "list", disk()).out()).doesNotContain("be reset");
+    assertThat(run().hactl("fence", "disk", "list", disk()).out()).doesNotContain("fence message");
   }
 
   @Test
@@ -63,6 +63,6 @@ class FenceDiskTest extends CommandTest {
     Run run = run().hactl("fence", "disk", "list", disk());
 
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
-    assertThat(run.err()).contains("was not prepared for fencing");
+    assertThat(run.err()).contains("is not initialized for fencing");
   }
 }

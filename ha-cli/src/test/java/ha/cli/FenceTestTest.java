@@ -180,7 +180,7 @@ class FenceTestTest extends CommandTest {
     Run run = run().hactl("fence", "test", "bob", "--really", "--yes");
 
     assertThat(run.out())
-        .contains("✔ bob was switched off by bob-bmc in 900 ms, read back")
+        .contains("✔ bob was powered off by bob-bmc in 900 ms, confirmed off")
         .contains("proved by a real fence; power-off latency 2.1 s")
         .contains("▲ fence-delay 2s is too short");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
@@ -198,6 +198,6 @@ class FenceTestTest extends CommandTest {
     Run run = run().hactl("fence", "test", "bob", "--really");
 
     assertThat(run.code()).isEqualTo(ExitCode.REFUSED);
-    assertThat(run.err()).contains("this needs a confirmation");
+    assertThat(run.err()).contains("this command needs a confirmation");
   }
 }

@@ -55,13 +55,13 @@ class GivenFilesTest {
     Files.write(half, Arrays.copyOf(Files.readAllBytes(Path.of(packed)), 80));
 
     assertThat(run("import", "pacemaker", half.toString()).err())
-        .contains("it is packed with bzip2 and damaged");
+        .contains("is compressed with bzip2 and is damaged");
     Run without =
         new Run.How(directory)
             .width(200)
             .env("PATH", "/nowhere")
             .hactl("import", "pacemaker", packed);
-    assertThat(without.err()).contains("there is no such program on this machine");
+    assertThat(without.err()).contains("is not installed on this host");
   }
 
   @ParameterizedTest

@@ -74,7 +74,7 @@ class ReportTest extends CommandTest {
 
     Run again = run().hactl("report", "--output", file.toString());
     assertThat(again.code()).isEqualTo(ExitCode.USAGE);
-    assertThat(again.err()).contains("is there already");
+    assertThat(again.err()).contains("already exists");
   }
 
   @Test

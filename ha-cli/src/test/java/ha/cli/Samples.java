@@ -34,7 +34,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Clusters in typical situations. */
 final class Samples {
@@ -83,7 +82,7 @@ final class Samples {
             primitive("web-ip", "ocf:heartbeat:IPaddr2", State.UNKNOWN, ALICE),
             primitive("web-server", "process", State.UNKNOWN, ALICE));
     StatusProblem problem =
-        new StatusProblem(
+        SampleProblems.withoutCode(
             Severity.ERROR,
             Optional.empty(),
             Optional.of(ALICE),
@@ -91,12 +90,7 @@ final class Samples {
             Optional.of(ago(Duration.ofSeconds(2))),
             "alice-bmc switches it off, then web starts on bob",
             Optional.of(NOW.plus(Duration.ofSeconds(8))),
-            "hactl fence confirm alice, if you have seen that it is off",
-            Optional.empty(),
-            new TreeMap<>(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty());
+            "hactl fence confirm alice, if you have seen that it is off");
     return cluster(
         quorum(2),
         Optional.of(BOB),
@@ -112,7 +106,7 @@ final class Samples {
         new QuorumStatus(
             false, 1, 2, 3, "alice and bob do not answer on any link", Optional.empty());
     StatusProblem problem =
-        new StatusProblem(
+        SampleProblems.withoutCode(
             Severity.ERROR,
             Optional.of(new ResourceId("vm1")),
             Optional.empty(),
@@ -120,12 +114,7 @@ final class Samples {
             Optional.of(ago(Duration.ofSeconds(40))),
             "",
             Optional.empty(),
-            "look at the links of carol: hactl status --node carol -o wide",
-            Optional.empty(),
-            new TreeMap<>(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty());
+            "look at the links of carol: hactl status --node carol -o wide");
     return cluster(
         quorum,
         Optional.empty(),
@@ -144,7 +133,7 @@ final class Samples {
         new QuorumStatus(
             false, 1, 2, 2, why, Optional.of(new Waiting(List.of(BOB), since, why, wayOut)));
     StatusProblem problem =
-        new StatusProblem(
+        SampleProblems.withoutCode(
             Severity.ERROR,
             Optional.empty(),
             Optional.of(BOB),
@@ -152,12 +141,7 @@ final class Samples {
             Optional.of(since),
             "goes on by itself when they appear",
             Optional.empty(),
-            wayOut,
-            Optional.empty(),
-            new TreeMap<>(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty());
+            wayOut);
     NodeStatus unseen =
         new NodeStatus(
             BOB,
@@ -232,7 +216,7 @@ final class Samples {
             List.of(),
             List.of());
     StatusProblem problem =
-        new StatusProblem(
+        SampleProblems.withoutCode(
             Severity.ERROR,
             Optional.of(new ResourceId("web-server")),
             Optional.of(ALICE),
@@ -240,12 +224,7 @@ final class Samples {
             Optional.of(ago(Duration.ofMinutes(5))),
             "",
             Optional.empty(),
-            "end process 4711 on alice, then: hactl cleanup web-server",
-            Optional.empty(),
-            new TreeMap<>(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty());
+            "end process 4711 on alice, then: hactl cleanup web-server");
     return cluster(
         quorum(3),
         Optional.of(ALICE),
@@ -279,7 +258,7 @@ final class Samples {
             List.of(vmOnItsWay(), batch),
             orders(),
             List.of(
-                new StatusProblem(
+                SampleProblems.withoutCode(
                     Severity.WARNING,
                     Optional.empty(),
                     Optional.of(CAROL),
@@ -287,12 +266,7 @@ final class Samples {
                     Optional.of(ago(Duration.ofHours(1))),
                     "it is checked again",
                     Optional.of(NOW.plus(Duration.ofMinutes(2))),
-                    "hactl fence history",
-                    Optional.empty(),
-                    new TreeMap<>(),
-                    List.of(),
-                    Optional.empty(),
-                    Optional.empty())));
+                    "hactl fence history")));
     return new ClusterStatus(
         status.at(),
         status.cluster(),

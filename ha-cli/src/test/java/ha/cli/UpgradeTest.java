@@ -81,7 +81,8 @@ class UpgradeTest extends CommandTest {
     Run run = run().hactl("upgrade", "--dry-run");
 
     assertThat(run.out())
-        .isEqualTo("bob runs 1.0, installed is 1.1\nalice runs 1.0, installed is 1.1\n");
+        .isEqualTo(
+            "bob runs 1.0, installed version: 1.1\nalice runs 1.0, installed version: 1.1\n");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
     assertThat(orders()).isEmpty();
   }
@@ -125,7 +126,7 @@ class UpgradeTest extends CommandTest {
     Run run = run().width(200).hactl("upgrade", "--yes", "--timeout", "1s");
 
     assertThat(run.err())
-        .contains("bob's daemon is not back after 1 s", "until 12:15:00: then it is fenced")
+        .contains("bob's daemon is not back after 1 s", "until 12:15:00, when the node is fenced")
         .contains("on bob: journalctl -u had");
     assertThat(maintenances(Samples.BOB)).containsExactly(true);
   }
@@ -133,10 +134,10 @@ class UpgradeTest extends CommandTest {
   @Test
   void nobodyIsRestartedWhileAVoteIsMissing() {
     clusterIs(withCarol(Standing.FENCED, new Incarnation(19), 2));
-    assertThat(run().hactl("upgrade", "--yes").err()).contains("carol takes no part");
+    assertThat(run().hactl("upgrade", "--yes").err()).contains("carol is offline");
 
     clusterIs(withCarol(Standing.LEFT, Incarnation.UNKNOWN, 2));
-    assertThat(run().hactl("upgrade", "--yes").err()).contains("carol takes no part");
+    assertThat(run().hactl("upgrade", "--yes").err()).contains("carol is offline");
     assertThat(orders()).isEmpty();
   }
 }

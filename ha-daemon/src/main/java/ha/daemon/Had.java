@@ -2,8 +2,8 @@ package ha.daemon;
 
 import ha.api.ExitReasonFile;
 import ha.daemon.runtime.CacheTraining;
+import ha.daemon.runtime.CannotStart;
 import ha.daemon.runtime.Daemon;
-import ha.daemon.runtime.Daemon.CannotStart;
 import ha.daemon.runtime.config.SetLinks;
 import ha.daemon.runtime.logging.LogBuffer;
 import ha.membership.links.KeyFile;

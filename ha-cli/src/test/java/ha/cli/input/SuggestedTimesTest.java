@@ -73,10 +73,10 @@ class SuggestedTimesTest {
   void scriptsAreAskedWhereTheFileSaysNothing() {
     assertThat(shown(DEFINITIONS).lines().map(line -> line.strip().replaceAll(" {2,}", "  ")))
         .containsExactly(
-            "Times that the file leaves to scripts",
+            "Timeouts that the file leaves to the agents",
             "late  start 30s, stop 90s, monitor 20s  ocf:test:Slow",
             "half  start 30s, monitor 20s  ocf:test:Slow",
-            "away  as the nodes' scripts say, 20s at least  ocf:test:Elsewhere",
+            "away  as suggested by the agent on each node, 20s at least  ocf:test:Elsewhere",
             "");
   }
 

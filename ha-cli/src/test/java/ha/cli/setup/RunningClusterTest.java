@@ -16,7 +16,7 @@ class RunningClusterTest {
   void aNodeThatIsAwayMayBeReplaced() {
     NodeName bob = new NodeName("bob");
     assertThat(RunningCluster.letsIn(List.of(new NodeName("alice"), bob), List.of(bob)))
-        .endsWith("a third server in, or a replacement for bob");
+        .endsWith("a third server, or a replacement for bob");
   }
 
   @Test

@@ -38,9 +38,9 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
   /**
    * Reads the definitions.
    *
-   * @throws Daemon.CannotStart if there are none or they hold errors
+   * @throws CannotStart if there are none or they hold errors
    */
-  static Bootstrap read(NodeConfig config, Durable durable) throws Daemon.CannotStart {
+  static Bootstrap read(NodeConfig config, Durable durable) throws CannotStart {
     Optional<String> recorded = durable.definitions();
     if (recorded.isPresent()) {
       return of(recorded.get(), "stored configuration", false);
@@ -50,7 +50,7 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
     } catch (NotText e) {
       throw erroneous(List.of(Finding.of(config.clusterFile().toString(), e)));
     } catch (IOException e) {
-      throw new Daemon.CannotStart(
+      throw new CannotStart(
           "cannot read the cluster file "
               + config.clusterFile()
               + " ("
@@ -59,8 +59,7 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
     }
   }
 
-  private static Bootstrap of(String yaml, String label, boolean fromFile)
-      throws Daemon.CannotStart {
+  private static Bootstrap of(String yaml, String label, boolean fromFile) throws CannotStart {
     ReadResult read =
         fromFile ? ConfigLoader.read(label, yaml) : ConfigLoader.readRecorded(label, yaml);
     if (read.definitions().isEmpty()) {
@@ -70,8 +69,8 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
     return new Bootstrap(yaml, read.definitions().get(), fromFile);
   }
 
-  private static Daemon.CannotStart erroneous(List<Finding> findings) {
-    return new Daemon.CannotStart(
+  private static CannotStart erroneous(List<Finding> findings) {
+    return new CannotStart(
         "the configuration has errors:\n"
             + findings.stream().map(Finding::toString).collect(Collectors.joining("\n")));
   }
@@ -101,9 +100,9 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
   }
 
   /** That the definitions know this node, and call it a witness if it is started as one. */
-  void checkName(NodeName node, boolean witness) throws Daemon.CannotStart {
+  void checkName(NodeName node, boolean witness) throws CannotStart {
     if (!definitions.nodes().containsKey(node)) {
-      throw new Daemon.CannotStart(
+      throw new CannotStart(
           "this node is called "
               + node
               + ", but the configuration lists only "
@@ -111,7 +110,7 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
               + "; correct 'node' in had.yaml");
     }
     if (witness && !definitions.witnesses().contains(node)) {
-      throw new Daemon.CannotStart(
+      throw new CannotStart(
           "the configuration does not list "
               + node
               + " as a witness; set kind: witness for that node, or start had without --witness");

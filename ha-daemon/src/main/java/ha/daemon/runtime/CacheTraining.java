@@ -63,7 +63,7 @@ public final class CacheTraining {
       throws IOException,
           LinksException,
           NodeConfigReader.InvalidNodeConfig,
-          Daemon.CannotStart,
+          CannotStart,
           InterruptedException {
     Path stage = Files.createTempDirectory("had-rehearsal-");
     try {

@@ -262,12 +262,7 @@ public final class Daemon implements AutoCloseable {
     messages.links().rekey(keys);
   }
 
-  /**
-   * All of it but what runs; whoever calls this has to serve.
-   *
-   * @param witness it must only vote; refused where the definitions say otherwise
-   * @throws CannotStart with the reason, for people
-   */
+  /** Builds the daemon without starting it. With {@code witness}, it must be configured as one. */
   public static Daemon prepare(NodeConfig config, boolean witness) throws CannotStart {
     try {
       return new Daemon(config, witness);
@@ -314,10 +309,7 @@ public final class Daemon implements AutoCloseable {
     return exitCode;
   }
 
-  /**
-   * Something that must not happen has happened. What the state is worth is not known, so this
-   * daemon ends at once and says no goodbye: the others notice, and make sure of this node.
-   */
+  /** After a bug the state cannot be trusted, so the daemon exits and is fenced. */
   private void failed(Throwable cause) {
     LOG.error(
         "Bug: this daemon must exit. Its resources keep running, and the other nodes will fence"
@@ -499,15 +491,6 @@ public final class Daemon implements AutoCloseable {
       } catch (RuntimeException e) {
         LOG.error("Bug: a component of the daemon could not be closed", e);
       }
-    }
-  }
-
-  /** The daemon cannot begin; the message is for people. */
-  public static final class CannotStart extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    CannotStart(String message) {
-      super(message);
     }
   }
 }

@@ -29,9 +29,9 @@ final class DuplicateMarker {
     }
   }
 
-  void requireAbsent() throws Daemon.CannotStart {
+  void requireAbsent() throws CannotStart {
     if (Files.exists(file)) {
-      throw new Daemon.CannotStart(explanation());
+      throw new CannotStart(explanation());
     }
   }
 

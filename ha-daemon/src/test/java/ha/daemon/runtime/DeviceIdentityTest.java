@@ -19,11 +19,6 @@ import ha.daemon.runtime.fence.FenceAdapter;
 import ha.daemon.runtime.fence.MemberRole;
 import ha.fencing.ipmi.MachineUuid;
 import ha.fencing.ipmi.sim.BmcFaults;
-import ha.fencing.ipmi.sim.BmcUser;
-import ha.fencing.ipmi.sim.MemoryPower;
-import ha.fencing.ipmi.sim.PowerSwitch;
-import ha.fencing.ipmi.sim.SimulatedBmc;
-import ha.fencing.ipmi.wire.Privilege;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -43,7 +38,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +47,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,46 +61,14 @@ class DeviceIdentityTest {
   private static final Incarnation LIFE = new Incarnation(7);
   private static final Duration AMPLE = Duration.ofMinutes(1);
 
-  private final Server alice = new Server("a1");
-  private final Server bob = new Server("b2");
-  private final Server spare = new Server("c3");
+  private final ServerWithBmc alice = new ServerWithBmc("a1");
+  private final ServerWithBmc bob = new ServerWithBmc("b2");
+  private final ServerWithBmc spare = new ServerWithBmc("c3");
   private final List<Member> members = new ArrayList<>();
   private volatile ClusterRecord record = ClusterRecord.EMPTY;
   private volatile boolean connected = true;
   private volatile boolean shares = true;
   @TempDir private Path root;
-
-  /** A server with its BMC. */
-  private static final class Server implements PowerSwitch {
-    final MemoryPower power = new MemoryPower(true);
-    final AtomicInteger powerOffs = new AtomicInteger();
-    final String uuid;
-    final SimulatedBmc bmc;
-    volatile Runnable atPowerOff = () -> {};
-
-    Server(String id) {
-      uuid = id + "0102030405060708090a0b0c0d0e0f";
-      BmcUser user = new BmcUser("ha", "secret".getBytes(UTF_8), Privilege.OPERATOR);
-      bmc = SimulatedBmc.of(this, user).guid(HexFormat.of().parseHex(uuid)).start();
-    }
-
-    @Override
-    public boolean isOn() {
-      return power.isOn();
-    }
-
-    @Override
-    public void powerOn() {
-      power.powerOn();
-    }
-
-    @Override
-    public void powerOff() {
-      atPowerOff.run();
-      powerOffs.incrementAndGet();
-      power.powerOff();
-    }
-  }
 
   /** The fencing part of one daemon. */
   private final class Member implements AutoCloseable {
@@ -223,11 +184,11 @@ class DeviceIdentityTest {
     commit(new LedgerEntry.AttributeChanged(Instant.EPOCH, node, name, value, "agent"));
   }
 
-  private static Definitions config(Server ofAlice, Server ofBob) {
+  private static Definitions config(ServerWithBmc ofAlice, ServerWithBmc ofBob) {
     return config(ofAlice, ofBob, "");
   }
 
-  private static Definitions config(Server ofAlice, Server ofBob, String more) {
+  private static Definitions config(ServerWithBmc ofAlice, ServerWithBmc ofBob, String more) {
     String yaml =
         """
         cluster: {name: test}
@@ -450,7 +411,8 @@ class DeviceIdentityTest {
   }
 
   /** Restarts alice with the black box as it was at the moment of the power-off. */
-  private Member rebootedDuringFence(Definitions definitions, Server target) throws IOException {
+  private Member rebootedDuringFence(Definitions definitions, ServerWithBmc target)
+      throws IOException {
     Member member = start(ALICE, definitions);
     member.untilShared(BOB, evidence -> evidence.trust() == Trust.SEEN_ON);
     Path box = root.resolve("alice/black-box");

@@ -142,7 +142,7 @@ public final class RestoreCommand implements Callable<Integer> {
         throw new CommandFailure(
             Kind.REFUSED,
             CommandError.RESTORE_STATE_EXISTS,
-            "this node still has a cluster state in " + ledger + ": nothing was changed",
+            "this node still has a cluster state in " + ledger + ", so nothing was changed",
             Fix.run("systemctl", "start", "had").after("to continue with that state, run"),
             Fix.hactl("config", "rollback", "REVISION")
                 .after("to return to an earlier configuration, start had and run"));

@@ -172,7 +172,7 @@ record FenceDiskCommands(Context context) {
       return switch (message.kind()) {
         case CLEAR -> Line.of(Tone.FAINT, "no message");
         case RESET ->
-            Line.of(Tone.BAD, "be reset")
+            Line.of(Tone.BAD, "fence message")
                 .plus(
                     " (incarnation "
                         + message.incarnation()

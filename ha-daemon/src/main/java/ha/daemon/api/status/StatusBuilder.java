@@ -33,6 +33,7 @@ import ha.model.detection.Experience;
 import ha.model.detection.TimesInForce;
 import ha.model.ledger.ClusterRecord.FenceFact;
 import ha.model.ledger.LedgerEntry.NodeLost;
+import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.Revision;
 import ha.model.message.Fix;
@@ -158,8 +159,9 @@ public record StatusBuilder(ApiView situation) {
       // Without a leader, changes are not recorded.
       all.putAll(situation.own().attributes());
     }
-    all.keySet().removeIf(attribute -> attribute.startsWith(INTERNAL_ATTRIBUTE));
-    return all;
+    SortedMap<String, String> plain = LastingAttributes.plain(all);
+    plain.keySet().removeIf(attribute -> attribute.startsWith(INTERNAL_ATTRIBUTE));
+    return plain;
   }
 
   private Optional<String> installed(NodeName name, Standing standing) {

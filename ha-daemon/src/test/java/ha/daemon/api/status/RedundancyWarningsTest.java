@@ -61,7 +61,7 @@ final class RedundancyWarningsTest extends HandlerScene {
 
     onAlice =
         List.of(started(), store, Ended.well("store", "stateful", "promote", 3, OcfExitCode.OK));
-    assertThat(problems()).noneMatch(text -> text.contains("promoted nowhere"));
+    assertThat(problems()).noneMatch(text -> text.contains("not promoted on any node"));
   }
 
   /** Each time it is started again where it is, and the plan finds that in order. */

@@ -1,0 +1,40 @@
+package ha.agents.xen;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** Reading the output of xl and its configuration files. */
+class XlFormatsTest {
+  /** As Xen 4.17 writes it while the copy that was sent away is still there. */
+  @Test
+  void whatWasSentAwayIsSuspended() {
+    String heading = "Name  ID  Mem VCPUs\tState\tTime(s)  UUID  Reason-Code\tSecurity Label\n";
+    String host = "Domain-0  0  800  1  r-----  197.7 00000000-0000-0000-0000-000000000000  -  -\n";
+    String sent =
+        "web--migratedaway                            1    96     1     --pss-      32.9"
+            + " 28e36fdc-7446-4bf4-861d-df148147ae9e        2                -\n";
+    Domain domain = DomainList.read(heading + host + sent).orElseThrow().getLast();
+    assertThat(domain.state()).isEqualTo(Domain.State.SHUT_DOWN);
+    assertThat(domain.reason()).isEqualTo("suspend");
+    String mark = sent.replace("--pss-", "---sw-").replace(" 2 ", " 4 ");
+    assertThat(DomainList.read(heading + host + mark).orElseThrow().getLast().sentence())
+        .contains("crashed by watchdog");
+  }
+
+  @Test
+  void disksAreFoundInAllForms() {
+    DomainConfig config =
+        DomainConfig.read(
+            """
+            disk = [ 'phy:/dev/vg/a,xvda,w', "file:/srv/b.img,xvdb,w",
+              '/srv/c.img,raw,xvdc,rw', 'vdev=xvdd,target=/srv/d,e.img' ]
+            name='n' # name='comment'
+            maxmem = 0x400 ; memory=512
+            """);
+    assertThat(config.disks())
+        .containsExactly("/dev/vg/a", "/srv/b.img", "/srv/c.img", "/srv/d,e.img");
+    assertThat(config.name()).contains("n");
+    assertThat(config.memoryMib()).contains(1024L);
+  }
+}
