@@ -1,4 +1,5 @@
 package ha.simulation;
+import ha.simulation.fault.Injector;
 
 import ha.model.Durations;
 import ha.simulation.world.Counters;
@@ -36,7 +37,7 @@ final class Totals {
     double hours = simulated.toMillis() / 3_600_000.0;
     long faults =
         counters.all().entrySet().stream()
-            .filter(e -> e.getKey().startsWith("fault "))
+            .filter(e -> e.getKey().startsWith(Injector.COUNTER_PREFIX))
             .mapToLong(java.util.Map.Entry::getValue)
             .sum();
     StringBuilder text = new StringBuilder();

@@ -7,6 +7,7 @@ import java.util.Arrays;
 final class CapturedOutput {
   static final int LIMIT_BYTES = 64 * 1024;
   private static final String CUT = "[... ";
+  private static final String CUT_END = " bytes left out ...]";
 
   private final byte[] head = new byte[LIMIT_BYTES / 2];
   private final byte[] tail = new byte[LIMIT_BYTES / 2];
@@ -15,7 +16,7 @@ final class CapturedOutput {
 
   /** Whether {@code line} stands for a part that was left out. */
   static boolean isCut(String line) {
-    return line.startsWith(CUT) && line.endsWith(" bytes left out ...]");
+    return line.startsWith(CUT) && line.endsWith(CUT_END);
   }
 
   void append(byte[] bytes, int length) {
@@ -43,7 +44,7 @@ final class CapturedOutput {
         + "\n"
         + CUT
         + (tailWritten - tail.length)
-        + " bytes left out ...]\n"
+        + CUT_END + "\n"
         + new String(last, StandardCharsets.UTF_8);
   }
 }

@@ -64,7 +64,7 @@ public record ProblemsView(ClusterStatus status, Supplier<ZoneId> zone) {
   }
 
   /** Puts on {@code page} what happens next by itself, and what to do. */
-  public void wayOut(Page page, StatusProblem problem) {
+  private void wayOut(Page page, StatusProblem problem) {
     if (!problem.next().isEmpty()) {
       Line next = Line.of(problem.next());
       if (problem.nextAt().isPresent()) {

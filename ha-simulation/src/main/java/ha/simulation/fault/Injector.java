@@ -14,6 +14,9 @@ import java.util.TreeMap;
 
 /** Makes the faults of a schedule happen, and mends all at the end. */
 public final class Injector {
+  /** Starts the name of the counter of each kind of fault. */
+  public static final String COUNTER_PREFIX = "fault ";
+
   private final World world;
   private final Operators operators;
   private final Map<Integer, MemoryDisk> backups = new TreeMap<>();
@@ -47,7 +50,7 @@ public final class Injector {
 
   private void inject(Fault fault) {
     note(fault);
-    world.counters().count("fault " + fault.kind().text());
+    world.counters().count(COUNTER_PREFIX + fault.kind().text());
     if (fault.kind().isOrder()) {
       operators.order(fault);
       return;

@@ -172,9 +172,10 @@ final class ApplyRunner {
     if (dry.base() == 0 || !dry.diff().contains(PASSWORD_FILE)) {
       return List.of();
     }
+    String yaml = file.text();
     return runner.session().definitions().fenceDevices().values().stream()
         .flatMap(device -> Stream.ofNullable(device.parameters().get(PASSWORD_FILE)))
-        .filter(name -> !file.text().contains(name))
+        .filter(name -> !yaml.contains(name))
         .distinct()
         .toList();
   }

@@ -148,7 +148,7 @@ public final class RequestRunner {
                     + "; the cluster continues with the request");
     List<StatusProblem> left =
         status.problems().stream()
-            .filter(p -> p.severity() == Severity.ERROR || verdict.why().contains(p))
+            .filter(p -> p.severity() == Severity.ERROR || verdict.causes().contains(p))
             .toList();
     int code =
         finish(new RequestOutcome(verdict.ok(), settled, verdict.text(), cursor, left), took);

@@ -22,11 +22,11 @@ import java.util.stream.Collectors;
  * Whether the cluster is as a command wanted it.
  *
  * @param text how it is, one sentence
- * @param why the problems that keep it from being so, where they are known
+ * @param causes the problems that keep it from being so, where they are known
  */
-public record Verdict(boolean ok, String text, List<StatusProblem> why) {
+public record Verdict(boolean ok, String text, List<StatusProblem> causes) {
   public Verdict {
-    why = List.copyOf(why);
+    causes = List.copyOf(causes);
   }
 
   public Verdict(boolean ok, String text) {
@@ -88,7 +88,7 @@ public record Verdict(boolean ok, String text, List<StatusProblem> why) {
       List<StatusProblem> why =
           status.problems().stream()
               .filter(p ->
-                  verdict.why().contains(p)
+                  verdict.causes().contains(p)
                       || (p.resource().isPresent()
                           && p.node().isPresent()
                           && (to.isEmpty() || p.node().equals(to))))
@@ -107,7 +107,7 @@ public record Verdict(boolean ok, String text, List<StatusProblem> why) {
   private Verdict pending(String key, ClusterStatus status) {
     String note =
         "; the request is still pending (to withdraw it: " + Fix.hactl("cancel", key).text() + ")";
-    return isPending(key, status) ? new Verdict(ok, text + note, why) : this;
+    return isPending(key, status) ? new Verdict(ok, text + note, causes) : this;
   }
 
   /** Nothing runs on the node. */

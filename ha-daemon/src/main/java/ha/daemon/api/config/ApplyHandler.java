@@ -59,17 +59,7 @@ public final class ApplyHandler {
       throw s.noLeader();
     }
     long base = s.revision();
-    if (request.base().isPresent() && request.base().get() != base) {
-      throw new Refusal(
-          Kind.CONFLICT,
-          RequestError.CONFIGURATION_CONFLICT,
-          "someone else changed the configuration: the current revision is "
-              + base
-              + ", but your change is based on revision "
-              + request.base().get(),
-          Fix.hactl("config", "diff", request.file())
-              .after("review the other change before you apply again"));
-    }
+    requireCurrentBase(request, base);
     ReadResult read = reader.apply(request.file(), request.yaml());
     List<Finding> findings = new ArrayList<>(read.findings());
     if (s.format() < Build.NEW_KEY_NAMES) {
@@ -116,6 +106,20 @@ public final class ApplyHandler {
             s.at(), request.yaml(), author, request.reason(), removals));
     return new Considered.ToRecord(
         entries, true, (cursor, record) -> recorded(answer, request.yaml(), cursor, record));
+  }
+
+  private static void requireCurrentBase(ApplyRequest request, long base) throws Refusal {
+    if (request.base().isPresent() && request.base().get() != base) {
+      throw new Refusal(
+          Kind.CONFLICT,
+          RequestError.CONFIGURATION_CONFLICT,
+          "someone else changed the configuration: the current revision is "
+              + base
+              + ", but your change is based on revision "
+              + request.base().get(),
+          Fix.hactl("config", "diff", request.file())
+              .after("review the other change before you apply again"));
+    }
   }
 
   /** Entries of others may have come between: the number is what the record says. */

@@ -70,11 +70,6 @@ public record LinkDiagnosis(SortedMap<NodeName, List<LinkStatus>> links) {
     return obstacle(node).map(ProblemKind::fixes).orElse(List.of());
   }
 
-  /** The text of {@link #fixes}. */
-  public String wayOut(NodeName node) {
-    return Fix.text(fixes(node));
-  }
-
   private Optional<OtherKey> otherKey(NodeName node) {
     return of(node).stream().flatMap(link -> link.otherKey().stream()).findFirst();
   }
