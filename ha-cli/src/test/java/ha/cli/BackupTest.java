@@ -124,8 +124,7 @@ class BackupTest extends CommandTest {
 
     Run refused = run().hactl("restore", file.toString(), "--yes");
     assertThat(refused.code()).isEqualTo(ExitCode.REFUSED);
-    assertThat(refused.err())
-        .contains("still has a cluster state", "nothing was changed");
+    assertThat(refused.err()).contains("still has a cluster state", "nothing was changed");
     assertThat(root.resolve("key")).doesNotExist();
   }
 
@@ -134,7 +133,9 @@ class BackupTest extends CommandTest {
     Run failed = run().hactl("restore", root.resolve("typo.zip").toString(), "--yes");
 
     assertThat(failed.code()).isEqualTo(1);
-    assertThat(failed.err()).contains("typo.zip does not exist").doesNotContain("run the command as root");
+    assertThat(failed.err())
+        .contains("typo.zip does not exist")
+        .doesNotContain("run the command as root");
   }
 
   @Test

@@ -1,7 +1,7 @@
 package ha.simulation;
-import ha.simulation.fault.Injector;
 
 import ha.model.Durations;
+import ha.simulation.fault.Injector;
 import ha.simulation.world.Counters;
 import java.time.Duration;
 import java.util.Locale;

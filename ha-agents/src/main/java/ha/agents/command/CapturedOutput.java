@@ -44,7 +44,8 @@ final class CapturedOutput {
         + "\n"
         + CUT
         + (tailWritten - tail.length)
-        + CUT_END + "\n"
+        + CUT_END
+        + "\n"
         + new String(last, StandardCharsets.UTF_8);
   }
 }
