@@ -268,6 +268,7 @@ class _Run:
         deadline = time.monotonic() + TIMEOUT
         while terminal.status is None:
             if time.monotonic() > deadline:
+                compare(command.expected, terminal.output(), self.lab.placeholders)
                 pending = terminal.output().rpartition("\n")[2]
                 raise TutorialError(f"not finished after {TIMEOUT} s; the last line of output is '{pending}'")
             for each in self.terminals:
