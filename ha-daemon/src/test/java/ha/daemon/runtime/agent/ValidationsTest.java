@@ -68,7 +68,7 @@ class ValidationsTest {
             l ->
                 assertThat(l)
                     .isEqualTo("user: parameter 'user': this node has no user 'no-such-user'"),
-            l -> assertThat(l).startsWith("program: program '/nowhere/program' is not there"),
+            l -> assertThat(l).startsWith("program: program '/nowhere/program' does not exist"),
             l -> assertThat(l).startsWith("secret: ").endsWith("nowhere does not exist"),
             l ->
                 assertThat(l)
