@@ -137,7 +137,7 @@ class DrbdTest extends CommandTest {
 
     assertThat(run().hactl("drbd", "status").out())
         .contains("the replica on alice fell behind")
-        .contains("the replica on bob is behind");
+        .contains("the replica on bob fell behind");
   }
 
   @Test

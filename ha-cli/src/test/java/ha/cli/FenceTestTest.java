@@ -187,7 +187,8 @@ class FenceTestTest extends CommandTest {
     assertThat(daemon().received(OrderRequest.class))
         .extracting(OrderRequest::order)
         .contains(
-            new Order.FenceOrder(Samples.BOB, FenceMode.REBOOT, "test of the fencing of bob"));
+            new Order.FenceOrder(
+                Samples.BOB, FenceMode.REBOOT, "test of the fencing of bob", Optional.of(true)));
   }
 
   @Test

@@ -35,7 +35,7 @@ record SetupCheck(Context context, SetupQuestions questions) {
     boolean really =
         questions.yes("fence-test", "Power " + joined + " off and on now to test fencing?", false);
     return really
-        ? NestedCommand.run(context, List.of("fence", "test", joined, "--really", "--yes"))
+        ? NestedCommand.run(context, List.of("fence", "test", joined, "--power-cycle", "--yes"))
         : ExitCode.OK;
   }
 
