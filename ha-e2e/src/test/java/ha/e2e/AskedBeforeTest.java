@@ -26,7 +26,7 @@ class AskedBeforeTest {
     Path program = cluster.site().root().resolve("tool");
     String file =
         write(cluster, "  tool: {agent: process, with: {command: " + program + "}}\n").toString();
-    String missing = "'tool' cannot run on alice and bob: program '" + program + "' is not there";
+    String missing = "'tool' cannot run on alice and bob: program '" + program + "' does not exist";
 
     // On a busy machine the first request may exceed the time that a check waits for the nodes.
     TestCluster.await(

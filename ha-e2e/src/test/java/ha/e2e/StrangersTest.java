@@ -41,10 +41,15 @@ class StrangersTest {
     try (Stranger stranger = Stranger.start(site, ABSENT, "key", "other.yaml")) {
       await(
           "the stranger says so",
-          () -> stranger.log().contains("belongs to cluster 'e2e', this node to 'other'"));
+          () ->
+              stranger
+                  .log()
+                  .contains("belongs to cluster 'e2e', but this node belongs to 'other'"));
       await(
           "the cluster says so",
-          () -> site.text("alice").contains("belongs to cluster 'other', this node to 'e2e'"));
+          () ->
+              site.text("alice")
+                  .contains("belongs to cluster 'other', but this node belongs to 'e2e'"));
       stillWithout(cluster, before);
     }
     joins(cluster);
