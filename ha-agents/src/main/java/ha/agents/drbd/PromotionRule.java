@@ -45,12 +45,12 @@ final class PromotionRule {
   private static String wayOut(DrbdState state, DrbdPeers peers) {
     if (state.isGivenUp()) {
       return "the connection is StandAlone (split brain, or disconnected manually); see hactl drbd"
-                 + " status";
+          + " status";
     }
     return peers.configuration().asksCluster()
         ? "repair the replication link, or run hactl fence confirm NODE once that node is off"
         : "reconnect the peer: it is unknown which node has the latest data, because drbd.conf does"
-              + " not call the cluster's fence handler (fencing resource-and-stonith; fence-peer"
-              + " had-fence-peer)";
+            + " not call the cluster's fence handler (fencing resource-and-stonith; fence-peer"
+            + " had-fence-peer)";
   }
 }

@@ -169,7 +169,7 @@ record Unmounting(
     }
     return attempt.why().isEmpty()
         ? "the file system is busy although no process uses it; check for an NFS export, a loop"
-              + " device or a swap file on it"
+            + " device or a swap file on it"
         : attempt.why();
   }
 }

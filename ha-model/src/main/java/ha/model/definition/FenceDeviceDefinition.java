@@ -4,9 +4,11 @@ import ha.model.DeviceId;
 import ha.model.Durations;
 import ha.model.FixedMap;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 
 /**
  * A device that can switch nodes off.
@@ -17,7 +19,8 @@ import java.util.SortedMap;
 public record FenceDeviceDefinition(
     DeviceId id, String agent, SortedMap<String, String> parameters, SourcePosition position) {
   /** Agents that come with the daemon. */
-  public static final Set<String> BUILT_IN = Set.copyOf(DeviceTrait.BUILT_IN.agents());
+  public static final Set<String> BUILT_IN =
+      Collections.unmodifiableSet(new TreeSet<>(DeviceTrait.BUILT_IN.agents()));
 
   /** The {@code margin} of a self-fencing device that sets none, unless the lease needs more. */
   public static final Duration DEFAULT_MARGIN = Duration.ofSeconds(5);
