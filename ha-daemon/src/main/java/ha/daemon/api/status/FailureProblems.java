@@ -110,6 +110,12 @@ public interface FailureProblems {
       String others = exclusions.isEmpty() ? "" : "; " + Exclusion.text(exclusions);
       return resource + " is not running: it " + failures() + others;
     }
+
+    /** The cluster may retry, but every node that could run the resource has already failed. */
+    @Override
+    public boolean needsAction() {
+      return true;
+    }
   }
 
   /** The resource is restarted after each failure, so the plan reports no problem. */
