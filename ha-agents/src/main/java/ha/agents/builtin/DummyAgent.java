@@ -128,7 +128,7 @@ class DummyAgent implements ResourceAgent {
   /** A result that the parameters order in place of the true one. */
   private static Optional<AgentResult> orders(AgentCall call) {
     if (named(call, "fail-on")) {
-      return Optional.of(AgentResult.failed("simulated failure (parameter 'fail-on')"));
+      return Optional.of(AgentResult.failed("parameter 'fail-on' says so"));
     }
     return named(call, "unknown-on")
         ? Optional.of(new Unknown("simulated unknown result (parameter 'unknown-on')"))

@@ -35,6 +35,8 @@ import java.util.TreeMap;
  * @param removals as of the newest revision
  * @param losses of nodes, newest last; only for reports
  * @param outageLog absent until the cluster records outages, which needs format 5
+ * @param legacyHistory whether the cluster is in format 4 or older; absent, which means true, in a
+ *     state that an older version stored
  */
 public record ClusterRecord(
     Position position,
@@ -52,7 +54,8 @@ public record ClusterRecord(
     Optional<Experience> experience,
     List<Removal> removals,
     List<LedgerEntry.NodeLost> losses,
-    Optional<OutageLog> outageLog) {
+    Optional<OutageLog> outageLog,
+    Optional<Boolean> legacyHistory) {
   public static final int HISTORY_KEPT = 1000;
   static final int REVISIONS_KEPT = 50;
 
@@ -73,7 +76,8 @@ public record ClusterRecord(
           Optional.empty(),
           List.of(),
           List.of(),
-          Optional.empty());
+          Optional.empty(),
+          Optional.of(false));
 
   public ClusterRecord {
     members = FixedMap.copyOf(members);

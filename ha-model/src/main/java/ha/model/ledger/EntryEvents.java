@@ -38,6 +38,15 @@ final class EntryEvents implements OutageUpdate.Listener {
     return events;
   }
 
+  /** The same events, with the released text for that of the entry itself. */
+  List<HistoryEvent> inLegacyWording() {
+    List<HistoryEvent> all = new ArrayList<>(events);
+    if (!all.isEmpty()) {
+      all.set(0, all.getFirst().withText(LegacyHistoryText.of(entry, all.getFirst().text())));
+    }
+    return all;
+  }
+
   private void describe() {
     switch (entry) {
       case LedgerEntry.TermBegan e -> termBegan(e);

@@ -47,6 +47,10 @@ public record HistoryEvent(
     this(position, at, text, resource, node, author, gravity, Optional.empty(), new TreeMap<>());
   }
 
+  HistoryEvent withText(String other) {
+    return new HistoryEvent(position, at, other, resource, node, author, gravity, code, fields);
+  }
+
   public HistoryEvent withoutGravity() {
     return new HistoryEvent(
         position, at, text, resource, node, author, Optional.empty(), code, fields);

@@ -91,6 +91,10 @@ final class RecordUpdate {
     }
     EntryEvents events = new EntryEvents(former, at, entry);
     Optional<OutageLog> outages = EntryOutages.after(former, entry, events);
+    boolean legacy =
+        entry instanceof LedgerEntry.FormatRaised raised
+            ? raised.format() < OutageLog.FORMAT
+            : wasLegacy();
     return new ClusterRecord(
         at,
         term,
@@ -103,11 +107,16 @@ final class RecordUpdate {
         timeouts,
         overrides,
         fences,
-        historyWith(events.all()),
+        historyWith(legacy ? events.inLegacyWording() : events.all()),
         experience,
         removals,
         losses,
-        outages);
+        outages,
+        Optional.of(legacy));
+  }
+
+  private boolean wasLegacy() {
+    return former.legacyHistory().orElse(true);
   }
 
   private List<HistoryEvent> historyWith(List<HistoryEvent> events) {
@@ -236,7 +245,8 @@ final class RecordUpdate {
   }
 
   private FenceFact ordered(NodeName node, Incarnation incarnation, Instant at, String reason) {
-    Optional<String> requestedBy = former.fenceRequest(node, incarnation).map(OverrideFact::author);
+    Optional<String> requestedBy =
+        former.fenceRequest(node, incarnation).filter(_ -> !wasLegacy()).map(OverrideFact::author);
     return new FenceFact(
         node,
         incarnation,
