@@ -60,7 +60,7 @@ class UpgradeTest {
   }
 
   private static boolean isRaised(String line) {
-    return line.contains("the cluster uses format 1");
+    return line.contains("the cluster works in format 1");
   }
 
   private static void replace(TestCluster cluster, TestNode node) {
