@@ -125,10 +125,12 @@ record Failures(Context context) {
         new Page(
             Style.of(context.environment(), context.surroundings().outputIsTerminal()),
             context.surroundings().width().getAsInt());
-    page.add(
-        Line.of(Tone.BAD, "error: "),
-        Line.of("       "),
-        Line.of(error.message() + error.code().map(code -> " [" + code + "]").orElse("")));
+    // Scripts compare the first line of a usage error, which is picocli's text, as a whole.
+    boolean usage = error.is(CommandError.INVALID_COMMAND);
+    String code = error.code().map(one -> "[" + one + "]").orElse("");
+    String message = usage || code.isEmpty() ? error.message() : error.message() + " " + code;
+    page.add(Line.of(Tone.BAD, "error: "), Line.of("       "), Line.of(message));
+    page.detail("code:", Line.of(usage ? code : ""));
     page.detail("where:", Line.of(error.where()));
     page.detail("expected:", Line.of(error.expected()));
     page.detail("do:", Line.of(Tone.COMMAND, error.remedy()));
