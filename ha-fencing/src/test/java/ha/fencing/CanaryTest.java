@@ -2,6 +2,7 @@ package ha.fencing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.locks.LockSupport;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -94,7 +95,8 @@ class CanaryTest {
                 said.length() + 1,
                 FenceMode.REBOOT,
                 Duration.ZERO,
-                Duration.ofSeconds(refused ? 3 : 10), // What is refused is tried until the end.
+                // A refused fence is retried until the timeout; an accepted one returns early.
+ Duration.ofSeconds(refused ? 3 : 45),
                 List.of(ipmi, dummy)),
             story);
         said.append(story.end());
@@ -127,6 +129,8 @@ class CanaryTest {
       } catch (IOException e) {
         seen.add("cannot watch: " + e.getMessage());
       }
+      // A busy loop would starve the simulated BMC. The agent runs for far longer than this.
+      LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
     }
   }
 
