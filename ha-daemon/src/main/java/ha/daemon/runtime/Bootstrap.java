@@ -82,7 +82,8 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
         Build.of(Product.version()).heldAt(Integer.getInteger(FORMAT, Build.NEWEST)),
         definitions.cluster(),
         Electorate.of(definitions),
-        ConfigLoader::electorate);
+        ConfigLoader::electorate,
+ ConfigLoader::lease);
   }
 
   /** The core of a node that begins with these definitions, and with what its store holds. */

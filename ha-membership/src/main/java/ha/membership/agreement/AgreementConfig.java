@@ -1,5 +1,8 @@
 package ha.membership.agreement;
 
+import java.util.function.Function;
+import java.util.Optional;
+import java.time.Duration;
 import ha.membership.ledger.Electorate;
 import ha.membership.ledger.ElectorateReader;
 import ha.model.NodeName;
@@ -16,6 +19,7 @@ import java.util.TreeSet;
  * @param build this program
  * @param seed who takes part as long as the ledger holds no definitions
  * @param reader reads the electorate from definitions in the ledger
+ * @param leases reads the lease from a configuration in the log; empty if the text is unreadable
  * @param unsafe for tests of the tests only; empty in production
  */
 public record AgreementConfig(
@@ -24,6 +28,7 @@ public record AgreementConfig(
     ClusterSettings settings,
     Electorate seed,
     ElectorateReader reader,
+    Function<String, Optional<Duration>> leases,
     Set<Unsafe> unsafe) {
   public AgreementConfig {
     unsafe = Collections.unmodifiableSet(new TreeSet<>(unsafe));
@@ -42,7 +47,8 @@ public record AgreementConfig(
       Build build,
       ClusterSettings settings,
       Electorate seed,
-      ElectorateReader reader) {
-    return new AgreementConfig(self, build, settings, seed, reader, EnumSet.noneOf(Unsafe.class));
+      ElectorateReader reader,
+      Function<String, Optional<Duration>> leases) {
+    return new AgreementConfig(self, build, settings, seed, reader, leases, EnumSet.noneOf(Unsafe.class));
   }
 }

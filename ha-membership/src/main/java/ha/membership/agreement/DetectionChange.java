@@ -96,9 +96,19 @@ final class DetectionChange {
         .filter(detection -> !detection.equals(state.settings.detection()));
   }
 
-  /** The longest lease that a former life of this node may have given. */
+  /**
+   * The longest lease that a previous incarnation of this node may have granted. Other nodes may
+   * already use an entry that this node does not know to be committed.
+   */
   Duration formerLease() {
-    return Stream.concat(Stream.of(configured.lease()), coming().map(DetectionBounds::leaseOf))
+    Stream<Duration> applied =
+        state.journal.pending().stream()
+            .flatMap(one ->
+                one.entry() instanceof LedgerEntry.DefinitionsApplied next
+                    ? state.config.leases().apply(next.yaml()).stream()
+                    : Stream.empty());
+    return Stream.of(Stream.of(configured.lease()), coming().map(DetectionBounds::leaseOf), applied)
+        .flatMap(leases -> leases)
         .max(Comparator.naturalOrder())
         .orElseThrow();
   }

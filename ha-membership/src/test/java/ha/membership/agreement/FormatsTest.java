@@ -2,6 +2,7 @@ package ha.membership.agreement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import ha.membership.ledger.Durable;
 import ha.membership.ledger.MembershipRecord;
 import ha.model.Incarnation;
@@ -139,7 +140,7 @@ final class FormatsTest {
   void silenceIsTheFirstFormat() {
     Incarnation life = new Incarnation(1);
     AgreementConfig config =
-        AgreementConfig.of(alice.name, Host.NEW, world.settings, world.seed, World.reader());
+        AgreementConfig.of(alice.name, Host.NEW, world.settings, world.seed, World.reader(), _ -> Optional.empty());
     Agreement fresh =
         new Agreement(config, life, Durable.fresh(life), World::report, new MonoTime(0));
     PeerMessage beat =

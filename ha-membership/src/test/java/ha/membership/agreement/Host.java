@@ -1,5 +1,6 @@
 package ha.membership.agreement;
 
+import java.util.Optional;
 import ha.membership.agreement.AgreementEvent.PeerPowerChecked.Power;
 import ha.membership.ledger.DiskWrite;
 import ha.membership.ledger.Electorate;
@@ -128,7 +129,8 @@ final class Host {
               world.settings,
               counted(seed),
               yaml -> World.reader().read(yaml).map(this::counted),
-              world.unsafe);
+_ -> Optional.empty(),
+ world.unsafe);
       agreement =
           new Agreement(
               config, opened.incarnation(), opened.durable(), World::report, world.clock(this));

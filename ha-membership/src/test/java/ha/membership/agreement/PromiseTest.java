@@ -33,6 +33,8 @@ final class PromiseTest {
   private static final NodeName CAROL = new NodeName("carol");
   private static final Incarnation LIFE = new Incarnation(1);
 
+  private static final Duration APPLIED_LEASE = Duration.ofSeconds(6);
+
   private Agreement carol = agreement(Durable.fresh(LIFE));
   private final List<AgreementEffect> effects = new ArrayList<>();
   private long millis;
@@ -44,7 +46,8 @@ final class PromiseTest {
             Build.of("test"),
             ClusterSettings.named("test"),
             World.electorate("alice", "bob", "carol"),
-            World.reader()),
+            World.reader(),
+ _ -> Optional.of(APPLIED_LEASE)),
         LIFE,
         held,
         World::report,
@@ -76,9 +79,13 @@ final class PromiseTest {
 
   /** Alice and bob are heard, and hear carol. */
   private void hear() {
+    hear(ALICE, BOB);
+  }
+
+  private void hear(NodeName... peers) {
     step(new AgreementEvent.Tick());
     long seq = newestBeat();
-    for (NodeName from : List.of(ALICE, BOB)) {
+    for (NodeName from : peers) {
       TreeMap<NodeName, PeerMessage.Echo> echoes =
           new TreeMap<>(Map.of(CAROL, new PeerMessage.Echo(LIFE, seq)));
       step(
@@ -148,6 +155,37 @@ final class PromiseTest {
 
     assertThat(sent(BOB, PeerMessage.Outcast.class))
         .containsExactly(new PeerMessage.Outcast(LIFE, Standing.LOST, newer));
+  }
+
+  @Test
+  void aRestartedNodeWaitsForTheLeaseOfAConfigurationThatMayBeCommitted() {
+    Duration usual = ClusterSettings.named("test").lease();
+    LedgerEntry applied =
+        new LedgerEntry.DefinitionsApplied(World.EPOCH, "alice bob carol", "root", "");
+
+    assertThat(waitForBob()).isPositive().isLessThanOrEqualTo(usual);
+    assertThat(waitForBob(applied)).isBetween(APPLIED_LEASE.minus(usual), APPLIED_LEASE);
+  }
+
+  /** The lease time that a restarted carol reports when alice proposes a term without bob. */
+  private Duration waitForBob(LedgerEntry... uncommitted) {
+    Term term = new Term(2);
+    TreeMap<NodeName, Incarnation> members = new TreeMap<>(Map.of(ALICE, LIFE, BOB, LIFE));
+    List<LogEntry> entries = new ArrayList<>();
+    entries.add(new LogEntry(1, term, new LedgerEntry.TermBegan(World.EPOCH, term, BOB, members)));
+    for (LedgerEntry entry : uncommitted) {
+      entries.add(new LogEntry(entries.size() + 1, term, entry));
+    }
+    carol = agreement(new Durable(Meta.fresh(LIFE), LedgerSnapshot.EMPTY, entries, 0));
+    effects.clear();
+    millis = 0;
+    hear(ALICE);
+    members = new TreeMap<>(Map.of(ALICE, LIFE, CAROL, LIFE));
+    step(
+        new AgreementEvent.PeerSaid(
+            ALICE, LIFE, new PeerMessage.Propose(new Term(4), members, 5, false, Position.START)));
+    step(new AgreementEvent.Persisted(write().ticket()));
+    return sent(ALICE, PeerMessage.Promise.class).getFirst().leases();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package ha.daemon.runtime.config;
 
+import java.time.Duration;
 import ha.agents.DefaultTimeouts;
 import ha.membership.ledger.Electorate;
 import ha.model.definition.Definitions;
@@ -17,9 +18,16 @@ public final class ConfigLoader {
   private static final TextCache<Optional<Definitions>> RECORDED =
       new TextCache<>(yaml -> readRecorded("cluster.yaml", yaml).definitions(), 1 << 20);
 
+  /** The parts of a configuration that the agreement protocol needs before it is committed. */
+  private record Voting(Electorate electorate, Duration lease) {
+    static Voting of(Definitions definitions) {
+      return new Voting(Electorate.of(definitions), definitions.cluster().lease());
+    }
+  }
+
   /** Small beside their texts, which the ledger holds anyway since its last snapshot. */
-  private static final TextCache<Optional<Electorate>> ELECTORATES =
-      new TextCache<>(yaml -> recorded(yaml).map(Electorate::of), YamlReader.LONGEST);
+  private static final TextCache<Optional<Voting>> VOTING =
+      new TextCache<>(yaml -> recorded(yaml).map(Voting::of), YamlReader.LONGEST);
 
   private ConfigLoader() {}
 
@@ -46,7 +54,12 @@ public final class ConfigLoader {
 
   /** Who votes by definitions that are in the ledger. */
   public static Optional<Electorate> electorate(String yaml) {
-    return ELECTORATES.of(yaml);
+    return VOTING.of(yaml).map(Voting::electorate);
+  }
+
+  /** The lease of a configuration that is in the log. */
+  public static Optional<Duration> lease(String yaml) {
+    return VOTING.of(yaml).map(Voting::lease);
   }
 
   /**
@@ -59,7 +72,7 @@ public final class ConfigLoader {
   }
 
   static boolean isPrepared(String yaml) {
-    return RECORDED.known(yaml).isPresent() && ELECTORATES.known(yaml).isPresent();
+    return RECORDED.known(yaml).isPresent() && VOTING.known(yaml).isPresent();
   }
 
   public static ReadResult readRecorded(String label, String yaml) {
