@@ -198,7 +198,8 @@ public final class ApiClient {
             Kind.UNREACHABLE,
             RequestError.DAEMON_CONNECTION_FAILED,
             "communication with the daemon failed: " + how,
-            readLog().after("check that hactl and had have the same version, and read the log"))
+            readLog()
+                .after("check that hactl and the daemon have the same version, and read the log"))
         .at(socket.toString(), "");
   }
 }

@@ -83,7 +83,8 @@ public final class Endpoints {
           Queries.OfNode.class,
           NodeFacts.class,
           OPERATOR,
-          "a node's version, host details, latest log lines and black box");
+          "a node's version, host details, latest log lines and black box (record of its last"
+              + " events)");
 
   /**
    * The node is named in the URL, {@code ?node=bob}. Requires the admin role, because agents run as

@@ -114,7 +114,7 @@ public record Replica(
                   + a.node()
                   + " and on "
                   + b.node()
-                  + " without each other");
+                  + " while they were disconnected");
         }
       }
     }

@@ -68,7 +68,7 @@ public final class ServerCertificate {
           (PrivateKey) keys.getKey(ALIAS, secret.toCharArray()),
           List.of((X509Certificate) keys.getCertificate(ALIAS)));
     } catch (GeneralSecurityException e) {
-      throw new IOException("no certificate could be made: " + e.getMessage(), e);
+      throw new IOException("cannot create a certificate: " + e.getMessage(), e);
     } finally {
       FileTree.delete(directory);
     }
@@ -105,7 +105,7 @@ public final class ServerCertificate {
     String said = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     try {
       if (keytool.waitFor() != 0) {
-        throw new IOException("keytool made no certificate: " + said.strip());
+        throw new IOException("keytool did not create a certificate: " + said.strip());
       }
     } catch (InterruptedException e) {
       keytool.destroy();
@@ -131,7 +131,7 @@ public final class ServerCertificate {
         throw new IOException("there is no certificate; expected PEM with BEGIN " + CERTIFICATE);
       } else if (keys.isEmpty()) {
         throw new IOException(
-            "there is no key without a password; expected PEM with BEGIN "
+            "no unencrypted private key was found; expected PEM with BEGIN "
                 + KEY
                 + ", as 'openssl pkey -in FILE' writes it");
       }
@@ -153,9 +153,9 @@ public final class ServerCertificate {
   private static PrivateKey keyOf(X509Certificate certificate, byte[] encoded) throws IOException {
     String kind = certificate.getPublicKey().getAlgorithm();
     if (!kind.equals("EC") && !kind.equals("RSA")) {
-      throw new IOException("the certificate is for " + kind + "; browsers take EC or RSA");
+      throw new IOException("the certificate is for " + kind + "; browsers accept only EC or RSA");
     }
-    IOException other = new IOException("the key is not that of the first certificate");
+    IOException other = new IOException("the key does not match the first certificate");
     try {
       PrivateKey key =
           KeyFactory.getInstance(kind).generatePrivate(new PKCS8EncodedKeySpec(encoded));
@@ -204,7 +204,7 @@ public final class ServerCertificate {
       context.init(managers.getKeyManagers(), null, null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IOException("the certificate is of no use for TLS: " + e.getMessage(), e);
+      throw new IOException("the certificate cannot be used for TLS: " + e.getMessage(), e);
     }
   }
 

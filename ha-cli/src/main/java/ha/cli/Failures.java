@@ -67,7 +67,7 @@ record Failures(Context context) {
                         + taken.getFirst().paramLabel()
                         + ", and '"
                         + String.join("', '", more)
-                        + "' is one too many",
+                        + "' is one argument too many",
                     Fix.advice(instead(more.getFirst(), command)))
                 .at("", ""))
         : Optional.empty();

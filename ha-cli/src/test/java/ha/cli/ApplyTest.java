@@ -307,7 +307,7 @@ class ApplyTest extends CommandTest {
     Run json = run().hactl("apply", "--dry-run", "--strict", "-o", "json", file());
 
     assertThat(text.out())
-        .endsWith("✖ failure predicted, nothing was changed: web cannot run on bob\n");
+        .endsWith("✖ a failure is predicted, so nothing was changed: web cannot run on bob\n");
     assertThat(text.code()).isEqualTo(ExitCode.OK);
     assertThat(json.out()).containsPattern("\"failures\" ?: \\[\\s*\"web cannot run on bob\"");
     assertThat(json.code()).isEqualTo(ExitCode.FAILED);

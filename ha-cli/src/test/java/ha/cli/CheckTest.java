@@ -143,7 +143,7 @@ class CheckTest {
 
     assertThat(run.code()).isEqualTo(ExitCode.USAGE);
     assertThat(run.err())
-        .contains("hactl check takes one FILE, and 'b.yaml' is one too many")
+        .contains("hactl check takes one FILE, and 'b.yaml' is one argument too many")
         .contains("do:       run the command once for each: hactl check b.yaml");
   }
 

@@ -93,7 +93,9 @@ class FenceTestTest extends CommandTest {
     devicesSay(CheckState.OK);
 
     assertThat(run().width(200).hactl("fence", "test", "alice").out())
-        .contains("✔ alice-bmc belongs to alice by its system GUID; never proved by a real test");
+        .contains(
+            "✔ alice-bmc belongs to alice according to its system GUID; never proved by a real"
+                + " test");
   }
 
   @Test

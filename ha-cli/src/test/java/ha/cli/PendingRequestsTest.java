@@ -62,7 +62,7 @@ class PendingRequestsTest extends CommandTest {
             Endpoints.PREVIEW,
             new ApiError(Kind.USAGE, "unknown type", "", "", "", Optional.empty(), List.of()));
 
-    assertThat(run().hactl("cancel", "move/web").err()).contains("older version of had");
+    assertThat(run().hactl("cancel", "move/web").err()).contains("older version of the daemon");
   }
 
   @Test

@@ -37,7 +37,7 @@ public final class Had {
         --foreground       stay in the foreground and log to standard output (the default)
         --create-key FILE  create a new cluster key, which you then copy to every node
         --set-links LINKS  set the link addresses of the nodes while this daemon is stopped, each as
-                           NODE=ADDRESS[,ADDRESS...]; without arguments, print the current ones
+                           NODE=ADDRESS[,ADDRESS...]; without arguments, print the current addresses
         --rehearse         run a temporary single-node cluster and exit; bin/had uses this to
                            build its startup cache
 

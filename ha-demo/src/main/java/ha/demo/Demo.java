@@ -67,7 +67,7 @@ final class Demo {
       say("");
       say(
           done
-              ? "Nothing was lost, nothing ran twice. Took "
+              ? "Nothing was lost, and nothing ran twice. The demo took "
                   + Duration.ofNanos(System.nanoTime() - began).toSeconds()
                   + " s."
               : "FAILED: " + String.join("; ", failures) + ". Logs: " + directory.root());

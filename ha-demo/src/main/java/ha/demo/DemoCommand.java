@@ -68,7 +68,7 @@ final class DemoCommand implements Callable<Integer> {
           .println(
               "hactl demo: "
                   + had
-                  + " is missing; start the demo with bin/hactl of a checkout or of an"
+                  + " is missing; start the demo with bin/hactl from a source checkout or from an"
                   + " unpacked distribution");
       return ExitCode.FAILED;
     }

@@ -67,7 +67,7 @@ class StrangersTest {
       await(
           "the newcomer is up, or was refused",
           () ->
-              stranger.log().contains("had is starting on node bob")
+              stranger.log().contains("the daemon is starting on node bob")
                   || !stranger.daemon().isAlive());
       TestCluster.letPass(Duration.ofSeconds(10));
       assertThat(stranger.log()).doesNotContain("this node follows").doesNotContain("leads term");

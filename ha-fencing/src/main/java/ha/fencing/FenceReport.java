@@ -134,7 +134,8 @@ final class FenceReport {
       return inVain(life, whyInVain(), now);
     }
     by = phase.isEmpty() ? by : phase.devices();
-    String text = phase.isEmpty() ? "was isolated, not powered off" : "is on, confirmed by " + BY;
+    String text =
+        phase.isEmpty() ? "was isolated, not powered off" : "is powered on, confirmed by " + BY;
     return outcome(life, Ending.CONFIRMED, OnPhase.DONE, text, now);
   }
 

@@ -2,7 +2,6 @@ package ha.fencing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.locks.LockSupport;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -29,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,7 +96,7 @@ class CanaryTest {
                 FenceMode.REBOOT,
                 Duration.ZERO,
                 // A refused fence is retried until the timeout; an accepted one returns early.
- Duration.ofSeconds(refused ? 3 : 45),
+                Duration.ofSeconds(refused ? 3 : 45),
                 List.of(ipmi, dummy)),
             story);
         said.append(story.end());

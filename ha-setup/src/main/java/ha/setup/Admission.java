@@ -212,7 +212,7 @@ public final class Admission {
   private PreflightIssue linksUntried() {
     return PreflightIssue.unseen(
         SetupCode.CHECK_SKIPPED,
-        "the links were not tested, because had is using their port on " + here.name(),
+        "the links were not tested, because the daemon is using their port on " + here.name(),
         "once " + there.name() + " has joined, check its links: hactl status");
   }
 
@@ -305,7 +305,7 @@ public final class Admission {
     connection.say(new StartDaemon());
     machine.startDaemon();
     connection.hear(Done.class, WORK);
-    terminals.well("had runs on " + here.name() + " and " + there.name());
+    terminals.well("The daemon runs on " + here.name() + " and " + there.name());
     connection.say(new JoinMessage.Farewell());
   }
 

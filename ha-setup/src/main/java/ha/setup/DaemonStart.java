@@ -24,8 +24,8 @@ record DaemonStart(Commands commands, InstantSource clock) {
     if (started instanceof CommandOutcome.NotStarted(String reason)) {
       throw new SetupFailure(
           SetupCode.DAEMON_DID_NOT_START,
-          "had cannot be started by systemd: " + reason,
-          "start it manually: had");
+          "systemd cannot start the daemon: " + reason,
+          "start it manually with the command: had");
     }
     if (!(started instanceof CommandOutcome.Exited exited) || exited.code() != 0) {
       // By the process, for what systemd says about the unit is in the unit's log, too.
@@ -37,7 +37,7 @@ record DaemonStart(Commands commands, InstantSource clock) {
       String cause = own.isBlank() ? started.output() : own;
       throw new SetupFailure(
           SetupCode.DAEMON_DID_NOT_START,
-          "had does not start" + Tools.said(cause),
+          "the daemon does not start" + Tools.said(cause),
           "journalctl -u had -n 20");
     }
   }

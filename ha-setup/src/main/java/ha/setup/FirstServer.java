@@ -158,8 +158,8 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
 
   private String definitions(String cluster, List<String> links, BmcAccess bmc, String resources) {
     return """
-    # Begun by hactl init. Once the cluster runs, its nodes keep the definitions: look at them with
-    # hactl config show, change them with hactl apply.
+    # Created by hactl init. Once the cluster runs, its nodes store the configuration. View it with
+    # hactl config show, and change it with hactl apply.
     cluster: {name: %s}
 
     nodes:

@@ -23,11 +23,13 @@ class DaemonStartTest {
   void theDaemonsOwnWordsComeFirst() {
     assertThatThrownBy(where("the controller at 10.0.9.2 is to switch off [alice, bob]\n")::run)
         .isInstanceOf(SetupFailure.class)
-        .hasMessage("had does not start: the controller at 10.0.9.2 is to switch off [alice, bob]");
+        .hasMessage(
+            "the daemon does not start: the controller at 10.0.9.2 is to switch off [alice, bob]");
   }
 
   @Test
   void systemctlSpeaksForOneThatSaidNothing() {
-    assertThatThrownBy(where("")::run).hasMessage("had does not start: Job for had.service failed");
+    assertThatThrownBy(where("")::run)
+        .hasMessage("the daemon does not start: Job for had.service failed");
   }
 }

@@ -126,8 +126,8 @@ final class DepartureWatch implements Watch {
           return;
         } catch (IOException e) {
           LOG.warn(
-              "Could not notify OCFS2 that {} is off (attempt {} of {}); without the notification"
-                  + " OCFS2 waits for dead-after: {}",
+              "Could not notify OCFS2 that {} is powered off (attempt {} of {}); without the"
+                  + " notification OCFS2 waits for the dead-after timeout: {}",
               node,
               attempt,
               ATTEMPTS,
@@ -166,8 +166,8 @@ final class DepartureWatch implements Watch {
     HeartbeatBlock last = disk.read(number);
     if (last.sequence() != first.sequence() || last.generation() != first.generation()) {
       LOG.error(
-          "{} is reported as off but still writes heartbeats to {}, so OCFS2 is not notified. Check"
-              + " whether its fence device controls a different server",
+          "{} is reported as powered off but still writes heartbeats to {}, so OCFS2 is not"
+              + " notified. Check whether its fence device controls a different server",
           node,
           region.device());
       return;
@@ -178,11 +178,11 @@ final class DepartureWatch implements Watch {
       return;
     }
     if (!call.clock().now().before(until)) {
-      throw new IOException("timed out while confirming that the node is still off");
+      throw new IOException("timed out while confirming that the node is still powered off");
     }
     disk.write(number, last.afterLeaving(), until);
     LOG.info(
-        "Notified OCFS2 on {} that {} is off, so recovery can start immediately",
+        "Notified OCFS2 on {} that {} is powered off, so recovery can start immediately",
         region.device(),
         node);
   }
@@ -190,7 +190,7 @@ final class DepartureWatch implements Watch {
   private boolean isStillOff(NodeName node) throws IOException {
     Standing standing = view.facts().nodes().get(node);
     if (standing == null) {
-      throw new IOException("could not confirm that the node is still off");
+      throw new IOException("could not confirm that the node is still powered off");
     }
     return ClusterView.isOff(standing);
   }

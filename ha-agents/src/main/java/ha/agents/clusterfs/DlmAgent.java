@@ -85,8 +85,8 @@ public final class DlmAgent implements ResourceAgent {
     return switch (monitor(call)) {
       case NotRunning n ->
           AgentResult.failed(
-              "dlm_controld is not running; start a resource of agent dlm on this node first (a"
-                  + " clone, ordered before this one)");
+              "dlm_controld is not running; first start a dlm resource on this node (a clone that"
+                  + " is ordered before this resource)");
       case Ok ok when ok.degraded() ->
           AgentResult.failed(ok.reason() + "; the lock manager needs quorum to grant locks");
       case Ok ok -> cluster.map(this::hasJoined).orElse(AgentResult.OK);
@@ -162,8 +162,8 @@ public final class DlmAgent implements ResourceAgent {
               Kind.NOT_INSTALLED,
               "dlm_controld is not configured to wait for fencing; add this line to"
                   + " /etc/dlm/dlm.conf: fence_all /usr/share/ha/dlm/had-fence-node (/opt/ha/dlm in"
-                  + " an installation without packages), and leave enable_fencing (-f) and"
-                  + " enable_startup_fencing (-s) on");
+                  + " an installation without packages), and do not disable enable_fencing (-f) or"
+                  + " enable_startup_fencing (-s)");
     } catch (IOException e) {
       return AgentResult.failed("dlm.conf cannot be read: " + e.getMessage());
     }

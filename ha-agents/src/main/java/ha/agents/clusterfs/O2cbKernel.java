@@ -26,7 +26,7 @@ public record O2cbKernel(Path system) {
 
   /** What an operator does about a stack that is not there. */
   private static final String WAY_OUT =
-      "start a resource of agent o2cb on this node first (a clone, ordered before this one)";
+      "first start an o2cb resource on this node (a clone that is ordered before this resource)";
 
   /**
    * What a file system lacks that was made for {@code stack}; empty if it can be mounted.

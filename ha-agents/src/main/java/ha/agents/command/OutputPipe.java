@@ -114,7 +114,8 @@ final class OutputPipe implements AutoCloseable {
                   .redirectError(Redirect.DISCARD));
       return true;
     } catch (IOException e) {
-      LOG.warn("A background process may get SIGPIPE after had restarts: {}", e.getMessage());
+      LOG.warn(
+          "A background process may get SIGPIPE after the daemon restarts: {}", e.getMessage());
       return false;
     }
   }

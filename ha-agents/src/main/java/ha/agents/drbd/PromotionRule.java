@@ -25,7 +25,7 @@ final class PromotionRule {
     if (!connected && !peers.areKnown()) {
       return Optional.of(
           state.resource()
-              + " is not connected to all peers, and the state of their nodes is unknown");
+              + " is not connected to all peers, and the state of the peer nodes is unknown");
     }
     SortedMap<NodeName, Standing> apart = peers.apart(state);
     if (!apart.isEmpty()) {
@@ -48,7 +48,8 @@ final class PromotionRule {
           + " status";
     }
     return peers.configuration().asksCluster()
-        ? "repair the replication link, or run hactl fence confirm NODE once that node is off"
+        ? "repair the replication link, or run hactl fence confirm NODE after that node is powered"
+            + " off"
         : "reconnect the peer: it is unknown which node has the latest data, because drbd.conf does"
             + " not call the cluster's fence handler (fencing resource-and-stonith; fence-peer"
             + " had-fence-peer)";

@@ -247,13 +247,16 @@ public final class ExecutorMachine {
 
   private Optional<Refused> refusal(OperationRequest request, boolean permitted) {
     if (newestTerm.newerThan(request.term())) {
-      String why = "term " + request.term() + " has ended; the current term is " + newestTerm;
+      String why =
+          "term " + request.term() + " has ended; the current leader term is " + newestTerm;
       return Optional.of(new Refused(request, why));
     }
     return permitted
         ? Optional.empty()
         : Optional.of(
-            new Refused(request, "this node currently has no lease, so it cannot run operations"));
+            new Refused(
+                request,
+                "this node currently has no membership lease, so it cannot run operations"));
   }
 
   /** Those that have not run yet were requested for the time after the operation. */

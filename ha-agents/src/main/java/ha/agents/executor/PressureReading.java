@@ -30,7 +30,7 @@ record PressureReading(Pressure before, MonoTime read) {
         ? result
         : new TimedOut(
             timedOut.reason()
-                + "; share of that time in which processes on this node were waiting for "
+                + "; processes on this node spent this share of the time waiting: "
                 + shares);
   }
 }

@@ -99,7 +99,7 @@ final class StopEscalation {
     String why = result.reason().isEmpty() ? "" : " (" + result.reason() + ")";
     return switch (result) {
       case AgentResult.TimedOut ignored -> "timed out" + why;
-      case AgentResult.Unknown ignored -> "had an unknown result" + why;
+      case AgentResult.Unknown ignored -> "ended with an unknown result" + why;
       case AgentResult.Failed failed -> "failed with exit code " + failed.code() + why;
       case Ok ignored -> "succeeded";
       case AgentResult.Promoted ignored -> "left it promoted";

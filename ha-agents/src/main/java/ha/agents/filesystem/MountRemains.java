@@ -168,7 +168,7 @@ final class MountRemains {
     return Nfs.isHeld(device, proc)
         ? Optional.of(
             "the file system was detached by force, but the kernel may still write to the server"
-                + " when it returns; reboot this node to be safe")
+                + " when the server is reachable again; reboot this node to be safe")
         : Optional.empty();
   }
 

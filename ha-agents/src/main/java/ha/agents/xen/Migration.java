@@ -189,7 +189,7 @@ final class Migration {
             "migration failed, and the domain was resumed on this node: " + words);
       }
       if (!call.pause(POLL)) {
-        said = new TimedOut("it does not run");
+        said = new TimedOut("it is not running");
       }
     }
     return new TimedOut(

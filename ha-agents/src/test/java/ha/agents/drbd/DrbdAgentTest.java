@@ -276,7 +276,7 @@ class DrbdAgentTest extends AgentContract {
     assertThat(perform(Operation.PROMOTE))
         .isInstanceOfSatisfying(
             Failed.class,
-            f -> assertThat(f.reason()).contains("the state of their nodes is unknown"));
+            f -> assertThat(f.reason()).contains("the state of the peer nodes is unknown"));
   }
 
   @Test

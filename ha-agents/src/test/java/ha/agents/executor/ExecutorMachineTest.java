@@ -65,7 +65,7 @@ class ExecutorMachineTest {
         .containsExactly(
             "0.0 start a",
             "1.0 start a: Ok",
-            "1.0 stop a: term 1 has ended; the current term is 2");
+            "1.0 stop a: term 1 has ended; the current leader term is 2");
   }
 
   /** Whoever ordered it must not take it for one that never began, and start it elsewhere. */

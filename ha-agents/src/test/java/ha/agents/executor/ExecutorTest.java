@@ -121,7 +121,7 @@ final class ExecutorTest extends ExecutorFixture {
     executor.termBegan(new Term(1));
     gate.countDown();
     await().until(() -> results.size() == 2);
-    assertThat(refusals()).containsExactly("term 1 has ended; the current term is 2");
+    assertThat(refusals()).containsExactly("term 1 has ended; the current leader term is 2");
     assertThat(agent.log).doesNotContain("stop a");
   }
 
@@ -140,7 +140,8 @@ final class ExecutorTest extends ExecutorFixture {
     gate.countDown();
     await().until(() -> results.size() == 2);
     assertThat(refusals())
-        .containsExactly("this node currently has no lease, so it cannot run operations");
+        .containsExactly(
+            "this node currently has no membership lease, so it cannot run operations");
     lease.set(true);
     executor.run(stop);
     await().until(() -> agent.log.contains("/stop a"));

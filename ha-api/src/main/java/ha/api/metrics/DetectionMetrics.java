@@ -23,7 +23,7 @@ final class DetectionMetrics {
     families
         .gauge(
             "had_lease_seconds",
-            "Time for which a node may act after its membership was last confirmed.")
+            "How long a node may continue to act after its membership was last confirmed.")
         .add(seconds(detection.lease()));
     MetricFamily lengths =
         families.gauge(

@@ -82,7 +82,8 @@ final class FenceFindings {
           FindingCode.CONFIG_NO_EFFECT,
           device,
           "method: cycle is ignored, because a power cycle cannot be verified",
-          "no method; the cluster always powers off, confirms, and then powers on",
+          "no 'method' parameter; the cluster always powers the node off, confirms this, and then"
+              + " powers it on",
           "remove method");
     }
     boolean known =

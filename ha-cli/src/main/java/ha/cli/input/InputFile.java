@@ -46,7 +46,7 @@ public final class InputFile {
     try {
       content = content(name, most * MEBIBYTE + 1, context);
     } catch (NoSuchFileException e) {
-      throw unusable(name, "there is no such file", expected + ", or - for the input");
+      throw unusable(name, "there is no such file", expected + ", or - for standard input");
     } catch (IOException e) {
       throw unusable(name, "the file cannot be read: " + e.getMessage(), expected);
     }
@@ -83,7 +83,7 @@ public final class InputFile {
                     Kind.USAGE,
                     CommandError.INVALID_INPUT_FILE,
                     "the file decompresses to more than " + MAX_DECOMPRESSED_MIB + " MiB",
-                    Fix.advice("decompress it first, and name the result"))
+                    Fix.advice("decompress it first, and specify the decompressed file"))
                 .at(label(name), ""));
       }
       return unpacked;

@@ -55,7 +55,7 @@ public final class SuggestedTimes {
       }
     }
     if (any) {
-      page.heading("Timeouts that the file leaves to the agents");
+      page.heading("Timeouts suggested by the agents (not set in the file)");
       table.onto(page, 0);
       page.gap();
     }

@@ -108,8 +108,8 @@ final class ReportCollector {
     return node
         + " is not a member ("
         + standing.name().toLowerCase(Locale.ROOT)
-        + "), so its log, black box and host information are missing; run hactl report on that"
-        + " node";
+        + "), so its log, black box (record of its last events) and host information are missing;"
+        + " run hactl report on that node";
   }
 
   private void facts(String directory, NodeFacts facts) {

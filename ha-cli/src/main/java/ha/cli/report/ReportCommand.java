@@ -28,7 +28,8 @@ import picocli.CommandLine.Command;
     name = "report",
     description = {
       "Collect troubleshooting information from all reachable nodes into one file: status,"
-          + " configuration, plans, history, fence checks, logs, black boxes and host information.",
+          + " configuration, plans, history, fence checks, logs, black boxes (records of each"
+          + " node's last events) and host information.",
       "Secrets are masked. --output FILE names the file; you can replay its situation.json with"
           + " hactl simulate."
     },

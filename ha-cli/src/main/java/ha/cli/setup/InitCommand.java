@@ -33,7 +33,7 @@ import picocli.CommandLine.Mixin;
     name = "init",
     description = {
       "Create a cluster on this server and wait for the second server to join. On a node of a"
-          + " running cluster, add another server.",
+          + " running cluster, this command adds another server.",
       "Asks for the settings that it cannot detect, and shows the command to run on the other"
           + " server.",
       "If it is interrupted, run it again. Completed steps are kept."
@@ -84,7 +84,7 @@ public final class InitCommand implements Callable<Integer> {
     if (here.former().ledger()) {
       throw new SetupFailure(
           SetupCode.ALREADY_A_NODE,
-          here.name() + " is already a cluster node, but had is not running",
+          here.name() + " is already a cluster node, but the daemon is not running",
           "systemctl start had");
     }
     return new ClusterYaml() {

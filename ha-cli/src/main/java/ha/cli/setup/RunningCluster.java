@@ -46,7 +46,7 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
         && error.kind() == ApiError.Kind.NOT_FOUND) {
       throw new SetupFailure(
           SetupCode.CLUSTER_NOT_FORMED,
-          "had is already running but is still waiting for the other servers, so there is no"
+          "the daemon is already running but is still waiting for the other servers, so there is no"
               + " cluster yet",
           "run systemctl stop had, then run this command again");
     }
@@ -132,7 +132,9 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
                   Stream.of(
                       PreflightIssue.refuses(
                           SetupCode.REPLACED_NODE_NOT_OFF,
-                          "the former " + node + " is unreachable and not confirmed off",
+                          "the former "
+                              + node
+                              + " is unreachable and not confirmed to be powered off",
                           "make sure that it is powered off, then run: hactl fence confirm "
                               + node));
               case LEFT, FENCED, UNSEEN -> Stream.<PreflightIssue>empty();

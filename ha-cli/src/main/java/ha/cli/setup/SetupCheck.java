@@ -47,7 +47,7 @@ record SetupCheck(Context context, SetupQuestions questions) {
     }
     return List.of(
         "If a server and its BMC lose power together, failover waits until you confirm that the"
-            + " server is off, for example: hactl fence confirm "
+            + " server is powered off, for example: hactl fence confirm "
             + node,
         "To avoid this, add a switched PDU or a shared disk as a second fencing level. See"
             + " docs/FENCING.md");

@@ -22,7 +22,7 @@ final class ActionWords {
               + Times.precise(c.interval());
       case PlannedAction.Fence f ->
           switch (f.mode()) {
-            case REBOOT -> "fence: off, then on";
+            case REBOOT -> "fence: power off, then on";
             case OFF -> "fence: off";
             case ON -> "unfence";
           };

@@ -202,7 +202,9 @@ record NodesView(ClusterStatus status, boolean wide) {
             .orElse(Line.EMPTY);
     String kept = Phrases.list(node.keeps());
     Line goesOn =
-        kept.isEmpty() ? Line.EMPTY : Line.of(Tone.WARNING, kept + " running while had is stopped");
+        kept.isEmpty()
+            ? Line.EMPTY
+            : Line.of(Tone.WARNING, kept + " running while the daemon is stopped");
     return Line.join(
         " · ", List.of(pending, goesOn, version(node), Line.of(Tone.FAINT, node.detail())));
   }
@@ -219,7 +221,7 @@ record NodesView(ClusterStatus status, boolean wide) {
     return versions < 2
         ? Line.EMPTY
         : node.version()
-            .map(v -> Line.of(Tone.WARNING, v.isEmpty() ? "older version of had" : "had " + v))
+            .map(v -> Line.of(Tone.WARNING, v.isEmpty() ? "older daemon version" : "had " + v))
             .orElse(Line.EMPTY);
   }
 }

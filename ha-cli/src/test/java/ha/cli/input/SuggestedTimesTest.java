@@ -73,7 +73,7 @@ class SuggestedTimesTest {
   void scriptsAreAskedWhereTheFileSaysNothing() {
     assertThat(shown(DEFINITIONS).lines().map(line -> line.strip().replaceAll(" {2,}", "  ")))
         .containsExactly(
-            "Timeouts that the file leaves to the agents",
+            "Timeouts suggested by the agents (not set in the file)",
             "late  start 30s, stop 90s, monitor 20s  ocf:test:Slow",
             "half  start 30s, monitor 20s  ocf:test:Slow",
             "away  as suggested by the agent on each node, 20s at least  ocf:test:Elsewhere",

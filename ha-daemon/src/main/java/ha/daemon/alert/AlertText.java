@@ -175,7 +175,8 @@ record AlertText(String cluster, NodeName sender, ZoneId zone) {
           + view.leader()
               .map(leader -> "The leader is " + leader + ".")
               .orElse(
-                  "This node has no leader, so it does not know what runs on unreachable nodes.");
+                  "This node has no leader, so it does not know which resources run on unreachable"
+                      + " nodes.");
     }
     int count = view.problems().size();
     if (count > 0) {

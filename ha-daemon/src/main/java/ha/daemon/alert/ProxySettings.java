@@ -66,7 +66,9 @@ final class ProxySettings {
     int port = proxy.matches() ? Integer.parseInt(group(proxy, "port").orElse("80")) : 0;
     if (port < 1 || port > MAX_PORT) {
       throw Undelivered.unreached(
-          name + " in the environment of had is not of the form http://[USER:PASSWORD@]HOST:PORT");
+          name
+              + " in the daemon's environment does not have the form"
+              + " http://[USER:PASSWORD@]HOST:PORT");
     }
     char[] password = decoded(group(proxy, "password").orElse("")).toCharArray();
     return Optional.of(

@@ -145,7 +145,7 @@ public final class ApiHandler {
                 Kind.CONFLICT,
                 RequestError.MAINTENANCE_REQUIRED,
                 s.self()
-                    + " is not in maintenance mode, so restarting had would move or stop its"
+                    + " is not in maintenance mode, so restarting the daemon would move or stop its"
                     + " resources",
                 Fix.hactl("upgrade"),
                 Fix.hactl("maintenance", "on", s.self()).after("first run")));

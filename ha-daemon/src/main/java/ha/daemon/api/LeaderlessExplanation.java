@@ -91,7 +91,9 @@ final class LeaderlessExplanation {
     causes.add(noLeader());
     if (othersMayLead && assessment == Assessment.WRONG) {
       causes.add(
-          Cause.of("the unreachable nodes may have quorum and run it; check hactl status there"));
+          Cause.of(
+              "the unreachable nodes may have quorum and may be running the resource; check hactl"
+                  + " status there"));
     }
     return new Answer(service.value(), assessment, service + " " + state, causes, List.of());
   }

@@ -154,7 +154,10 @@ public final class BlackBox implements Recorder, AutoCloseable {
         written.get(BEFORE_POWER_OFF.toMillis(), TimeUnit.MILLISECONDS);
       }
     } catch (ExecutionException | TimeoutException e) {
-      LOG.debug("sending the power-off before the black box has recorded it: {}", device);
+      LOG.debug(
+          "sending the power-off command before the black box (local event log) has recorded it:"
+              + " {}",
+          device);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -175,7 +178,7 @@ public final class BlackBox implements Recorder, AutoCloseable {
     try {
       return CompletableFuture.runAsync(() -> write(note), writer);
     } catch (RejectedExecutionException e) {
-      LOG.debug("the black box is written too slowly; dropped: {}", line);
+      LOG.debug("writes to the black box (local event log) are too slow; dropped: {}", line);
       return CompletableFuture.failedFuture(e);
     }
   }
@@ -186,7 +189,7 @@ public final class BlackBox implements Recorder, AutoCloseable {
       failing = false;
     } catch (IOException e) {
       if (!failing) {
-        LOG.warn("cannot write the black box: {}", e.getMessage());
+        LOG.warn("cannot write the black box (local event log): {}", e.getMessage());
       }
       failing = true;
     }

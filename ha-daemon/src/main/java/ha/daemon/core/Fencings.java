@@ -105,7 +105,8 @@ final class Fencings {
           && (unrecorded.contains(fenced.node()) || StaysOff.byAdministrator(record, fenced.node()))
           && keptOff.add(request)) {
         out.add(
-            new CoreEffect.BreakOffFence(request, "an administrator requested that it stays off"));
+            new CoreEffect.BreakOffFence(
+                request, "an administrator requested that it stay powered off"));
       }
     });
   }
@@ -162,7 +163,7 @@ final class Fencings {
     if (later || rules.withPending(e.pending()).staysOff(e.node())) {
       return Optional.of(new AgreementEvent.PowerRestored(e.node(), later));
     }
-    String reason = "this node may have powered it off before its own restart";
+    String reason = "this node may have powered it off before this daemon restarted";
     start(
         CoreEffect.Fence.now(- ++requests, e.node(), e.incarnation(), FenceMode.ON, reason),
         rules,
@@ -291,7 +292,8 @@ final class Fencings {
   void callOff(List<CoreEffect> out) {
     open.forEach((request, fenced) -> {
       if (isOfLeader(request) && !fenced.off()) {
-        out.add(new CoreEffect.CancelFence(request, Incarnation.UNKNOWN, "the term has ended"));
+        out.add(
+            new CoreEffect.CancelFence(request, Incarnation.UNKNOWN, "the leader term has ended"));
       }
     });
   }

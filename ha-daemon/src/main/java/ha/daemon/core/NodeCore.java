@@ -262,7 +262,11 @@ public final class NodeCore {
       case AgreementEffect.Following e -> following(e);
       case AgreementEffect.Suspended e -> suspended(e);
       case AgreementEffect.Reborn e -> {
-        say("this daemon continues as incarnation " + e.incarnation() + ": " + e.reason());
+        say(
+            "this daemon continues with the new incarnation (run ID) "
+                + e.incarnation()
+                + ": "
+                + e.reason());
         life = e.incarnation();
         fencings.wasExcluded(now);
       }

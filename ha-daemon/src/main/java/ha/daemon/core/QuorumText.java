@@ -141,7 +141,8 @@ final class QuorumText {
       return List.of(Fix.advice("start " + Phrases.any(names) + port));
     }
     if (view.peers().stream().anyMatch(peer -> peer.node().equals(first) && peer.heard())) {
-      return waitBecause(first + " is running and sends heartbeats; if this lasts, check its log");
+      return waitBecause(
+          first + " is running and sends heartbeats; if the problem persists, check its log");
     }
     if (diagnosis.isRunning(first)) {
       // A leader that has to be fenced sends no heartbeats, but its links stay up.

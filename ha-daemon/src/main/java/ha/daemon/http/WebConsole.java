@@ -94,7 +94,7 @@ public final class WebConsole implements AutoCloseable {
           Kind.REFUSED,
           DaemonError.CONSOLE_UNAVAILABLE,
           backend.node() + " has no console: its had.yaml sets 'console: never'",
-          Fix.advice("use another node, or remove that line and restart had"));
+          Fix.advice("use another node, or remove that line and restart the daemon"));
     }
     try {
       ConsoleRequest request = call.read(ConsoleRequest.class);
@@ -119,7 +119,7 @@ public final class WebConsole implements AutoCloseable {
           Kind.REFUSED,
           DaemonError.CONSOLE_UNAVAILABLE,
           "the console of " + backend.node() + " cannot be started: " + e.getMessage(),
-          Fix.advice("fix the cause and try again; restart had if you change had.yaml"));
+          Fix.advice("fix the cause and try again; restart the daemon if you change had.yaml"));
     }
   }
 

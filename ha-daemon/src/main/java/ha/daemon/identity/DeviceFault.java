@@ -32,21 +32,22 @@ public record DeviceFault(Kind kind, NodeName other, Optional<FatalOrder> order)
   /** The observation and the way to fix it. */
   public String text(PowerLevel level) {
     String fix = "; correct the address or outlet";
-    String clear = fix + ", or if it is correct: hactl fence clear " + level.node();
+    String clear = fix + ", or, if the setting is correct, run: hactl fence clear " + level.node();
     String pattern =
         switch (kind) {
           case READS_OFF ->
-              "%1$s reports that %2$s is off, but %2$s is online, so it is not used until it"
-                  + " reports on"
+              "%1$s reports that %2$s is powered off, but %2$s is online. The device is not used"
+                  + " until it reports that the power is on"
                   + fix;
           case OTHER_GUID -> "%1$s reports the system GUID of %3$s, not of %2$s" + fix;
           case MISSED_NODE -> "%1$s confirmed a power-off, but %2$s stayed online" + clear;
           case STOPPED_SENDER ->
               "%1$s is probably the BMC of %3$s, which lost power right after it sent a power-off"
-                  + " to that device"
+                  + " command to that device"
                   + clear;
           case SWAPPED ->
-              "%1$s is probably the BMC of %3$s, because a fence of %3$s powered off %2$s instead"
+              "%1$s is probably the BMC of %3$s, because an attempt to fence %3$s powered off %2$s"
+                  + " instead"
                   + clear;
         };
     return pattern.formatted(level.names(), level.node(), other);

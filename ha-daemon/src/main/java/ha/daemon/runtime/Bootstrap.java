@@ -83,7 +83,7 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
         definitions.cluster(),
         Electorate.of(definitions),
         ConfigLoader::electorate,
- ConfigLoader::lease);
+        ConfigLoader::lease);
   }
 
   /** The core of a node that begins with these definitions, and with what its store holds. */
@@ -114,7 +114,8 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
       throw new CannotStart(
           "the configuration does not list "
               + node
-              + " as a witness; set kind: witness for that node, or start had without --witness");
+              + " as a witness; set kind: witness for that node, or start the daemon without"
+              + " --witness");
     }
   }
 }

@@ -277,7 +277,7 @@ public final class Daemon implements AutoCloseable {
    * @param flushLog runs after the last log line, before a signal may end the process
    */
   public int serve(Runnable flushLog) throws InterruptedException {
-    LOG.info("had is starting on node {}", config.node());
+    LOG.info("the daemon is starting on node {}", config.node());
     DaemonJars.open();
     host.start();
     blackBox.formerEnd().ifPresent(this::tellFormerEnd);
@@ -313,7 +313,7 @@ public final class Daemon implements AutoCloseable {
   private void failed(Throwable cause) {
     LOG.error(
         "Bug: this daemon must exit. Its resources keep running, and the other nodes will fence"
-            + " this node before they take them over",
+            + " this node before they take over the resources",
         cause);
     blackBox.note(Note.Kind.BROKE, cause.toString());
     exitCode = FAILED;
@@ -391,7 +391,7 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.TermBegan e -> {
         agents.tell(executor -> executor.termBegan(e.term()));
         fences.rounds().leads(e.leads());
-        systemd.status("in the cluster, term " + e.term());
+        systemd.status("in the cluster, leader term " + e.term());
       }
       case CoreEffect.RunAgent e -> agents.run(e.request());
       case CoreEffect.CancelRecurring e ->

@@ -52,15 +52,16 @@ public final class LocalClusterKeys {
           Kind.REFUSED,
           DaemonError.KEY_FILE_CONFLICT,
           "had.yaml keeps " + store.previous().get() + " accepted",
-          Fix.advice("remove previous-key-file from had.yaml on that node, and restart had"));
+          Fix.advice(
+              "remove previous-key-file from had.yaml on that node, and restart the daemon"));
     }
     try {
       if (!used.names().contains(store.read().names().getFirst())) {
         throw new Refusal(
             Kind.REFUSED,
             DaemonError.KEY_FILE_CONFLICT,
-            "the key file was changed after had started on that node",
-            Fix.advice("restore the cluster key, or restart had on that node"));
+            "the key file was changed after the daemon started on that node",
+            Fix.advice("restore the cluster key, or restart the daemon on that node"));
       }
     } catch (LinksException e) {
       throw failed(e);

@@ -195,7 +195,7 @@ record LocalPasswords(FenceDevices devices) {
             new Refusal(
                 Kind.REFUSED,
                 DaemonError.PASSWORD_CHANGE_UNSUPPORTED,
-                "no node is fenced with " + id,
+                "no node uses the fence device " + id,
                 Fix.advice(
                     "add the device to a node's fence list, or remove it from the configuration")));
   }

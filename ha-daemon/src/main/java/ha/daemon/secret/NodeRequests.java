@@ -74,7 +74,7 @@ record NodeRequests(Function<ApiCall, CompletableFuture<ApiReply>> api, String a
             Kind.REFUSED,
             RequestError.UPGRADE_REQUIRED,
             who + " runs an older version, which cannot do this",
-            Fix.advice("install the same version on all nodes, and restart had there"))
+            Fix.advice("install the same version on all nodes, and restart their daemons"))
         : new Refusal(error.withMessage(who + ": " + error.message()));
   }
 

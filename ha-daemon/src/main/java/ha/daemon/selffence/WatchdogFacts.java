@@ -45,12 +45,14 @@ public record WatchdogFacts(
         ? Optional.of(
             "this node has no lease"
                 + disk
-                + " and still runs resources; the reset is canceled if they stop or the node"
-                + " rejoins")
+                + " and still runs resources; the watchdog reset is canceled if the resources stop"
+                + " or the node rejoins")
         : Optional.empty();
   }
 
   String spared() {
-    return mayAct ? "this node has a lease again" : "this node no longer needs to be reset";
+    return mayAct
+        ? "this node has a membership lease again"
+        : "this node no longer needs to be reset";
   }
 }

@@ -177,7 +177,7 @@ final class RequestDispatcherTest extends HandlerScene {
         .filteredOn(place -> place.name().equals("bob"))
         .flatExtracting(Answer.Place::causes)
         .extracting(Answer.Cause::text)
-        .containsExactly("a move assigns it to alice, requested by root@alice: noise");
+        .containsExactly("a move request assigns it to alice, requested by root@alice: noise");
   }
 
   @Test
@@ -190,7 +190,8 @@ final class RequestDispatcherTest extends HandlerScene {
     assertThat(record.history())
         .extracting(HistoryEvent::text)
         .endsWith(
-            "carol is off: fenced by pdu", "carol is off: pdu reports that it was already off");
+            "carol is off: fenced by pdu",
+            "carol is off: pdu reports that the node was already powered off");
     Answer carol = explained("carol");
     assertThat(carol.headline()).isEqualTo("carol is offline");
     assertThat(carol.causes())

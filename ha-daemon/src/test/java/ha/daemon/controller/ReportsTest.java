@@ -157,7 +157,7 @@ final class ReportsTest {
           assertThat(timeouts.reason()).isEqualTo("still pressed");
         });
     assertThat(alice.controller().record().history().getLast().text())
-        .isEqualTo("monitor of web on bob timed out and is retried: still pressed");
+        .isEqualTo("the monitor of web on bob timed out and is retried: still pressed");
   }
 
   @Test

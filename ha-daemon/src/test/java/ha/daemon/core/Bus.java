@@ -95,7 +95,7 @@ final class Bus {
                 definitions.cluster(),
                 Electorate.of(definitions),
                 text -> known(text).map(Electorate::of),
-text -> known(text).map(d -> d.cluster().lease())),
+                text -> known(text).map(d -> d.cluster().lease())),
             life,
             durable,
             (d, snapshot, at) -> decider.decide(d, snapshot, at),

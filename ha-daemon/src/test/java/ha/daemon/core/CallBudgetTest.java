@@ -95,7 +95,7 @@ final class CallBudgetTest {
                 definitions.cluster(),
                 Electorate.of(definitions),
                 text -> known(text).map(Electorate::of),
-text -> known(text).map(d -> d.cluster().lease())),
+                text -> known(text).map(d -> d.cluster().lease())),
             new Incarnation(1),
             Durable.fresh(new Incarnation(1)),
             (d, snapshot, at) -> Plan.EMPTY,

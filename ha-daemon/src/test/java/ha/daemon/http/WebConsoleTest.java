@@ -181,7 +181,7 @@ final class WebConsoleTest extends ConsoleScene {
     PrivateFiles.replace(own, pem.substring(cut));
     assertThat(ask(Endpoints.CONSOLE).body()).contains("own.pem: there is no key", "openssl pkey");
     PrivateFiles.replace(own, pem.substring(cut) + other);
-    assertThat(ask(Endpoints.CONSOLE).body()).contains("the key is not that of the first");
+    assertThat(ask(Endpoints.CONSOLE).body()).contains("the key does not match the first");
     PrivateFiles.replace(own, other);
     assertThatThrownBy(browser()::logIn).hasCauseInstanceOf(IOException.class);
 

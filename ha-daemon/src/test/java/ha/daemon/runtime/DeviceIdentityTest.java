@@ -406,7 +406,8 @@ class DeviceIdentityTest {
     alice.power.powerOff();
     survivor.beginFence(ALICE);
 
-    survivor.untilChecked("the fence device of bob reports off although bob runs");
+    survivor.untilChecked(
+        "the fence device of bob reports that the power is off, although bob is running");
     assertThat(bob.powerOffs).hasValue(0);
   }
 

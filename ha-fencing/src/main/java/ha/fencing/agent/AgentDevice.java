@@ -135,7 +135,9 @@ final class AgentDevice implements FenceDevice {
     return switch (read.power()) {
       case OFF ->
           before.power() == PowerState.OFF
-              ? FenceResult.read(PowerState.OFF, "off before and after the power-off")
+              ? FenceResult.read(
+                  PowerState.OFF,
+                  "the power was already off before the power-off command, and is still off")
               : new FenceResult(Cause.OFF_CONFIRMED, PowerState.OFF, "power-off confirmed")
                   .timed(latency);
       case ON ->
@@ -143,7 +145,8 @@ final class AgentDevice implements FenceDevice {
               ? new FenceResult(
                   Cause.STILL_ON,
                   PowerState.ON,
-                  "the agent reported a successful power-off, but its status is on")
+                  "the agent reported a successful power-off, but its status action reports that"
+                      + " the power is on")
               : new FenceResult(Cause.FAILED, PowerState.ON, failed("off", run).detail());
       case UNKNOWN -> run.exited(0) ? unknownAfter(read) : failed("off", run);
     };
@@ -162,7 +165,7 @@ final class AgentDevice implements FenceDevice {
   private static FenceResult unknownAfter(FenceResult read) {
     return FenceResult.failed(
         read.success() ? Cause.TIMEOUT : read.cause(),
-        "the agent reported a successful power-off, but its status could not be read: "
+        "the agent reported a successful power-off, but the power state could not be read: "
             + read.detail());
   }
 
@@ -173,7 +176,7 @@ final class AgentDevice implements FenceDevice {
     }
     if (!settings.switchesOn()) {
       return FenceResult.read(
-          PowerState.ON, "the agent cannot power on; nodes restart automatically");
+          PowerState.ON, "the agent cannot power a node on; nodes restart automatically");
     }
     AgentRun run = run("on", target, deadline);
     if (!settings.verifiable() || !run.exited(0)) {
@@ -186,7 +189,8 @@ final class AgentDevice implements FenceDevice {
         ? new FenceResult(
             Cause.STILL_OFF,
             PowerState.OFF,
-            "the agent reported a successful power-on, but its status is off")
+            "the agent reported a successful power-on, but its status action reports that the power"
+                + " is off")
         : read;
   }
 

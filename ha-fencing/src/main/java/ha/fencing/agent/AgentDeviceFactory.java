@@ -113,7 +113,7 @@ public final class AgentDeviceFactory implements DeviceFactory {
       in.problem(
           "'host-map' is missing: "
               + definition.agent()
-              + " reports unknown plugs as off; expected NODE:PLUG;NODE:PLUG");
+              + " reports unknown plugs as powered off; expected NODE:PLUG;NODE:PLUG");
     }
     if (!in.problems().isEmpty()) {
       return new DeviceBuild.Rejected(in.problems());
@@ -142,7 +142,7 @@ public final class AgentDeviceFactory implements DeviceFactory {
       boolean believed,
       boolean unfences) {
     if (!metadata.actions().contains("off")) {
-      in.problem(agent + " cannot power off; use an agent that can");
+      in.problem(agent + " cannot power a node off; use an agent that can");
     }
     if (!believed) {
       in.problem(
@@ -223,7 +223,7 @@ public final class AgentDeviceFactory implements DeviceFactory {
     }
     if (plain.containsKey(MISSING_AS_OFF)) {
       warnings.add(
-          "missing-as-off is ignored, because a node that the device does not know may still be"
+          "missing-as-off is ignored, because a node that is unknown to the device may still be"
               + " running");
     }
     if (!verifiable) {

@@ -137,7 +137,9 @@ final class DiskDevice implements FenceDevice {
     if (target.incarnation().equals(Incarnation.UNKNOWN)) {
       throw new Refused(
           Cause.BAD_CONFIGURATION,
-          "no incarnation of " + target.node() + " is known that would read the fence message");
+          "no daemon on "
+              + target.node()
+              + " is known to the cluster, so the fence message might not be read");
     }
     DiskPresence presence = promised(disk, target);
     if (disk.header().nodes().contains(self) && disk.message(self).isFor(first)) {
@@ -179,7 +181,7 @@ final class DiskDevice implements FenceDevice {
     if (!any && !presence.get().covers(target.incarnation())) {
       throw new Refused(
           Cause.BAD_CONFIGURATION,
-          "a different incarnation of "
+          "a different run of the daemon on "
               + target.node()
               + " monitors this disk: "
               + presence.get().first()
@@ -221,7 +223,7 @@ final class DiskDevice implements FenceDevice {
         target.node()
             + " monitors its slot with a watchdog timeout of "
             + seconds(presence.watchdog())
-            + " s; it counts as fenced "
+            + " s; the node is considered fenced "
             + seconds(presence.watchdog().plus(disk.header().lossTimeout()).plus(margin))
             + " s after the fence message");
   }

@@ -236,7 +236,10 @@ final class IpmiOperation implements AutoCloseable {
       }
     } while (!settled.passed());
     if (!seenOn) {
-      return Optional.of(FenceResult.read(PowerState.OFF, "off before and after the power-off"));
+      return Optional.of(
+          FenceResult.read(
+              PowerState.OFF,
+              "the power was already off before the power-off command, and is still off"));
     }
     return Optional.of(
         new FenceResult(
@@ -264,8 +267,8 @@ final class IpmiOperation implements AutoCloseable {
     return new FenceResult(
         Cause.STILL_ON,
         PowerState.ON,
-        "the power-off was accepted, but the power is still on; check that this BMC belongs to the"
-            + " node");
+        "the power-off command was accepted, but the power is still on; check that this BMC belongs"
+            + " to the node");
   }
 
   private static Duration slower(Duration poll) {
@@ -328,7 +331,7 @@ final class IpmiOperation implements AutoCloseable {
     if (cause == Cause.TIMEOUT && !link.heard()) {
       cause = Cause.UNREACHABLE;
     }
-    String after = downSent ? "; the power-off was sent, but its result is unknown" : "";
+    String after = downSent ? "; the power-off command was sent, but its result is unknown" : "";
     return FenceResult.failed(cause, failure.detail() + after);
   }
 

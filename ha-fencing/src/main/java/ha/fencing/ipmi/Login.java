@@ -224,7 +224,9 @@ final class Login {
           IpmiFailure.ended(Cause.CIPHER, "the BMC refuses the cipher suite: " + text);
       case Codes.INVALID_ROLE, Codes.UNAUTHORIZED_ROLE ->
           IpmiFailure.ended(
-              Cause.PRIVILEGE, "the account does not have the level set in 'privilege': " + text);
+              Cause.PRIVILEGE,
+              "the account does not have the privilege level that is configured in 'privilege': "
+                  + text);
       case Codes.INVALID_NAME_LENGTH, Codes.UNAUTHORIZED_NAME ->
           IpmiFailure.ended(Cause.BAD_USER, "the BMC does not know the user: " + text);
       case Codes.INVALID_CHECK_VALUE ->

@@ -42,7 +42,7 @@ public final class RealTimePriority {
   private static final Path ROOT_GROUP = Path.of("/sys/fs/cgroup/cpu");
   private static final String BUDGET = "cpu.rt_runtime_us";
   private static final String GROUP_ADVICE =
-      "give the CPU cgroup of had a real-time budget (" + BUDGET + "), and ";
+      "give the daemon's CPU cgroup a real-time budget (" + BUDGET + "), and ";
   private static final Path THREADS = Path.of("/proc/self/task");
   private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
 
@@ -117,7 +117,7 @@ public final class RealTimePriority {
               + errno.get()
               + "), so this node may be fenced when it is busy: "
               + (Files.exists(ROOT_GROUP.resolve(BUDGET)) ? GROUP_ADVICE : "")
-              + "run had as root with CAP_SYS_NICE, or set LimitRTPRIO=1 in had.service");
+              + "run the daemon as root with CAP_SYS_NICE, or set LimitRTPRIO=1 in had.service");
     }
     vmThread()
         .filter(thread -> schedule(thread, SCHED_RR, priority).isPresent())

@@ -1,17 +1,17 @@
 package ha.membership.agreement;
 
-import java.util.function.Function;
-import java.util.Optional;
-import java.time.Duration;
 import ha.membership.ledger.Electorate;
 import ha.membership.ledger.ElectorateReader;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.definition.ClusterSettings;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * What an {@link Agreement} is made with.
@@ -49,6 +49,7 @@ public record AgreementConfig(
       Electorate seed,
       ElectorateReader reader,
       Function<String, Optional<Duration>> leases) {
-    return new AgreementConfig(self, build, settings, seed, reader, leases, EnumSet.noneOf(Unsafe.class));
+    return new AgreementConfig(
+        self, build, settings, seed, reader, leases, EnumSet.noneOf(Unsafe.class));
   }
 }

@@ -28,7 +28,7 @@ final class Authority {
   void endLapsed() {
     boolean led = state.leaderTerm != null && state.leaderTerm.open() && announced.equals(place());
     if (led && !state.unsafe(Unsafe.IGNORE_LEASE) && !state.now.before(state.role.leaseUntil())) {
-      state.role.leave("the lease expired before the other members responded");
+      state.role.leave("this node's membership lease expired before the other members responded");
     }
   }
 
@@ -96,7 +96,8 @@ final class Authority {
       return Optional.of(leaderTerm.waitsFor());
     }
     return state.role.open()
-        ? Optional.of("the lease expired; waiting for heartbeats from the other members")
+        ? Optional.of(
+            "this node's membership lease expired; waiting for heartbeats from the other members")
         : Optional.empty();
   }
 }

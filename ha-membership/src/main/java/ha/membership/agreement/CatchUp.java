@@ -102,9 +102,9 @@ final class CatchUp {
       String misfit =
           "the witness "
               + source
-              + " has newer log entries that this node cannot authenticate; start the node that"
-              + " was the leader last";
-      state.say("Could not start term " + term + ": " + misfit + ".");
+              + " has newer log entries that this node cannot authenticate; start the node that was"
+              + " most recently the leader";
+      state.say("Could not start leader term " + term + ": " + misfit + ".");
       return Optional.of(misfit);
     }
     answer.snapshot().ifPresent(this::take);

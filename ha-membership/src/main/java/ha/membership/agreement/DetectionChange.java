@@ -64,7 +64,7 @@ final class DetectionChange {
     }
     if (otherDetection || !settings.lease().equals(state.settings.lease())) {
       state.say(
-          "The failure detection timeout is now %s, and the lease is %s."
+          "The failure detection timeout is now %s, and the membership lease is %s."
               .formatted(Durations.text(settings.detection()), Durations.text(settings.lease())));
     }
     Duration interval = longestInterval();

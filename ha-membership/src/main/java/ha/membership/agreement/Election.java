@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether this node should propose a term now, and with whom. */
 final class Election {
-  private static final String NOT_ITS_TURN = "another node is next to propose a term";
+  private static final String NOT_ITS_TURN =
+      "waiting for another node to start the leader election";
 
   private final AgreementState state;
   private final TreeMap<NodeName, MonoTime> shunned = new TreeMap<>();
@@ -126,7 +127,7 @@ final class Election {
         invitation == null ? new LeaderTerm(state, nextTerm(), desired) : invitation;
     invitation = null;
     if (leaderTerm != null) {
-      leaderTerm.ended("proposing a new term with " + Phrases.list(desired.keySet()));
+      leaderTerm.ended("starting a leader election with " + Phrases.list(desired.keySet()));
     }
     state.leaderTerm = proposal;
     proposal.begin();
@@ -135,7 +136,7 @@ final class Election {
   /** Why this node is not one to propose now, whoever else is there; empty if it is. */
   private Optional<WaitReason> cannotPropose() {
     if (!state.configured(state.self)) {
-      return because(state.self + " is not a node in the latest configuration that it has");
+      return because(state.self + " is not listed as a node in its own copy of the configuration");
     }
     if (!state.fit()) {
       return because(
@@ -205,7 +206,7 @@ final class Election {
     Optional<String> vain = present.stillInviting();
     if (vain.isPresent()) {
       state.say(
-          "Could not start term %s with %s: %s."
+          "Could not start leader term %s with %s: %s."
               .formatted(present.term(), Phrases.list(newcomers), vain.get()));
       invitation = null;
       retryLater();

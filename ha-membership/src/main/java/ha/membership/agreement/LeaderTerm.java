@@ -90,7 +90,7 @@ final class LeaderTerm {
     stage = Stage.INVITING;
     asked = newcomers;
     state.noteTerm(term);
-    state.say("Inviting " + Phrases.list(newcomers) + " to join term " + term + ".");
+    state.say("Inviting " + Phrases.list(newcomers) + " to join leader term " + term + ".");
     ask();
   }
 
@@ -462,11 +462,11 @@ final class LeaderTerm {
       case INVITING, ASKING -> {
         TreeSet<NodeName> missing = new TreeSet<>(asked);
         missing.removeAll(promises.keySet());
-        yield "waiting for " + Phrases.all(missing) + " to accept the new term";
+        yield "waiting for " + Phrases.all(missing) + " to accept the new leader";
       }
       case FETCHING ->
           "fetching newer log entries" + (catchUp == null ? "" : " from " + catchUp.source());
-      case WAITING -> "waiting for the leases of the missing nodes to expire";
+      case WAITING -> "waiting for the membership leases of the missing nodes to expire";
       case BEGINNING -> "replicating the log to " + Phrases.all(replication.behind(beginning));
       case CLEARING -> "recording on disk that this node is no longer alone";
       case OPEN -> "open";

@@ -100,7 +100,10 @@ final class TermOpening {
       case NOT_CONFIGURED -> "it is no longer configured";
       case BAD_DISK -> Peers.BAD_DISK;
       case PORT_CLOSED ->
-          state.self + " found its port closed, and got no heartbeat for " + detection;
+          state.self
+              + " found that the node's cluster port is closed, and received no heartbeat from it"
+              + " for "
+              + detection;
       case NO_HEARTBEAT -> state.self + " got no heartbeat from it for " + detection;
       case POWER_OFF -> "its fence device reported to " + state.self + " that its power is off";
     };

@@ -253,7 +253,7 @@ final class TermRole {
     Term promised = state.meta.promised();
     boolean stale = !propose.term().newerThan(promised);
     if (stale && !state.unsafe(Unsafe.FORGET_PROMISES)) {
-      return Optional.of("it has already accepted term " + promised);
+      return Optional.of("it has already accepted leader term " + promised);
     }
     if (!state.fit()) {
       return Optional.of("it cannot be a member at the moment");
@@ -273,7 +273,7 @@ final class TermRole {
     if (state.meta.lastMan().isPresent() && state.two.other().isPresent() && !leads) {
       boolean newer = propose.lastMan() && state.journal.last().compareTo(propose.position()) <= 0;
       if (!newer) {
-        return Optional.of("it was the last node online and will propose a term itself");
+        return Optional.of("it was the last node online and will start a leader election itself");
       }
     }
     return Optional.empty();

@@ -203,7 +203,7 @@ final class TwoNodes {
     }
     if (byPerson && state.peers.alive(node)) {
       state.say(
-          "Ignoring the confirmation by %s that %s is off: the node still sends heartbeats."
+          "Ignoring the confirmation by %s that %s is powered off: the node still sends heartbeats."
               .formatted(event.author(), node));
       return;
     }

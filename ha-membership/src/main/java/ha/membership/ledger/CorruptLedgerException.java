@@ -16,15 +16,15 @@ public final class CorruptLedgerException extends IOException {
             + ": "
             + what
             + ". A crash cannot cause this; the data is damaged, so this node cannot join. If the"
-            + " other nodes are healthy, move the directory away. The node then copies the cluster"
-            + " state from them.");
+            + " other nodes are healthy, rename the state directory. The node then copies the"
+            + " cluster state from them.");
   }
 
   /** What was written is there as it was written, and cannot be read all the same. */
   static CorruptLedgerException unknownForm(String where, String what) {
     return new CorruptLedgerException(
         where
-            + " is intact, but this version of had cannot read it ("
+            + " is intact, but this version of the daemon cannot read it ("
             + what
             + "). A newer version wrote it. Install that version again.");
   }

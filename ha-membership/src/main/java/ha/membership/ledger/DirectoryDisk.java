@@ -125,8 +125,8 @@ public final class DirectoryDisk implements Disk {
             + " cannot be read ("
             + cause.getMessage()
             + "); it is part of the cluster state. If the file system is damaged, run fsck. If"
-            + " hactl status on another node shows a leader, you can move the directory away, and"
-            + " this node copies the state from the leader",
+            + " hactl status on another node shows a leader, you can rename the state directory."
+            + " This node then copies the state from the leader",
         cause);
   }
 

@@ -186,7 +186,7 @@ public final class LedgerStore implements AutoCloseable {
     }
     if (LedgerFrame.anyAfterDamage(tail)) {
       throw new CorruptLedgerException(
-          name, "bytes from " + validLength + " on are damaged, although later data is intact");
+          name, "bytes from " + validLength + " onward are damaged, although later data is intact");
     }
     notes.add(
         "Discarded the last "

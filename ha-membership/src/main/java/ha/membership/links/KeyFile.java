@@ -46,7 +46,9 @@ public final class KeyFile {
       channel.force(true);
     } catch (FileAlreadyExistsException e) {
       throw new LinksException(
-          "key file " + file + " already exists; a new key would lock out the nodes that use it",
+          "key file "
+              + file
+              + " already exists; a new key would lock out the nodes that use the existing key",
           e);
     } catch (IOException e) {
       throw new LinksException("cannot write key file " + file + ": " + e.getMessage(), e);
@@ -72,7 +74,10 @@ public final class KeyFile {
       return withoutEnd(Channels.newInputStream(channel).readNBytes((int) size));
     } catch (NoSuchFileException e) {
       throw new LinksException(
-          "key file " + file + " is missing; copy it from another node, or create it once", e);
+          "key file "
+              + file
+              + " is missing; copy it from another node, or create it if this is the first node",
+          e);
     } catch (IOException e) {
       throw new LinksException("cannot read key file " + file + ": " + e.getMessage(), e);
     }

@@ -60,7 +60,8 @@ final class LocalLink {
                 + LinksConfig.text(address)
                 + ": "
                 + e.getMessage()
-                + "; check whether had is already running, or another program uses this UDP port",
+                + "; check whether the daemon is already running, or whether another program uses"
+                + " this UDP port",
             e);
       }
       return false;

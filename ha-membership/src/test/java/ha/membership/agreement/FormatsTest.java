@@ -2,7 +2,6 @@ package ha.membership.agreement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
 import ha.membership.ledger.Durable;
 import ha.membership.ledger.MembershipRecord;
 import ha.model.Incarnation;
@@ -10,6 +9,7 @@ import ha.model.MonoTime;
 import ha.model.json.Json;
 import ha.model.ledger.LedgerEntry;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -140,7 +140,13 @@ final class FormatsTest {
   void silenceIsTheFirstFormat() {
     Incarnation life = new Incarnation(1);
     AgreementConfig config =
-        AgreementConfig.of(alice.name, Host.NEW, world.settings, world.seed, World.reader(), _ -> Optional.empty());
+        AgreementConfig.of(
+            alice.name,
+            Host.NEW,
+            world.settings,
+            world.seed,
+            World.reader(),
+            _ -> Optional.empty());
     Agreement fresh =
         new Agreement(config, life, Durable.fresh(life), World::report, new MonoTime(0));
     PeerMessage beat =

@@ -1,6 +1,5 @@
 package ha.membership.agreement;
 
-import java.util.Optional;
 import ha.membership.agreement.AgreementEvent.PeerPowerChecked.Power;
 import ha.membership.ledger.DiskWrite;
 import ha.membership.ledger.Electorate;
@@ -18,6 +17,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -129,8 +129,8 @@ final class Host {
               world.settings,
               counted(seed),
               yaml -> World.reader().read(yaml).map(this::counted),
-_ -> Optional.empty(),
- world.unsafe);
+              _ -> Optional.empty(),
+              world.unsafe);
       agreement =
           new Agreement(
               config, opened.incarnation(), opened.durable(), World::report, world.clock(this));

@@ -47,7 +47,7 @@ final class PromiseTest {
             ClusterSettings.named("test"),
             World.electorate("alice", "bob", "carol"),
             World.reader(),
- _ -> Optional.of(APPLIED_LEASE)),
+            _ -> Optional.of(APPLIED_LEASE)),
         LIFE,
         held,
         World::report,

@@ -205,7 +205,7 @@ final class LedgerStoreTest {
       disk.delete(missing);
       assertThatThrownBy(() -> LedgerStore.open(disk, WALL))
           .isInstanceOf(CorruptLedgerException.class)
-          .hasMessageContaining("move the directory away");
+          .hasMessageContaining("rename the state directory");
     }
   }
 

@@ -20,8 +20,8 @@ public record FenceSuccessor(String agent, Map<String, String> parameters, Strin
       "stop sbd on each node, add watchdog: /dev/watchdog to its had.yaml, and then run:"
           + " hactl fence disk create DEVICE --node NAMES";
   private static final String PARTITIONS =
-      "set managed to the name of the managed system, and map each node to its partition with"
-          + " host-map: \"NODE:PARTITION;NODE:PARTITION\"";
+      "set the parameter 'managed' to the name of the managed system, and map each node to its"
+          + " partition with host-map: \"NODE:PARTITION;NODE:PARTITION\"";
 
   /** Parameters are written {@code FORMER=PRESENT}, or once where the name stays. */
   private static FenceSuccessor of(String agent, String parameters, String advice) {
@@ -75,7 +75,7 @@ public record FenceSuccessor(String agent, Map<String, String> parameters, Strin
               of(
                   "fence_virsh",
                   "",
-                  "set ip, username and identity-file for the host in hypervisor_uri");
+                  "set ip, username and identity-file for the host that hypervisor_uri refers to");
           case "external/vcenter" ->
               of(
                   "fence_vmware_soap",

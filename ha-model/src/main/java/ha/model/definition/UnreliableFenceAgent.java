@@ -39,14 +39,15 @@ public record UnreliableFenceAgent(Use use, String why, String instead) {
                   "only reports the node as down to OpenStack and does not cut its power",
                   "put it in the same fencing level as a device that powers the node off");
           case "fence_crosslink" ->
-              nothing("assumes that a node is off if it does not answer pings", SWITCH);
+              nothing("assumes that a node is powered off if it does not answer pings", SWITCH);
           case "fence_dummy" ->
               new UnreliableFenceAgent(
                   Use.TESTS, "is for tests and does not control any power", SWITCH);
           case "fence_heuristics_ping" ->
               nothing(
                   "only sends pings and does not control any power",
-                  "remove it; use a witness or the nodes' preference to choose the survivor");
+                  "remove it; use a witness or the nodes' preference to choose which node keeps"
+                      + " running");
           case "fence_legacy" ->
               nothing(
                   "cannot report the power state",
@@ -54,7 +55,8 @@ public record UnreliableFenceAgent(Use use, String why, String instead) {
           case "fence_rcd_serial" -> nothing("can only press the reset button", SWITCH);
           case "fence_sbd" ->
               nothing(
-                  "only reads back its own message, even if no node monitors the disk",
+                  "only reads back its own message, so it reports success even if no node monitors"
+                      + " the disk",
                   "use the built-in agent disk, which checks that the node monitors the disk: hactl"
                       + " fence disk create DEVICE --node NAMES");
           case "fence_watchdog" ->

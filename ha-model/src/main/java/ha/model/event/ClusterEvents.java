@@ -43,7 +43,7 @@ public interface ClusterEvents {
   record FormatRaised(int format) implements Described {
     @Override
     public String text() {
-      return "the cluster uses format " + format + ", which all nodes support";
+      return "the cluster uses data format version " + format + ", which all nodes support";
     }
   }
 

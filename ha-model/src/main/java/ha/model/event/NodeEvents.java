@@ -17,7 +17,7 @@ public interface NodeEvents {
   record TermBegan(Term term, NodeName leader, List<NodeName> members) implements Described {
     @Override
     public String text() {
-      return "term %s began, leader %s, members %s"
+      return "leader term %s began; the leader is %s, and the members are %s"
           .formatted(
               term, leader, members.stream().map(NodeName::value).collect(Collectors.joining(" ")));
     }
@@ -144,7 +144,7 @@ public interface NodeEvents {
           + node
           + " was aborted: "
           + confirmedBy
-          + " confirmed that it is off";
+          + " confirmed that it is powered off";
     }
   }
 
@@ -159,12 +159,17 @@ public interface NodeEvents {
     @Override
     public String text() {
       if (device.isEmpty()) {
-        return node + " is off: confirmed manually" + (detail.isEmpty() ? "" : " (" + detail + ")");
+        return node
+            + " is powered off: confirmed manually"
+            + (detail.isEmpty() ? "" : " (" + detail + ")");
       }
       return node
           + " is off: "
           + poweredOff
-              .map(off -> off ? "fenced by " + device : device + " reports that it was already off")
+              .map(off ->
+                  off
+                      ? "fenced by " + device
+                      : device + " reports that the node was already powered off")
               .orElse(detail + " (" + device + ")");
     }
   }

@@ -142,7 +142,7 @@ public interface ResourceEvents {
       implements Described {
     @Override
     public String text() {
-      return "%s is banned from %s until a cleanup: its failed %s requires fencing the node"
+      return "%s is banned from %s until you run hactl cleanup: its %s operation failed, which requires fencing the node"
           .formatted(resource, node, operation);
     }
   }
@@ -150,7 +150,7 @@ public interface ResourceEvents {
   record MonitorTimedOut(ResourceId resource, NodeName node, String reason) implements Described {
     @Override
     public String text() {
-      return "monitor of %s on %s timed out and is retried%s"
+      return "the monitor of %s on %s timed out and is retried%s"
           .formatted(resource, node, EventText.because(reason));
     }
   }

@@ -41,7 +41,8 @@ final class OverrideText {
       case OperatorOverride.Unmanaged o -> "maintenance mode was turned off for " + o.resource();
       case OperatorOverride.ClusterMaintenance _ ->
           "maintenance mode was turned off for the cluster";
-      case OperatorOverride.TargetRole o -> o.resource() + " has its configured target role again";
+      case OperatorOverride.TargetRole o ->
+          o.resource() + " uses the target role from the configuration again";
       case OperatorOverride.Move o -> "the request to move " + o.resource() + " was canceled";
       case OperatorOverride.Restart o -> "the request to restart " + o.resource() + " was canceled";
       case OperatorOverride.ReplicaBehind o -> replica(o) + " is no longer marked as outdated";

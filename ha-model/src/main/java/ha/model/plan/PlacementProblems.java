@@ -20,7 +20,7 @@ public interface PlacementProblems {
     NOTHING(""),
     QUORUM("the cluster continues when it has quorum again"),
     DEPENDENCY("the cluster continues when the resource that it depends on is ready"),
-    FENCING("the cluster continues when the node is confirmed off"),
+    FENCING("the cluster continues when the node is confirmed to be powered off"),
     JOINING("the cluster continues when the node has joined");
 
     private final String next;

@@ -91,7 +91,7 @@ public interface ResourceProblems {
     public List<Fix> fixes() {
       return List.of(
           cleanupAfterRepair(resource, Optional.empty()),
-          Fix.hactl("restart", resource.base()).after("move it with a stop and a start"));
+          Fix.hactl("restart", resource.base()).after("move it by stopping and starting it"));
     }
 
     @Override
@@ -173,8 +173,8 @@ public interface ResourceProblems {
     @Override
     public String next() {
       if (limit == FailureLimit.FENCING) {
-        return "to avoid fencing the node again, the cluster does not start it there before a"
-            + " cleanup";
+        return "to avoid fencing the node again, the cluster does not start it there until you run"
+            + " hactl cleanup";
       }
       return switch (retry) {
         case SCHEDULED -> "the cluster retries it there";

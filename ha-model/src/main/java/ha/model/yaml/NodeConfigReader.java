@@ -120,7 +120,7 @@ public final class NodeConfigReader {
     file.require(
         "watchdog-timeout",
         _ -> file.value("watchdog").isPresent(),
-        "the key watchdog as well",
+        "the key 'watchdog' to be set as well",
         "add watchdog: /dev/watchdog");
     file.require(
         "console-address",
@@ -130,7 +130,7 @@ public final class NodeConfigReader {
     file.require(
         "console-key",
         _ -> file.value("console-certificate").isPresent(),
-        "the key console-certificate as well",
+        "the key 'console-certificate' to be set as well",
         "add console-certificate: FILE");
     return file;
   }

@@ -97,7 +97,7 @@ final class NodeConfigReaderTest {
         "node: a\\nwatchdog: /w\\nwatchdog-timeout: 1s|watchdog-timeout is '1s'; expected a whole"
             + " number and a unit",
         "node: a\\nwatchdog-timeout: 9s|:2:19: error: watchdog-timeout is '9s'; expected the key"
-            + " watchdog as well",
+            + " 'watchdog' to be set as well",
         "node: a\\nwatchdog: yes|:2:11: error: watchdog is 'yes'; expected the path of a device;"
             + " fix: write watchdog: /dev/watchdog",
         "node: a\\nwatchdog: Off|:2:11: error: watchdog is 'Off'; expected the path of a device",

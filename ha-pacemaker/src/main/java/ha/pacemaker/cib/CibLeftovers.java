@@ -185,7 +185,7 @@ final class CibLeftovers {
       e.all("resource_set").stream()
           .dropWhile(set -> parts.unheededIn(set).isEmpty())
           .skip(1)
-          .forEach(set -> leave(set, named(set) + ": it follows a set that Pacemaker ignores"));
+          .forEach(set -> leave(set, named(set) + ": it comes after a set that Pacemaker ignores"));
     }
     if (e.name().equals("op") || e.name().equals("op_defaults")) {
       withoutEffect(e);
@@ -202,7 +202,11 @@ final class CibLeftovers {
         String name = pair.attribute("name", "");
         if (CibSets.ONLY_ATTRIBUTES.contains(name)) {
           leave(
-              pair, name + " of " + named(operation) + ": only an attribute of op has this effect");
+              pair,
+              name
+                  + " of "
+                  + named(operation)
+                  + ": this setting works only as an XML attribute of the op element");
         }
       }
     }

@@ -119,7 +119,9 @@ final class CrmLexer {
     if (quote == 0) {
       ambiguous("a backslash outside quotes is removed, as crm shell does");
     } else if (next == '\\') {
-      ambiguous("two backslashes in quotes are both kept, as crm configure show prints them");
+      ambiguous(
+          "two backslashes in quotes are both kept, because crm configure show prints them that"
+              + " way");
     }
     boolean escapes = quote == 0 || next == '"';
     word.append(escapes ? next : '\\');

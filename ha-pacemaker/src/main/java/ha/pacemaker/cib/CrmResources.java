@@ -97,7 +97,7 @@ final class CrmResources {
               part.position()
                   + ": there is no resource '"
                   + part.name()
-                  + "' that is not already in a group or clone");
+                  + "', or it is already in a group or clone");
         }
         holder.add(found);
       }

@@ -56,7 +56,7 @@ public enum FileFormat {
       "\\h*+((primitive|property|rsc_defaults|op_defaults|rsc_template)\\s+\\S|xml\\h+<)"),
   DRBD(
       "a DRBD configuration file; it needs no import and stays where it is",
-      "name its resource in the cluster configuration: hactl agents show drbd",
+      "refer to its DRBD resource in the cluster configuration: hactl agents show drbd",
       "\\h*+((resource\\h+\\S++|global|common)\\s*\\{|include\\h+\"[^\"\\n]*+\";)"),
   DRBD_REACTOR(
       "a drbd-reactor configuration file, which cannot be imported",
@@ -64,7 +64,7 @@ public enum FileFormat {
       "\\h*+\\[\\[?(promoter|umh|prometheus)[\\].]"),
   XEN_DOMAIN(
       "the configuration file of a Xen VM; it needs no import and stays where it is",
-      "name the file in the cluster configuration: hactl agents show xen",
+      "refer to the file in the cluster configuration: hactl agents show xen",
       "\\h*+((disk|vif)\\h*=\\h*\\[|(kernel|bootloader|builder)\\h*=\\h*[\"'])"),
   PROXMOX_RESOURCES(
       "the resources.cfg of Proxmox VE, which cannot be imported",

@@ -114,9 +114,9 @@ final class FenceParameters {
                   + value
                   + " of fence device "
                   + device
-                  + ": ha always gives one of two nodes a head start in a split",
-              "set preference on the nodes to choose the winner if their resources have equal"
-                  + " priority");
+                  + ": in a network split, ha always lets one of the two nodes fence first",
+              "set 'preference' on the nodes to choose which node survives when their resources"
+                  + " have equal priority");
       case "pcmk_delay_max" ->
           leftOut(name, value, "ha never lets two nodes fence each other at the same time", "");
       case "pcmk_off_timeout", "pcmk_reboot_timeout" -> timeout(name, value);
@@ -124,8 +124,12 @@ final class FenceParameters {
         if (value.equals("off")) {
           notes.toDo(
               positions.apply(name),
-              "nodes stay off after fence device " + device + " fenced them (" + name + "=off)",
-              "set fence-action: off under cluster if this should apply to all devices");
+              "nodes stay powered off after fence device "
+                  + device
+                  + " fenced them ("
+                  + name
+                  + "=off)",
+              "set 'fence-action: off' in the cluster section if this should apply to all devices");
         } else {
           leftOut(name, value, "ha powers nodes off and then on", "");
         }
@@ -143,7 +147,8 @@ final class FenceParameters {
   private void timeout(String name, String value) {
     Optional<String> time = Durations.readAny(value).flatMap(ImportedValues::duration);
     if (time.isEmpty() || taken.containsKey(TIMEOUT) || DeviceTrait.SELF_FENCING.appliesTo(agent)) {
-      leftOut(name, value, "ha powers nodes off and then on, and timeout applies to each step", "");
+      leftOut(
+          name, value, "ha powers nodes off and then on, and 'timeout' applies to each step", "");
     } else {
       taken.put(TIMEOUT, time.get());
     }
@@ -166,7 +171,7 @@ final class FenceParameters {
       notes.toDo(
           positions.apply(""),
           "the disk of fence device " + device + " is not in the CIB",
-          "set device to the value of SBD_DEVICE in /etc/sysconfig/sbd or /etc/default/sbd");
+          "set 'device' to the value of SBD_DEVICE in /etc/sysconfig/sbd or /etc/default/sbd");
       return;
     }
     taken.put("device", disks.getFirst());

@@ -35,7 +35,7 @@ final class HeartbeatAddress {
                   notes.toDo(
                       statement.at(),
                       "'" + netmask + "' of address " + written + " is not a valid netmask",
-                      "set prefix at the address"));
+                      "set the 'prefix' parameter of the address"));
     }
     if (!fields.isEmpty() && !isNumeric(fields.getFirst())) {
       String device = fields.removeFirst();
@@ -48,7 +48,7 @@ final class HeartbeatAddress {
       notes.leftOut(
           statement.at(),
           "'" + String.join("/", fields) + "' of address " + written,
-          "the broadcast address cannot be set; it follows from the prefix");
+          "the broadcast address cannot be set; it is derived from the prefix");
     }
     return Optional.of(parameters);
   }

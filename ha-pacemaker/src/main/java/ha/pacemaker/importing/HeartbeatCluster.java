@@ -96,15 +96,15 @@ final class HeartbeatCluster {
       case "auto_failback", "deadtime", "node" ->
           "it has no valid value, or a later line overrides it";
       case "bcast", "mcast", "mcast6", "ucast" ->
-          "add the nodes' addresses on that network under links";
-      case "keepalive" -> "heartbeat under cluster is the equivalent";
-      case "initdead" -> "startup-wait under cluster is the equivalent";
-      case "udpport" -> "port under cluster is the equivalent";
-      case "watchdog" -> "set watchdog in the had.yaml of each node";
+          "add the nodes' addresses on that network under 'links'";
+      case "keepalive" -> "the equivalent is 'heartbeat' in the cluster section";
+      case "initdead" -> "the equivalent is 'startup-wait' in the cluster section";
+      case "udpport" -> "the equivalent is 'port' in the cluster section";
+      case "watchdog" -> "set 'watchdog' in the had.yaml of each node";
       case "ping", "ping_group", "hbaping" ->
           "use the ping agent and a location rule on its attribute";
       case "stonith" -> deviceOf(statement.value());
-      case "respawn" -> "make it a resource of agent process, with clone: true";
+      case "respawn" -> "define it as a resource with 'agent: process' and 'clone: true'";
       case "crm", "pacemaker" ->
           "if it was enabled, haresources was not used; run: hactl import pacemaker cib.xml";
       default -> "ha has no equivalent or does not need it";

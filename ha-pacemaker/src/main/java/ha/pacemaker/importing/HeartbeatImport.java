@@ -41,13 +41,15 @@ public final class HeartbeatImport {
     heartbeat.draft.notes.toDo(
         start,
         "the addresses of the nodes are unknown, so the node names are used as addresses",
-        "set the address on each network under links"
+        "set the address on each network under 'links'"
             + (cluster.addresses().isEmpty()
                 ? ""
                 : "; ucast in ha.cf names " + String.join(", ", cluster.addresses())));
     if (heartbeat.draft.nodes().size() < 2) {
       heartbeat.draft.notes.toDo(
-          start, "the other node is not known", "import with --ha-cf, or add it under nodes");
+          start,
+          "the other node is not known",
+          "import with --ha-cf, or add the node under 'nodes'");
     }
     return heartbeat.draft.done(start, HeartbeatCluster::advice);
   }
@@ -147,7 +149,7 @@ public final class HeartbeatImport {
       draft.notes.toDo(
           line.at(),
           "drbddisk names no volume, which means all volumes",
-          "name each in haresources as drbddisk::NAME, and import again");
+          "list each volume in haresources as drbddisk::NAME, and import again");
     } else {
       service(line.at(), script, arguments, members);
     }
@@ -179,8 +181,8 @@ public final class HeartbeatImport {
       draft.notes.toDo(
           line.at(),
           text,
-          "if the volume depends on one of these, move that one out of the group and order it"
-              + " before the volume");
+          "if the volume depends on one of these resources, move that resource out of the group and"
+              + " order it before the volume");
     } else if (!members.isEmpty()) {
       draft.notes.changed(line.at(), text, "");
     }

@@ -41,7 +41,7 @@ record ImportedAlerts(Notes notes) {
         notes.leftOut(
             alert.position(),
             "alert " + alert.id() + ": its path does not begin with /",
-            "add it under alerts with an absolute path");
+            "add it under 'alerts' with an absolute path");
       } else {
         String name = alert.id().replaceAll("[^A-Za-z0-9._-]", "-");
         while (taken.containsKey(name)) {

@@ -269,7 +269,7 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
               set.listedOrder()));
     }
     if (taken.isEmpty()) {
-      leftOut(constraint, "no resource is left in it");
+      leftOut(constraint, "it contains no more resources");
     }
     return taken;
   }

@@ -118,8 +118,8 @@ final class ImportedDevices {
       if (!nodes.containsKey(node)) {
         notes.leftOut(
             position(resource, given.containsKey(LIST) ? LIST : MAP),
-            named + " lists " + node + ", which is not under nodes",
-            "if the name is misspelled, add the device to fence of the right node");
+            named + " lists " + node + ", which is not listed under 'nodes'",
+            "if the name is misspelled, add the device to the 'fence' list of the correct node");
       }
     }
     unused(resource, named, options, given);
@@ -162,7 +162,8 @@ final class ImportedDevices {
               notes.toDo(
                   at,
                   text + " depends on a rule, but fence devices have no rules",
-                  "check the value in the result; use one device for each node if it differs");
+                  "check the value in the result; if the value differs between nodes, use one"
+                      + " device for each node");
             } else if (!value.equals(used.get(name))) {
               notes.leftOut(at, text + ": a fence device does not use it");
             }
@@ -189,7 +190,8 @@ final class ImportedDevices {
     }
     notes.toDo(
         position,
-        "nodes count as fenced after their watchdog timeout; this is the fence device "
+        "nodes are considered fenced after their watchdog timeout; this is handled by the fence"
+            + " device "
             + WATCHDOG
             + " now",
         FenceSuccessor.of("fence_watchdog").orElseThrow().advice());
@@ -214,7 +216,7 @@ final class ImportedDevices {
     if (served.isEmpty()) {
       notes.changed(
           position,
-          named + " does not list the nodes that it can fence; it is used for all of them",
+          named + " does not list the nodes that it can fence; it is used for all nodes",
           "remove it from the nodes that it does not control");
     }
     return served;

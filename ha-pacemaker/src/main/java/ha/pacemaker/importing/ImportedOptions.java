@@ -25,7 +25,8 @@ record ImportedOptions(Notes notes, CibPositions positions) {
           Map.entry("dc-version", OWN),
           Map.entry("last-lrm-refresh", OWN),
           Map.entry(
-              "cluster-recheck-interval", "ha evaluates time-based rules exactly when they change"),
+              "cluster-recheck-interval",
+              "ha evaluates a time-based rule at the exact time when its result changes"),
           Map.entry("have-watchdog", OWN),
           Map.entry(
               "fencing-watchdog-timeout",
@@ -33,10 +34,14 @@ record ImportedOptions(Notes notes, CibPositions positions) {
           Map.entry("fencing-max-attempts", "a node is fenced at most ten times an hour"),
           Map.entry(
               OptionNames.Cluster.PRIORITY_FENCING_DELAY,
-              "the node whose resources have the higher priority gets a head start of fence-delay"),
+              "the node whose resources have the higher priority fences first; the other node waits"
+                  + " for fence-delay"),
           Map.entry("enable-acl", "ha uses the roles in the access section instead"),
-          Map.entry("dc-deadtime", "use startup-wait and detection under cluster instead"),
-          Map.entry("election-timeout", "use startup-wait and detection under cluster instead"),
+          Map.entry(
+              "dc-deadtime", "use 'startup-wait' and 'detection' in the cluster section instead"),
+          Map.entry(
+              "election-timeout",
+              "use 'startup-wait' and 'detection' in the cluster section instead"),
           Map.entry("cluster-delay", "ha does not need synchronized clocks"),
           Map.entry(
               "remove-after-stop", "ha always forgets a removed resource after it has stopped"));
@@ -94,7 +99,7 @@ record ImportedOptions(Notes notes, CibPositions positions) {
         notes.leftOut(
             pair.position(),
             pair.of(owner) + ": operations have no parameters in ha",
-            "if the agent needs it, set it under with, where it applies to all operations");
+            "if the agent needs it, set it under 'with', where it applies to all operations");
       }
     };
   }

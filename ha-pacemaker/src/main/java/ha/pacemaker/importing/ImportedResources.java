@@ -67,7 +67,7 @@ final class ImportedResources {
         notes.changed(
             position,
             "template " + template + " is expanded in each resource that used it",
-            "you can define it again under templates"));
+            "you can define it again under 'templates'"));
   }
 
   Map<ResourceId, ResourceDefinition> taken() {

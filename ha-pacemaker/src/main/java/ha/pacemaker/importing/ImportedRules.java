@@ -166,7 +166,7 @@ record ImportedRules(Notes notes, Map<String, String> nodeIds) {
   private void datesAreLocal(SourcePosition place) {
     notes.changed(
         place,
-        "dates and hours in rules without a time zone are read in this host's time zone",
+        "if a rule has no time zone, its dates and hours are interpreted in this host's time zone",
         "if the Pacemaker nodes use a different zone, run: TZ=Europe/Berlin hactl import …");
   }
 }

@@ -119,16 +119,16 @@ public final class KeepalivedImport {
           "track_script",
           "track_process",
           "track_file" ->
-          "add the service that it checks to the group of the address, as a resource";
+          "define the checked service as a resource in the same group as the virtual IP";
       case "notify", "notify_master", "notify_backup", "notify_fault", "notify_stop" ->
-          "add the service that it controls to the group of the address, as a resource";
-      case "track_interface" -> "each address monitors its own interface";
-      case "virtual_routes" -> "add them to the routes parameter of an address";
+          "define the controlled service as a resource in the same group as the virtual IP";
+      case "track_interface" -> "each virtual IP resource monitors its own interface";
+      case "virtual_routes" -> "add them to the 'routes' parameter of a virtual IP resource";
       case "virtual_server", "virtual_server_group" -> "load balancing is not imported";
-      case "notification_email", "smtp_alert" -> "configure a mail recipient under alerts";
+      case "notification_email", "smtp_alert" -> "configure a mail recipient under 'alerts'";
       case "vrrp_instance" -> "it has no address that can be imported";
       case "priority", "state" ->
-          "the group's prefers setting selects the node; check it or add it";
+          "the group's 'prefers' setting selects the node; check it or add it";
       case "virtual_router_id", "advert_int", "authentication" -> "the cluster does not use VRRP";
       default -> "";
     };

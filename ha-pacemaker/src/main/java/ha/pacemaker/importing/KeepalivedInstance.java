@@ -132,7 +132,9 @@ final class KeepalivedInstance {
   private void device(InputStatement device, Map<String, String> parameters) {
     if (device.value().isEmpty() || device.value().contains("$")) {
       statements.toDo(
-          device, "this is not an interface name", "set interface at the addresses of the group");
+          device,
+          "this is not an interface name",
+          "set the 'interface' parameter of each virtual IP in the group");
     } else {
       parameters.put("interface", device.value());
       statements.valueHandled(device);
@@ -146,7 +148,7 @@ final class KeepalivedInstance {
       VirtualIp known,
       Map<String, String> parameters) {
     String problem = node + " has " + parameters + ", but " + known.parameters() + " is imported";
-    String advice = "use the same settings on all nodes, or add a rule on #uname under with";
+    String advice = "use the same settings on all nodes, or add a rule on #uname under 'with'";
     statements.toDo(entry, problem, advice);
     if (!String.valueOf(parameters.get("interface")).equals(known.parameters().get("interface"))) {
       instance.last("interface").ifPresent(device -> statements.toDo(device, problem, advice));

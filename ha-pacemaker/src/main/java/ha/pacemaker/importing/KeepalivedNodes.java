@@ -57,7 +57,8 @@ final class KeepalivedNodes {
     draft.notes.toDo(
         start,
         "the node names and addresses may be incomplete, because keepalived does not need them",
-        "under nodes, name each node as uname -n does and write its address on each network");
+        "under 'nodes', give each node the name that uname -n prints, and enter its address on each"
+            + " network");
     return names;
   }
 
@@ -149,8 +150,8 @@ final class KeepalivedNodes {
     if (peers > 0 && complete.size() > 1) {
       draft.notes.changed(
           start,
-          "the unicast peers on " + complete.size() + " networks are taken to be the same nodes",
-          "check under nodes that the addresses in each list of links belong to one node");
+          "the unicast peers on " + complete.size() + " networks are assumed to be the same nodes",
+          "under 'nodes', check that the addresses in each list of links belong to one node");
     }
     return Map.of(views.firstEntry().getKey(), here);
   }

@@ -175,7 +175,8 @@ public final class PacemakerImport {
             written.clusterOptions(), "cluster-options", Score.ZERO, start, options::ofCluster);
     notes.changed(
         start,
-        "Pacemaker's defaults that differ from those of ha are set explicitly under cluster",
+        "some Pacemaker defaults differ from ha's defaults, so they are set explicitly in the"
+            + " cluster section",
         "remove them to use the defaults of ha");
     return all;
   }
@@ -210,8 +211,9 @@ public final class PacemakerImport {
     }
     notes.changed(
         start,
-        "migration-threshold: INFINITY is written under defaults, as it is Pacemaker's default",
-        "remove it to have a resource moved when it keeps failing shortly after its start");
+        "migration-threshold: INFINITY is set under 'defaults', because it is Pacemaker's default",
+        "remove this setting if the cluster should move a resource that keeps failing shortly after"
+            + " it starts");
     return all;
   }
 
@@ -269,7 +271,7 @@ public final class PacemakerImport {
           "the addresses of node "
               + node.name()
               + " are unknown, so its name is used as the address",
-          "set its address on each network under links, or import with --corosync");
+          "set its address on each network under 'links', or import with --corosync");
     }
     return found.orElseGet(() -> List.of(node.name().value()));
   }

@@ -25,8 +25,8 @@ final class PacemakerLeftovers {
           "ocf:pacemaker:controld",
           new String[] {
             "the lock manager relies on Pacemaker for fencing",
-            "use the agent dlm, with Corosync before it and had-fence-node in dlm.conf; see"
-                + " docs/STORAGE.md"
+            "use the agent dlm, with Corosync started before it and with had-fence-node in"
+                + " dlm.conf; see docs/STORAGE.md"
           });
 
   private PacemakerLeftovers() {}
@@ -62,7 +62,8 @@ final class PacemakerLeftovers {
             node.name()
                 + " is in "
                 + held.getKey()
-                + " through a node attribute in the configuration, which no command can override",
+                + " because of a node attribute in the configuration; no command can override that"
+                + " attribute",
             "remove the attribute and use hactl " + held.getKey());
       }
     }

@@ -44,8 +44,8 @@ final class FailureAnswers {
       text =
           "its "
               + fenced.get().operation()
-              + " failed there and required fencing the node, so it is banned there until a"
-              + " cleanup";
+              + " failed there and required fencing the node, so it is banned there until you run"
+              + " hactl cleanup";
     } else if (counts.stream().anyMatch(FailureCount::isCrashLoop) && !forGood) {
       text =
           "it failed there repeatedly shortly after its start (default limit; migration-threshold"

@@ -71,7 +71,7 @@ final class NodeAnswers {
       case JOINING -> "is not online yet";
       case LEAVING -> "no longer accepts resources";
       case LEFT, FENCED, UNSEEN -> "is offline";
-      case LOST -> "is unreachable and not yet confirmed off";
+      case LOST -> "is unreachable and not yet confirmed to be powered off";
     };
   }
 

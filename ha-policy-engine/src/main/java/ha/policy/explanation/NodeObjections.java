@@ -381,7 +381,7 @@ final class NodeObjections {
   private Cause asymmetric(ResourceId resource, NodeName node) {
     String top = known.top(resource).value();
     return Cause.of(
-        "no constraint allows it there, which an asymmetric cluster requires",
+        "no constraint allows it there, and an asymmetric cluster requires such a constraint",
         Remedy.edit(known.position(resource), "add 'prefers: {" + node + ": 100}' to " + top));
   }
 

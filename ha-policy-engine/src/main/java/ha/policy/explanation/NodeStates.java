@@ -45,8 +45,8 @@ final class NodeStates {
               Remedy.act(
                       "if "
                           + node
-                          + " is off, power it on; if it is on, run 'systemctl start had' there and"
-                          + " open the cluster's UDP port")
+                          + " is powered off, power it on; if it is running, run 'systemctl start"
+                          + " had' there and open the cluster's UDP port")
                   .onlyIfDown(node));
       case UNSEEN -> Cause.of("the node has never joined this cluster", start);
       case JOINING ->
@@ -96,7 +96,8 @@ final class NodeStates {
       return Cause.of(
           off,
           Remedy.wait(
-              "the cluster fences the node and confirms that it is off; see hactl fence history"));
+              "the cluster fences the node and confirms that it is powered off; see hactl fence"
+                  + " history"));
     }
     NodeName node = recorded.node();
     return Cause.of(

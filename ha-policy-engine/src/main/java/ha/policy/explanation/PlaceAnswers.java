@@ -191,7 +191,7 @@ final class PlaceAnswers {
             .flatMap(c -> c.definition().filter(Move::isKey).stream())
             .findFirst();
     if (order.isPresent()) {
-      String text = "a move assigns it to " + chosen.get() + known.ordered(order.get());
+      String text = "a move request assigns it to " + chosen.get() + known.ordered(order.get());
       return List.of(new Cause(text, SourcePosition.NONE, remedies));
     }
     Score here = verdict.score();

@@ -51,7 +51,7 @@ public final class BmcTrial {
         ? List.of(
             PreflightIssue.refuses(
                 SetupCode.BMC_OF_ANOTHER_SERVER,
-                bmc + " reports that its server is off, but " + owner.name() + " is on",
+                bmc + " reports that its server is powered off, but " + owner.name() + " is on",
                 "this BMC belongs to another server; look up the address in the firmware of "
                     + owner.name()))
         : whose.stream().toList();
@@ -87,7 +87,7 @@ public final class BmcTrial {
             SetupCode.BMC_IDENTITY_UNKNOWN,
             "cannot tell whether %s belongs to %s: no system GUID proves it"
                 .formatted(bmc, owner.name()),
-            "compare the address with the server's firmware, then prove it: " + test);
+            "compare the address with the server's firmware, then verify it with: " + test);
     if (is(told, owner)) {
       return real.map(_ -> unproven);
     }

@@ -85,7 +85,7 @@ public final class HostPair {
       concerns.add(
           PreflightIssue.refuses(
               SetupCode.ALREADY_A_NODE,
-              here.name() + " and " + there.name() + " each already belong to a cluster",
+              here.name() + " and " + there.name() + " are both already members of a cluster",
               "on the server that should join the other: systemctl stop had && rm -r"
                   + " /var/lib/had"));
     }

@@ -24,8 +24,8 @@ public final class LinkVerdict {
             PreflightIssue.refuses(
                 SetupCode.LINK_TEST_FAILED,
                 "link " + i + ": " + to.own() + " and " + back.own() + " cannot reach each other",
-                "check the cable, switch and VLAN, and that both addresses are in the same"
-                    + " network"));
+                "check the cable, switch and VLAN, and make sure that both addresses are in the"
+                    + " same network"));
       } else {
         direction(i, there.node(), here, to).ifPresent(concerns::add);
         direction(i, here.node(), there, back).ifPresent(concerns::add);
@@ -92,7 +92,7 @@ public final class LinkVerdict {
             PreflightIssue.warns(
                 SetupCode.MTU_MISMATCH,
                 way
-                    + " small packets arrive, but not those of "
+                    + " small packets arrive, but not packets of "
                     + link.wanted()
                     + " bytes: the MTU of the path is smaller",
                 "ping -M do -s "

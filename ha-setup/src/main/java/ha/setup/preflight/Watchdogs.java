@@ -101,9 +101,10 @@ final class Watchdogs {
       case "systemd" ->
           "set RuntimeWatchdogSec=0 in /etc/systemd/system.conf, then systemctl daemon-reexec";
       case "watchdog", "wd_keepalive" -> "systemctl disable --now watchdog wd_keepalive";
-      case "watchdog-mux" -> "leave it to Proxmox, or systemctl disable --now watchdog-mux";
+      case "watchdog-mux" ->
+          "let Proxmox keep using it, or run: systemctl disable --now watchdog-mux";
       case "sbd" -> "systemctl disable --now sbd";
-      default -> "find it with fuser -v /dev/watchdog*, or continue without a watchdog";
+      default -> "find the program with fuser -v /dev/watchdog*, or continue without a watchdog";
     };
   }
 }

@@ -73,7 +73,7 @@ class HostPairTest {
 
     assertThat(HostPair.compare(Machines.inCluster(ALICE, "alice"), Machines.inCluster(bob, "bob")))
         .singleElement()
-        .satisfies(c -> assertThat(c.cause()).endsWith("each already belong to a cluster"));
+        .satisfies(c -> assertThat(c.cause()).endsWith("are both already members of a cluster"));
     assertThat(
             HostPair.compare(
                 Machines.inCluster(ALICE, "alice"), Machines.inCluster(bob, "alice", "bob")))

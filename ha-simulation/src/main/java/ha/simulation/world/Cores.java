@@ -36,7 +36,7 @@ final class Cores {
             definitions.cluster(),
             electorate(world, machine, definitions),
             text -> library.definitions(text).map(d -> electorate(world, machine, d)),
-text -> library.definitions(text).map(d -> d.cluster().lease()),
+            text -> library.definitions(text).map(d -> d.cluster().lease()),
             world.unsafe());
     return new NodeCore(
         config,

@@ -86,8 +86,8 @@ public final class RestoreCommand implements Callable<Integer> {
     if (plan.isForTheService()) {
       StartAtBoot.enable()
           .ifPresentOrElse(
-              why -> page.add(Line.WARNING, "had will not start at boot yet: " + why),
-              () -> page.add(Line.GOOD, "had will start at boot"));
+              why -> page.add(Line.WARNING, "the daemon will not start at boot yet: " + why),
+              () -> page.add(Line.GOOD, "the daemon will start at boot"));
     }
     context.print(page.add("When all nodes are restored, run: systemctl enable --now had"));
     return ExitCode.OK;
@@ -145,7 +145,7 @@ public final class RestoreCommand implements Callable<Integer> {
             "this node still has a cluster state in " + ledger + ", so nothing was changed",
             Fix.run("systemctl", "start", "had").after("to continue with that state, run"),
             Fix.hactl("config", "rollback", "REVISION")
-                .after("to return to an earlier configuration, start had and run"));
+                .after("to return to an earlier configuration, start the daemon and run"));
       }
     }
   }

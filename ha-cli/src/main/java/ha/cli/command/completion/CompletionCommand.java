@@ -29,7 +29,8 @@ public final class CompletionCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "bash|zsh|fish|names",
       description =
-          "The shell. The scripts use the value names to get the names of nodes and resources.")
+          "The shell. The scripts pass the special value 'names' to get the names of nodes and"
+              + " resources.")
   private String what = "";
 
   public CompletionCommand(Context context) {

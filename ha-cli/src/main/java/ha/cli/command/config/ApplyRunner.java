@@ -84,7 +84,8 @@ final class ApplyRunner {
       DefinitionsFile file, ApplyAnswer dry, String reason, boolean alwaysAsk, Runnable committed) {
     List<String> failures = dry.plan().failures();
     if (!failures.isEmpty() && (preview.dryRun() || preview.strict())) {
-      String last = "failure predicted, nothing was changed: " + String.join("; ", failures);
+      String last =
+          "a failure is predicted, so nothing was changed: " + String.join("; ", failures);
       context.show(dry, page -> show(page, file, dry).add(Line.BAD.plus(last)));
       return preview.strict() ? ExitCode.FAILED : ExitCode.OK;
     }
@@ -111,8 +112,8 @@ final class ApplyRunner {
     committed.run();
     if (!unused.isEmpty() && !context.json()) {
       String hint =
-          "These password files are no longer used. Delete them on every node, unless you may roll"
-              + " back: ";
+          "These password files are no longer used. Delete them on every node, unless you need them"
+              + " for a rollback: ";
       context.print(context.page().remark(hint + String.join(", ", unused)));
     }
     String text = "revision " + done.revision().orElseThrow() + " is active";

@@ -112,7 +112,7 @@ public record ResourceEditCommands(Context context) {
       if (equals <= 0) {
         throw invalid(
             "expected KEY=VALUE, but got '" + argument + "'",
-            "write it as in address=10.0.0.101, without spaces around the equals sign");
+            "use a form such as address=10.0.0.101, without spaces around the equals sign");
       }
       String key = argument.substring(0, equals);
       if (values.put(key, argument.substring(equals + 1)) != null) {

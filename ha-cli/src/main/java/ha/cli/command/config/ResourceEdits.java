@@ -64,7 +64,7 @@ final class ResourceEdits {
           Kind.USAGE,
           RequestError.INVALID_ARGUMENT,
           "'" + group.get() + "' is the name of a resource that is not a group",
-          Fix.advice("give --group the name of a group, or a new name"));
+          Fix.advice("set --group to the name of an existing group, or to a new name"));
     }
     edit =
         edit.put(

@@ -63,7 +63,7 @@ public final class CancelCommand implements Callable<Integer> {
         throw new CommandFailure(
             Kind.REFUSED,
             RequestError.UPGRADE_REQUIRED,
-            "the leader runs an older version of had, which cannot cancel requests",
+            "the leader runs an older version of the daemon, which cannot cancel requests",
             Fix.hactl("upgrade"),
             Fix.advice("wait until the request expires"));
       }

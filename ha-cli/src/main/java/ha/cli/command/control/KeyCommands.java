@@ -127,8 +127,8 @@ public record KeyCommands(Context context) {
                   Line.WARNING,
                   Line.of(
                           node
-                              + " still has the old key and cannot rejoin. Before you start had"
-                              + " there,")
+                              + " still has the old key and cannot rejoin. Before you start the"
+                              + " daemon there,")
                       .plus(" copy /etc/had/key to it from another node"));
             }
           });

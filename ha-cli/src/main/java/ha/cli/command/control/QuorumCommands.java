@@ -120,7 +120,7 @@ public record QuorumCommands(Context context) {
       String names = String.join(",", waited.stream().map(NodeName::value).toList());
       String typed =
           runner.canAsk()
-              ? context.ask("Type the names of the nodes that are off (" + names + "): ")
+              ? context.ask("Type the names of the nodes that are powered off (" + names + "): ")
               : "";
       if (waited.isEmpty() || !typed.replace(" ", "").equals(names)) {
         throw new CommandFailure(

@@ -69,9 +69,9 @@ public final class DrbdResolveCommand implements Callable<Integer> {
     if (own.isPrimary()) {
       throw refused(
           "the replica on this node is promoted. First stop the resources that use it (hactl stop)."
-              + " Do not migrate a VM live, because it would continue on the other data and corrupt"
-              + " it",
-          "run hactl standby %s and hactl unstandby %s, so that the replica returns unpromoted; then repeat this command"
+              + " Do not migrate a VM live, because it would continue to run on the other node's"
+              + " data and corrupt it",
+          "run hactl standby %s and hactl unstandby %s, so that the replica restarts without being promoted; then repeat this command"
               .formatted(here, here));
     }
     String reason = runner.requiredReason("why the data of " + here + " is discarded");

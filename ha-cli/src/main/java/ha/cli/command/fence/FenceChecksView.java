@@ -48,8 +48,8 @@ record FenceChecksView(FenceChecks checks) {
     if (measured.isEmpty() && devices().stream().anyMatch(d -> d.proof() != Proof.NOT_NEEDED)) {
       page.add(
           Line.WARNING,
-          "The device's identity and latency were not recorded. This requires that the node is"
-              + " online before the test and that all nodes run the current version.");
+          "The device's identity and latency were not recorded. They are recorded only if the node"
+              + " is online before the test and all nodes run the current version.");
     }
     checks.warnings().forEach(warning -> warning(page, warning));
   }
@@ -103,13 +103,16 @@ record FenceChecksView(FenceChecks checks) {
   private void identity(Page page, Check device) {
     String belongs = device.device() + " belongs to " + checks.node();
     String test =
-        "never proved by a real test: hactl fence test " + checks.node() + " --power-cycle";
+        "never tested with a power cycle; to test it, run: hactl fence test "
+            + checks.node()
+            + " --power-cycle";
     Optional<Duration> latency = device.identity().flatMap(FenceIdentity::latency);
     String took = latency.map(d -> "; power-off latency " + Times.precise(d)).orElse("");
     switch (device.proof()) {
       case UNPROVEN ->
           page.add(Line.WARNING, "cannot tell whether " + belongs + took + "; " + test);
-      case GUID -> page.add(Line.GOOD, belongs + " by its system GUID" + took + "; " + test);
+      case GUID ->
+          page.add(Line.GOOD, belongs + " according to its system GUID" + took + "; " + test);
       case REAL_FENCE -> page.add(Line.GOOD, belongs + ", proved by a real fence" + took);
       case NOT_NEEDED -> {}
     }

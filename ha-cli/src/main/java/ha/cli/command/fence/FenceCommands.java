@@ -115,15 +115,17 @@ public record FenceCommands(Context context) {
   @Command(
       name = "confirm",
       description =
-          "Confirm manually that a lost node is powered off, when no fence device can. Its"
-              + " resources then start on other nodes.")
+          "Confirm manually that a lost node is powered off, when no fence device can confirm it."
+              + " The node's resources then start on other nodes.")
   private final class Confirm implements Callable<Integer> {
     private static final Duration TO_LEAD = Duration.ofSeconds(10);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
     @Mixin private final RequestOptions options = new RequestOptions();
 
-    @Parameters(paramLabel = "NODE", description = "The node that you have verified to be off.")
+    @Parameters(
+        paramLabel = "NODE",
+        description = "The node that you have verified to be powered off.")
     private NodeName node = new NodeName("none");
 
     @Override

@@ -73,7 +73,7 @@ record FenceDiskCommands(Context context) {
         names = "--loss-timeout",
         paramLabel = "TIME",
         description =
-            "The disk counts as lost after this time without a successful read (default: 5s).")
+            "The disk is considered lost after this time without a successful read (default: 5s).")
     private Duration lossTimeout = Duration.ofSeconds(5);
 
     @Option(names = "--yes", description = "Overwrite a disk that is already initialized.")
@@ -130,7 +130,7 @@ record FenceDiskCommands(Context context) {
                     + (header.cluster().isEmpty() ? "" : " of cluster " + header.cluster())
                     + ", initialized "
                     + Times.moment(header.created(), context.zone())
-                    + ", lost after "
+                    + ", considered lost after "
                     + Times.precise(header.lossTimeout()));
             Table table = Table.of(3);
             for (Slot slot : listing.slots()) {

@@ -32,8 +32,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "password",
     description = {
-      "Change the password of a fence device on all nodes. They keep the old password until the new"
-          + " one works.",
+      "Change the password of a fence device on all nodes. The nodes keep the old password until"
+          + " the new one works.",
       "The password is read from a prompt or from standard input. Without quorum, it is changed"
           + " only on this node."
     })

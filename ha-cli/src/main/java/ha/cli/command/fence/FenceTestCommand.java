@@ -186,7 +186,7 @@ final class FenceTestCommand implements Callable<Integer> {
                   + " was powered off by "
                   + done.by()
                   + FenceCommands.took(done)
-                  + ", confirmed off, and sent a power-on command");
+                  + "; the power-off was confirmed, and a power-on command was sent");
       case FAILED, UNDER_WAY -> new Verdict(false, node + " is not off: " + done.detail());
     };
   }

@@ -133,7 +133,7 @@ public final class OutagesCommand implements Callable<Integer> {
     Outage outage = item.outage();
     Outage.Phases phases = item.phases();
     if (outage.awaitsFencing()) {
-      return "; waiting until " + outage.node() + " is confirmed off";
+      return "; waiting until " + outage.node() + " is confirmed to be powered off";
     }
     String resumed = outage.resumedOn().map(node -> "; resumed on " + node).orElse("");
     return outage.detected().isEmpty()

@@ -210,7 +210,7 @@ final class NodeUpgrade {
                     t -> ", until " + Times.clock(t, context.zone()) + ", when the node is fenced")
                 .orElse(""),
         Fix.hactl("upgrade")
-            .after("on " + node + ", check journalctl -u had and start had, then run"));
+            .after("on " + node + ", check journalctl -u had and start the daemon, then run"));
   }
 
   private static void stop(ApiError why) {

@@ -28,7 +28,8 @@ public final class UpgradeCommand implements Callable<Integer> {
   private static final List<String> CONSEQUENCES =
       List.of(
           "The daemons are restarted one at a time. Resources keep running, but are not monitored"
-              + " and cannot fail over during the few seconds of their node's restart.");
+              + " and cannot fail over for the few seconds in which the daemon on their node"
+              + " restarts.");
 
   private final Context context;
 

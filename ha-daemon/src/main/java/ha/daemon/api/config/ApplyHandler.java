@@ -163,9 +163,9 @@ public final class ApplyHandler {
       throw new Refusal(
           Kind.REFUSED,
           RequestError.UPGRADE_REQUIRED,
-          what + " is not supported until every node runs a newer version of had",
+          what + " is not supported until every node runs a newer version of the daemon",
           Fix.hactl("status")
-              .after("upgrade the nodes with an older version, which are listed by"));
+              .after("upgrade the nodes that run an older version; to list them, run"));
     }
   }
 

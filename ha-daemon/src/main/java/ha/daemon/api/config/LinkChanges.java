@@ -18,8 +18,9 @@ public final class LinkChanges {
    * still runs there.
    */
   public static final String RESTART =
-      "run hactl maintenance on; stop had on all nodes (with three or more nodes, stop those"
-          + " without resources last); start had on all nodes; run hactl maintenance off";
+      "run hactl maintenance on; stop the daemon on all nodes (with three or more nodes, stop it"
+          + " last on the nodes that run no resources); start the daemon on all nodes; run hactl"
+          + " maintenance off";
 
   private LinkChanges() {}
 
@@ -54,7 +55,7 @@ public final class LinkChanges {
         ApplyWarning.RESTART_REQUIRED,
         Finding.Severity.WARNING,
         position,
-        message + "; a node that restarts alone cannot reach the others",
+        message + "; if you restart only one daemon, it cannot reach the others",
         "",
         RESTART);
   }

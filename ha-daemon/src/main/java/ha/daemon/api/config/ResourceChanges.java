@@ -84,8 +84,8 @@ final class ResourceChanges {
                   + kept
                   + " still runs on "
                   + node.getKey()
-                  + ", where had is stopped: a second copy could start",
-              Fix.advice("start had on " + node.getKey() + " and apply again"),
+                  + ", where the daemon is stopped: a second copy could start",
+              Fix.advice("start the daemon on " + node.getKey() + " and apply again"),
               Fix.hactl("fence", "confirm", node.getKey()).after("power the node off and run"));
         }
       }

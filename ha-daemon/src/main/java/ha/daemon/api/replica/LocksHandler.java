@@ -62,7 +62,7 @@ final class LocksHandler {
       case FENCED -> known(Word.OFF, peer + " is off");
       case LEFT -> left(peer, situation.record().node(peer));
       case MEMBER, LEAVING -> member(node, peer);
-      case JOINING, LOST, UNSEEN -> known(Word.WAIT, peer + " is not known to be off");
+      case JOINING, LOST, UNSEEN -> known(Word.WAIT, peer + " is not known to be powered off");
     };
   }
 

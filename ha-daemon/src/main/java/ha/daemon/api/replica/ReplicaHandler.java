@@ -76,7 +76,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
       throw new Refusal(
           Kind.NOT_FOUND,
           RequestError.FENCE_PEER_UNKNOWN,
-          "the DRBD resource '" + device + "' is used by no cluster resource, or by more than one",
+          "the DRBD resource '" + device + "' is not used by exactly one cluster resource",
           Fix.advice(
               "configure exactly one resource with the agent drbd and the parameter resource: "
                   + device));
@@ -85,7 +85,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     if (isOutsider(resource, request.peer())) {
       // Nothing is promoted there, so nothing has to be noted before the writing goes on.
       requireFitToGoOn(resource, call.askedAt());
-      String text = "this cluster promotes nothing on " + request.peer();
+      String text = "this cluster does not promote any resource on " + request.peer();
       return Considered.answered(new FencePeerAnswer(Word.OUTDATED, epoch(), text));
     }
     requireOther(request.peer(), "drbd.conf");
@@ -206,7 +206,8 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     OperatorOverride fence = situation.fence(peer, FenceMode.REBOOT);
     return new Considered.ToRecord(
         List.of(
-            set(behind, reason), set(fence, resource + " lost its peer while both were promoted")),
+            set(behind, reason),
+            set(fence, resource + " lost its peer while both replicas were promoted")),
         wait(
             behind.epoch(),
             "both replicas of " + resource + " are promoted: " + peer + " will be fenced"));
@@ -234,7 +235,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     return switch (situation.standing(peer)) {
       case FENCED, LEFT -> new FencePeerAnswer(Word.OFF, epoch, peer + " is off");
       case MEMBER, LEAVING -> member(resource, peer, epoch);
-      case JOINING, LOST, UNSEEN -> wait(epoch, peer + " is not known to be off");
+      case JOINING, LOST, UNSEEN -> wait(epoch, peer + " is not known to be powered off");
     };
   }
 

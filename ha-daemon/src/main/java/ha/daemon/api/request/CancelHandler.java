@@ -57,7 +57,7 @@ record CancelHandler(ApiView situation, Definitions definitions, String author) 
   private void requireNotStarted(NodeName node) throws Refusal {
     NodeFact fact = situation.record().node(node);
     if (situation.record().isFenceOrdered(node, fact.incarnation())) {
-      throw notCancelable(node, "the fence has already been ordered");
+      throw notCancelable(node, "fencing has already started");
     }
     if (fact.standing() != Standing.MEMBER) {
       throw notCancelable(node, "the node is not online");
@@ -66,7 +66,7 @@ record CancelHandler(ApiView situation, Definitions definitions, String author) 
         situation.plan().actions().stream()
             .anyMatch(action -> action instanceof PlannedAction.Fence f && f.node().equals(node));
     if (planned || !(situation.isSettled() || situation.inMaintenance(definitions))) {
-      throw notCancelable(node, "the cluster may be about to order the fence");
+      throw notCancelable(node, "the cluster may be about to start fencing");
     }
   }
 

@@ -63,7 +63,10 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
     entries.add(new LedgerEntry.OverrideSet(situation.at(), request, author, o.reason()));
     boolean earlier = o.mode() != FenceMode.OFF && StaysOff.isRequested(situation.record(), node);
     return accepted(
-        entries, node + " will be fenced" + (earlier ? " and stay off, as requested earlier" : ""));
+        entries,
+        node
+            + " will be fenced"
+            + (earlier ? " and will stay powered off, as requested earlier" : ""));
   }
 
   /** The node is fenced already, but the cluster may be about to power it on again. */
@@ -84,7 +87,7 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
       throw new Refusal(
           Kind.REFUSED,
           RequestError.NODE_NOT_OFF,
-          node + " is not off: it is online and responds",
+          node + " is not powered off: it is online and responds",
           Fix.hactl("standby", node),
           Fix.hactl("fence", "now", node));
     }
@@ -94,7 +97,7 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
       return keepOff(node, reason);
     }
     if (left) {
-      return accepted(List.of(), node + " is already known to be off");
+      return accepted(List.of(), node + " is already known to be powered off");
     }
     return accepted(
         List.of(

@@ -40,10 +40,10 @@ public record LeaderlessRequests(ApiView situation, String author) {
       throw new Refusal(
           Kind.NO_QUORUM,
           RequestError.NO_LEADER,
-          "the cluster has no quorum, so it cannot record that %s is off, and may power it on later"
+          "the cluster has no quorum, so it cannot record that %s is powered off, and it may power that node on later"
               .formatted(node),
           Fix.advice(
-              "restore the quorum and repeat the command; disconnect the power of %s to keep it off until then"
+              "restore the quorum and repeat the command; until then, disconnect %s from power so that it stays off"
                   .formatted(node)));
     }
     return new Considered.Leaderless(
@@ -95,7 +95,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
       throw new Refusal(
           Kind.REFUSED,
           RequestError.NODE_NOT_OFF,
-          node + " is the node that you are connected to, so it is not off",
+          node + " is the node that you are connected to, so it is not powered off",
           Fix.advice("name the other node"));
     }
     if (!known.contains(node)) {
@@ -106,7 +106,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
       throw new Refusal(
           Kind.REFUSED,
           RequestError.NODE_NOT_OFF,
-          node + " is not off: it still responds",
+          node + " is not powered off: it still responds",
           Fix.hactl("status").after("check the logs of both nodes, and run"));
     }
     return new ApiEffect.VouchOff(node, author, reason);

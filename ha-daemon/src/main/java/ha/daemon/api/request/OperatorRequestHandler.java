@@ -83,7 +83,9 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
       throw new Refusal(
           Kind.USAGE,
           RequestError.REQUEST_TOO_LARGE,
-          "the reasons of all active overrides would exceed " + MAX_ALL_REASONS + " characters",
+          "the total length of the reasons for all active overrides would exceed "
+              + MAX_ALL_REASONS
+              + " characters",
           Fix.advice("give a reason of at most " + SHORT_REASON + " characters"),
           Fix.advice("remove other overrides"));
     }
@@ -230,7 +232,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   private String stillAway(NodeName node) {
     return DaemonAbsence.is(situation.record().node(node))
         ? "; its daemon is still stopped, and the cluster waits indefinitely for its resources."
-            + " Start had on "
+            + " Start the daemon on "
             + node
             + ", or run: hactl fence now "
             + node

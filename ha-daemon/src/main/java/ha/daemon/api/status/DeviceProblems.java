@@ -106,7 +106,7 @@ public interface DeviceProblems {
     public List<Fix> fixes() {
       return List.of(
           Fix.advice(
-              "set watchdog-timeout to at least %s in had.yaml on %s, then restart had there"
+              "set watchdog-timeout to at least %s in had.yaml on %s, then restart the daemon there"
                   .formatted(Durations.text(needed), node)));
     }
   }

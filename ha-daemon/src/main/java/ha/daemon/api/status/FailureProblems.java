@@ -129,7 +129,8 @@ public interface FailureProblems {
 
     @Override
     public String next() {
-      return "the cluster restarts it there; with a lower migration-threshold it would move";
+      return "the cluster restarts it there; with a lower migration-threshold, the cluster would"
+          + " move it to another node";
     }
 
     @Override

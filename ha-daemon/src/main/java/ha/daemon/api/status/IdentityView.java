@@ -93,7 +93,7 @@ public record IdentityView(ApiView situation, Definitions definitions) {
       implements Described {
     @Override
     public String text() {
-      return "%s cleared the suspicion of %s: %s".formatted(author, devices, reason);
+      return "%s marked %s as trusted again: %s".formatted(author, devices, reason);
     }
   }
 

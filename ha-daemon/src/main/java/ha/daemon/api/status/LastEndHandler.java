@@ -86,7 +86,7 @@ public final class LastEndHandler {
       return answer(
           Cause.UNKNOWN,
           Optional.of(fatal.get().at()),
-          "%s lost power right after it sent a power-off to %s: that is probably the BMC of %1$s"
+          "%s lost power right after it sent a power-off command to %s: that device is probably the BMC of %1$s"
               .formatted(node, fatal.get().text()));
     }
     if (fence.isPresent() && !fence.get().wasOffBefore()) {
@@ -183,7 +183,8 @@ public final class LastEndHandler {
       return answer(
           Cause.NONE,
           Optional.empty(),
-          node + " is running, and its black box has no record of an earlier run");
+          node
+              + " is running, and its black box (local event log) has no record of an earlier run");
     }
     Optional<Instant> since = Optional.of(fact.since());
     return switch (fact.standing()) {
@@ -214,7 +215,7 @@ public final class LastEndHandler {
     return answer(
         Cause.LOST,
         Optional.of(since),
-        "%s is lost and not confirmed off: %s. Its black box will show the cause when it is back"
+        "%s is lost and not confirmed off: %s. When the node is back, its black box (local event log) will show the cause"
             .formatted(node, fact.detail()));
   }
 
@@ -244,7 +245,7 @@ public final class LastEndHandler {
               "black box",
               b.sameBoot()
                   ? "the daemon started again, without a reboot"
-                  : "the daemon started again, after a boot"));
+                  : "the daemon started again, after a reboot"));
     });
     all.sort(Comparator.comparing(Known::at));
     return all.subList(Math.max(0, all.size() - FACTS), all.size());
@@ -262,7 +263,7 @@ public final class LastEndHandler {
           case WATCHDOG_SPARED -> "the daemon feeds the watchdog again";
           case WATCHDOG_ENDED -> "the watchdog was disarmed";
           case FENCE_ORDERED -> "the cluster decided to fence this node";
-          case DISOWNED -> "the cluster considers this node off";
+          case DISOWNED -> "the cluster considers this node powered off";
           case ENDED -> "clean shutdown";
           case BROKE -> "bug";
           case POWER_OFF_BEGINS -> "sending a power-off";

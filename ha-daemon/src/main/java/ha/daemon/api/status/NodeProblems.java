@@ -31,7 +31,8 @@ public interface NodeProblems {
 
     @Override
     public List<Fix> fixes() {
-      return List.of(Fix.advice("install the newer version on all nodes and restart had"));
+      return List.of(
+          Fix.advice("install the newer version on all nodes and restart their daemons"));
     }
   }
 
@@ -73,7 +74,7 @@ public interface NodeProblems {
     public String next() {
       return state == OfflineState.POWERING_ON
           ? "it is being powered on"
-          : "it rejoins when had starts there";
+          : "it rejoins when its daemon starts";
     }
 
     @Override
@@ -81,10 +82,13 @@ public interface NodeProblems {
       return List.of(
           Fix.advice(
               switch (state) {
-                case SHUT_DOWN -> "boot " + node + ", or start had on it";
+                case SHUT_DOWN -> "boot " + node + ", or start the daemon on it";
                 case FENCED -> "power " + node + " on";
                 case POWERING_ON, BOOTING, OVERDUE ->
-                    "if " + node + " does not rejoin, check that it has booted and had is running";
+                    "if "
+                        + node
+                        + " does not rejoin, check that it has booted and that its daemon is"
+                        + " running";
               }));
     }
 
@@ -103,7 +107,7 @@ public interface NodeProblems {
 
     @Override
     public String next() {
-      return "it joins when had starts there";
+      return "it joins when its daemon starts";
     }
 
     @Override

@@ -19,7 +19,7 @@ public interface ServiceProblems {
 
     @Override
     public String next() {
-      return "the operation starts when that has changed";
+      return "the operation starts when this reason no longer applies";
     }
 
     @Override

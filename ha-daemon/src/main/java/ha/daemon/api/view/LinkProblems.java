@@ -225,7 +225,8 @@ public interface LinkProblems {
     @Override
     public List<Fix> fixes() {
       return List.of(
-          Fix.advice("upgrade had on " + node + " if it is older than on the other nodes"),
+          Fix.advice(
+              "upgrade the daemon on " + node + " if its version is older than on the other nodes"),
           rotateKey());
     }
   }

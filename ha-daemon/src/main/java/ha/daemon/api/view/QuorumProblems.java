@@ -121,7 +121,7 @@ public interface QuorumProblems {
     @Override
     public List<Fix> fixes() {
       return List.of(
-          Fix.advice("free space on the state disk of " + node + ", or make it writable again"));
+          Fix.advice("free up space on the state disk of " + node + ", or make it writable again"));
     }
   }
 

@@ -331,7 +331,8 @@ final class Execution {
       if (waits && !transition.awaits(node) && isOwnedUp(node, view, step)) {
         step.say(
             node
-                + " may leave; resources that must not or could not be stopped keep running there");
+                + " may leave; resources keep running there if stopping them is not allowed or has"
+                + " failed");
         release(node, step);
       }
     });

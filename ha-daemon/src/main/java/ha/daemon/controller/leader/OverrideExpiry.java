@@ -103,7 +103,7 @@ public final class OverrideExpiry {
     return switch (fact.override()) {
       case OperatorOverride.Restart restart ->
           leadership.areStopsSettled() && isStopped(restart.resource(), leadership.prepared(), view)
-              ? Optional.of("stopped everywhere, starting again")
+              ? Optional.of("the resource has stopped on all nodes and is starting again")
               : Optional.empty();
       case OperatorOverride.FenceWanted _
           when FenceRequests.isInterruptedTest(view.record(), fact, now.wall()) ->

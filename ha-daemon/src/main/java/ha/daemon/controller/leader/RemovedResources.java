@@ -144,7 +144,7 @@ final class RemovedResources {
   private Fix remedy(Orphan orphan) {
     if (!members.containsKey(orphan.node())) {
       return Fix.hactl("fence", "confirm", orphan.node(), "--reason", "REASON")
-          .after("start had on " + orphan.node() + "; or, if the node is off");
+          .after("start the daemon on " + orphan.node() + "; or, if the node is powered off");
     }
     if (!orphan.history().isEmpty() && orphan.history().getLast().operation().equals("stop")) {
       return Fix.hactl("cleanup", orphan.resource().base())

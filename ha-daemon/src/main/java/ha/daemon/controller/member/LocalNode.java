@@ -149,7 +149,7 @@ public final class LocalNode {
           one.operation()
               + " of "
               + one.resource()
-              + " did not complete before had restarted; the resource must be stopped");
+              + " did not complete before the daemon restarted; the resource must be stopped");
       restore(one.asFailedProbe());
     }
   }

@@ -42,8 +42,8 @@ public final class UncleanExit {
       step.say(
           "cannot leave yet: "
               + stuck
-              + " cannot be stopped, is in maintenance mode, or may still be migrated here;"
-              + " unless that changes, this daemon exits without a clean shutdown in "
+              + " cannot be stopped, is in maintenance mode, or may still be migrating to this"
+              + " node. Unless that changes, this daemon exits without a clean shutdown in "
               + (ledByOthers ? LED : ALONE).toMinutes()
               + " min");
     }

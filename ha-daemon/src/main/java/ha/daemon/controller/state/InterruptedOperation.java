@@ -55,7 +55,7 @@ public record InterruptedOperation(ResourceId resource, AgentRef agent, String o
             Status.DONE,
             mayBePromoted ? OcfExitCode.FAILED_PROMOTED : OcfExitCode.GENERIC_ERROR,
             OcfExitCode.NOT_RUNNING,
-            operation + " did not complete before had restarted"),
+            operation + " did not complete before the daemon restarted"),
         OperationRecord.Timing.of(Optional.empty(), Optional.empty()));
   }
 }

@@ -201,8 +201,10 @@ public final class AgentAdapter implements AutoCloseable {
   }
 
   public void cancelQueued() {
-    requests.execute(
-        () -> executor.cancelQueued("this node's lease changed before the operation could start"));
+    requests.execute(() ->
+        executor.cancelQueued(
+            "this node's lease (its permission to run operations) changed before the operation"
+                + " could start"));
   }
 
   @Override

@@ -54,7 +54,8 @@ final class OperationJournal {
               new InterruptedOperation(action.resource(), action.agent(), action.operation())));
     } catch (IOException e) {
       LOG.warn(
-          "Cannot record the {} of {}. If had dies now, the resource is probed but not stopped: {}",
+          "Cannot record the {} of {}. If the daemon crashes now, the resource will be probed but"
+              + " not stopped: {}",
           action.operation(),
           action.resource(),
           e.toString());

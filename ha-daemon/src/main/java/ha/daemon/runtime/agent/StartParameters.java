@@ -113,8 +113,8 @@ final class StartParameters {
           action.base(), Json.text(new Started(action.agent(), common, action.ownParameters())));
     } catch (IOException e) {
       LOG.warn(
-          "Cannot record the start parameters of {}, so its stop will use the parameters that are"
-              + " current then: {}",
+          "Cannot record the start parameters of {}, so the stop operation will use the parameters"
+              + " that are configured at that time: {}",
           action.base(),
           e.toString());
     }

@@ -1,6 +1,5 @@
 package ha.daemon.runtime.config;
 
-import java.time.Duration;
 import ha.agents.DefaultTimeouts;
 import ha.membership.ledger.Electorate;
 import ha.model.definition.Definitions;
@@ -8,6 +7,7 @@ import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
 import ha.model.yaml.read.AgentCatalog;
 import ha.policy.options.QuartzCron;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Reads definitions as the daemon does everywhere. */

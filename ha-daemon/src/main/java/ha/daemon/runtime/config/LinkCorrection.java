@@ -84,8 +84,8 @@ public final class LinkCorrection {
           .ifPresent(reason -> {
             rejected = current.number();
             LOG.warn(
-                "cannot write the addresses from had --set-links into the configuration: {}. They"
-                    + " stay in use; correct the links with hactl config edit",
+                "cannot write the addresses set with 'had --set-links' into the configuration: {}."
+                    + " They stay in use; correct the links with hactl config edit",
                 reason);
           });
     }

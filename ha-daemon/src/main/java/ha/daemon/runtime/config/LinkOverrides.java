@@ -35,7 +35,7 @@ public record LinkOverrides(List<Change> changes) {
     try {
       return Files.exists(file) ? Json.read(Files.readAllBytes(file), LinkOverrides.class) : NONE;
     } catch (IllegalArgumentException e) {
-      throw new IOException(file + " is damaged; delete it and run had --set-links again", e);
+      throw new IOException(file + " is damaged; delete it and run 'had --set-links' again", e);
     }
   }
 

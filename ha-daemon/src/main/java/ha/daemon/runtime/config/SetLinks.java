@@ -46,7 +46,7 @@ public final class SetLinks {
       out.println(node.getKey() + "=" + String.join(",", used) + before);
     }
     if (!arguments.isEmpty()) {
-      out.println("Run the same command on every node, then start had on all of them.");
+      out.println("Run the same command on every node, then start the daemon on all of them.");
       out.println("The cluster updates its configuration as soon as it has quorum.");
     }
   }

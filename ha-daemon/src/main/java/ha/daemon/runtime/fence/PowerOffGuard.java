@@ -154,7 +154,8 @@ final class PowerOffGuard {
       // With several supplies, the node runs until the last one is off.
       return single
           ? FenceResult.failed(
-              Cause.TIMEOUT, "the device reported off, but " + node + " is still online")
+              Cause.TIMEOUT,
+              "the device reported that the power is off, but " + node + " is still online")
           : result;
     }
     boolean off = single || SwapCheck.read(node, guarded.all(), READ_TIMEOUT) == PowerState.OFF;

@@ -89,7 +89,7 @@ public final class SwapCheck {
     }
     return isArmed() && isOffButOnline(self, devices.apply(self), QUICK)
         ? Optional.of(
-            "%s is probably the BMC of %s: the fence device of %2$s reports off although %2$s runs"
+            "%s is probably the BMC of %s: the fence device of %2$s reports that the power is off, although %2$s is running"
                 .formatted(level.names(), self))
         : Optional.empty();
   }
@@ -107,8 +107,8 @@ public final class SwapCheck {
     }
     return requested.equals(self) && power != PowerState.ON
         ? Optional.of(
-            ("%s may be the BMC of %s: %s was lost while %2$s was to be fenced, and the fence"
-                    + " device of %2$s does not report on")
+            ("%s may be the BMC of %s: %s was lost while %2$s was about to be fenced, and the fence"
+                    + " device of %2$s does not report that the power is on")
                 .formatted(level.names(), self, level.node()))
         : Optional.empty();
   }

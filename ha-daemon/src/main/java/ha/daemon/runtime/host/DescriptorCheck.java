@@ -56,7 +56,7 @@ final class DescriptorCheck implements AutoCloseable {
   private static HostProblem problem(String detail) {
     long pid = ProcessHandle.current().pid();
     return new HostProblem(
-        "had is running out of file descriptors: " + detail,
+        "the daemon is running out of file descriptors: " + detail,
         "without free descriptors, operations fail and the node may be fenced",
         ("see what is open (ls -l /proc/%d/fd), then raise the limit (prlimit --pid %1$d"
                 + " --nofile=524288, and LimitNOFILE in had.service)")

@@ -95,7 +95,7 @@ public final class StateDiskCheck {
     return new HostProblem(
         "the state directory " + directory + " cannot be written: " + reason(cause),
         FENCED,
-        ("free space or inodes (df -h %s; df -i %1$s); if the file system is read-only, find the"
+        ("free up space or inodes (df -h %s; df -i %1$s); if the file system is read-only, find the"
                 + " cause with dmesg and repair it")
             .formatted(quoted));
   }
@@ -114,7 +114,7 @@ public final class StateDiskCheck {
     return new HostProblem(
         "the file system of the state directory " + directory + " is nearly full",
         FENCED,
-        "free space on it: df -h " + quoted);
+        "free up space on it: df -h " + quoted);
   }
 
   private HostProblem hanging() {

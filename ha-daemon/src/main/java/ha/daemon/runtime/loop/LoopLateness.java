@@ -39,7 +39,7 @@ final class LoopLateness {
     if (late > latestNanos) {
       latestNanos = late;
       duringLatest =
-          "its longest step in that time took %d ms (%s)"
+          "the longest processing step during that time took %d ms (%s)"
               .formatted(Duration.ofNanos(longestNanos).toMillis(), longest);
     }
     longestNanos = 0;

@@ -256,7 +256,8 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
     });
     troubles.keySet().stream()
         .filter(link -> !now.containsKey(link))
-        .forEach(link -> LOG.info("{}: no longer degraded (healthy or down)", link));
+        .forEach(link ->
+            LOG.info("{}: no longer degraded (the link is now either healthy or down)", link));
     troubles = now;
   }
 

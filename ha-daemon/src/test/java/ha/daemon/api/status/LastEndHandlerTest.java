@@ -117,7 +117,7 @@ final class LastEndHandlerTest extends HandlerScene {
             "lost contact with the cluster: alice is not heard",
             "bob lost: no beats for 1 s",
             "bob is off: read as off (pdu)",
-            "the daemon started again, after a boot");
+            "the daemon started again, after a reboot");
   }
 
   @Test

@@ -80,9 +80,9 @@ class DescriptorCheckTest {
         .containsExactly(
             "fine",
             "processes are unknown",
-            "had is running out of file descriptors: Too many open files",
-            "had is running out of file descriptors: it uses nearly all of the 512 that it may"
-                + " open",
+            "the daemon is running out of file descriptors: Too many open files",
+            "the daemon is running out of file descriptors: it uses nearly all of the 512 that it"
+                + " may open",
             "fine");
     assertThat(process.waitFor()).isZero();
   }

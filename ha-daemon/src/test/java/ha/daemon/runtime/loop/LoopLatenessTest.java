@@ -20,8 +20,8 @@ class LoopLatenessTest {
 
     assertThat(lateness.ticked(0, 2_000 * MILLI, TICK))
         .contains(
-            "this daemon was stalled for 2500 ms and sent no heartbeats; its longest step in that"
-                + " time took 1900 ms (WokenUp)");
+            "this daemon was stalled for 2500 ms and sent no heartbeats; the longest processing"
+                + " step during that time took 1900 ms (WokenUp)");
   }
 
   @Test

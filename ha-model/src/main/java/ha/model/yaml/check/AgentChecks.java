@@ -56,7 +56,7 @@ final class AgentChecks {
         notRun(
             primitive.position(),
             "'" + primitive.id() + "' runs inside the containers of '" + resource.id() + "'",
-            "let the image start the service, and remove run");
+            "let the image start the service, and remove the key 'run'");
       } else {
         remoteNodes(primitive);
       }
@@ -183,7 +183,7 @@ final class AgentChecks {
       notRun(
           primitive.position(),
           "'" + primitive.id() + "' is a connection to a remote node",
-          "run had on that node, and add it to the cluster as a member");
+          "run the had daemon on that node, and add the node to the cluster as a member");
     } else if (AttributeSet.withoutRule(primitive.options(), OptionNames.Resource.REMOTE_NODE)
         .isPresent()) {
       notRun(
@@ -203,7 +203,7 @@ final class AgentChecks {
     context.findings.warning(
         FindingCode.CONFIG_SIMULATION_ONLY,
         position,
-        what + "; this can be simulated, but had cannot run resources there",
+        what + "; this can be simulated, but the cluster cannot run resources there",
         "resources that run on cluster members",
         fix);
   }

@@ -76,8 +76,8 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
         findings.warning(
             FindingCode.CONFIG_FENCING_DISABLED,
             context.clusterPlaces.getOrDefault(OptionNames.Cluster.FENCING, node.position()),
-            "fencing is disabled: the resources of a lost node stay down until the node"
-                + " returns or an administrator confirms that it is off",
+            "fencing is disabled: the resources of a lost node stay down until the node returns or"
+                + " an administrator confirms that it is powered off",
             "fencing enabled, with a fence device for each node",
             bare.isEmpty()
                 ? "remove fencing: false"
@@ -94,7 +94,10 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
           "define a device under fence-devices and add fence: [NAME] to this node"
               + (needed ? ", or set requires: quorum on resources that share no data" : "");
       String why =
-          needed ? ", because resources fail over only after a lost node is confirmed off" : "";
+          needed
+              ? ", because resources fail over only after a lost node is confirmed to be powered"
+                  + " off"
+              : "";
       findings.add(
           FindingCode.CONFIG_NO_FENCE_DEVICE,
           needed,
@@ -177,7 +180,7 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
           device.position(),
           "fence device '"
               + device.id()
-              + "' cannot confirm that a node is off: "
+              + "' cannot confirm that a node is powered off: "
               + device.agent()
               + " "
               + known.get().why(),
@@ -255,8 +258,10 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
             + "' fences a virtual machine; a live migration or snapshot can pause the VM for"
             + " longer than the failure detection timeout ("
             + Durations.text(detection)
-            + ") and get it fenced",
-        "a detection of at least " + Durations.text(ENOUGH) + " if nodes are virtual machines",
+            + ") and cause it to be fenced",
+        "a failure detection timeout of at least "
+            + Durations.text(ENOUGH)
+            + " if nodes are virtual machines",
         "write detection: 10s under cluster");
   }
 
@@ -332,7 +337,9 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
               + ", fence-timeout "
               + Durations.text(fencing)
               + "), and longer if an administrator must confirm it",
-          "a long " + key + ", which does not delay recovery after a node is confirmed off",
+          "a long "
+              + key
+              + ", which does not delay recovery after a node is confirmed to be powered off",
           "set " + key + ": 24h in this resource's parameters");
     }
   }

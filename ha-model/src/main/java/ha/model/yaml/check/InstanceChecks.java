@@ -77,7 +77,7 @@ final class InstanceChecks {
     if (resource instanceof Bundle bundle && bundle.child().isPresent()) {
       nodes += copies; // Each such replica is a node.
     }
-    String prefix = "the resources up to this one have more than ";
+    String prefix = "this resource and the resources before it have more than ";
     if (instances > MAX_INSTANCES) {
       return Optional.of(prefix + MAX_INSTANCES + " instances");
     }

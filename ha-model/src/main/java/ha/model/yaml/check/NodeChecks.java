@@ -170,7 +170,8 @@ record NodeChecks(
           FindingCode.CONFIG_UNSAFE_TWO_NODES,
           clusterPlaces.getOrDefault(OptionNames.Cluster.NO_QUORUM_POLICY, place),
           "no-quorum-policy: ignore is not needed with two nodes, and it disables a" + " safeguard",
-          "the default, stop; the surviving node has quorum once its peer is confirmed" + " off",
+          "the default value 'stop'; the surviving node has quorum once its peer is confirmed to be"
+              + " powered off",
           "remove no-quorum-policy");
     }
   }

@@ -101,7 +101,7 @@ final class PlacementChecks {
               : String.join(" and ", guilty)
                   + " must run on the same node, but every node is banned for one of them",
           "at least one allowed node",
-          "replace never with a number for one of the nodes");
+          "replace 'never' with a number for one of the nodes");
     }
   }
 
@@ -118,7 +118,7 @@ final class PlacementChecks {
           FindingCode.CONFIG_NO_ALLOWED_NODE,
           resource.position(),
           "'" + name + "' cannot run: symmetric is false, and no constraint allows a node for it",
-          "prefers, or a location constraint",
+          "the key 'prefers', or a location constraint",
           "write prefers: {NODE: 100}, or remove symmetric: false");
     }
   }
@@ -208,7 +208,7 @@ final class PlacementChecks {
                 + "' and '"
                 + b.resource()
                 + "' must run both on the same node and on different nodes",
-            "either together or apart",
+            "either 'together' or 'apart'",
             "remove this constraint, or the group or constraint that keeps them together");
       }
     }

@@ -27,7 +27,7 @@ public record BundleReader(ReadContext context, Function<Yaml.Entry, Optional<Pr
   public static final String CONTAINERS = "containers";
   public static final String RUN = "run";
 
-  private static final String HAS = "containers, run, or resource options";
+  private static final String HAS = "the keys 'containers' and 'run', or resource options";
   private static final Keys INSIDE = DefinitionKeys.of("containers");
   private static final Keys MOUNT = DefinitionKeys.of("mount");
   private static final List<String> NETWORK =
@@ -51,7 +51,7 @@ public record BundleReader(ReadContext context, Function<Yaml.Entry, Optional<Pr
           key,
           "a bundle cannot have '" + key + "'",
           HAS,
-          "move it to the resource under run");
+          "move it to the resource under 'run'");
     }
     for (String key : List.of("clone", CloneReader.PROMOTABLE)) {
       fields.refuse(
@@ -92,9 +92,9 @@ public record BundleReader(ReadContext context, Function<Yaml.Entry, Optional<Pr
       context.findings.error(
           FindingCode.CONFIG_INVALID_VALUE,
           run.position(),
-          "bundle '" + name + "' has " + run.entries().size() + " resources under run",
+          "bundle '" + name + "' has " + run.entries().size() + " resources under 'run'",
           "exactly one named resource",
-          "remove run if the cluster manages nothing inside the containers");
+          "remove the key 'run' if the cluster manages nothing inside the containers");
       return Optional.empty();
     }
     return member.apply(run.entries().getFirst());
@@ -148,8 +148,8 @@ public record BundleReader(ReadContext context, Function<Yaml.Entry, Optional<Pr
           shared.isPresent()
               ? "a mount has both 'from' and 'own'"
               : "a mount has neither 'from' nor 'own'",
-          "either from (a directory that all containers share) or own (a subdirectory"
-              + " for each container)",
+          "either 'from' (a directory that all containers share) or 'own' (a subdirectory for each"
+              + " container)",
           "write from: /srv/web");
       return Optional.empty();
     }

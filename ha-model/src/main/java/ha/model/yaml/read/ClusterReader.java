@@ -92,7 +92,7 @@ public final class ClusterReader {
               + detection
               + ") is shorter than five heartbeats of "
               + Durations.text(settings.heartbeat()),
-          "at least five heartbeats, so that a lost packet does not get a node fenced",
+          "at least five heartbeats, so that a lost packet does not cause a node to be fenced",
           "write detection: " + Durations.text(least));
     }
     bounds(settings, fields);
@@ -100,7 +100,7 @@ public final class ClusterReader {
         && settings.detection().compareTo(ClusterSettings.LEASE_IN_FORMAT_4) <= 0) {
       fields.context.findings.needsUpgrade(
           position(fields, "detection"),
-          "a detection of " + detection + " without a lease",
+          "a failure detection timeout of " + detection + " without a lease",
           "add lease: " + Durations.text(settings.lease()));
     }
     if (settings.lease().compareTo(settings.detection()) >= 0) {

@@ -37,7 +37,9 @@ public final class ConstraintPairs {
         findings.error(
             FindingCode.CONFIG_TOO_LARGE,
             constraint.position(),
-            "the constraints up to this one relate more than " + MAX_PAIRS + " pairs of resources",
+            "this constraint and the constraints before it relate more than "
+                + MAX_PAIRS
+                + " pairs of resources",
             "",
             "use shorter lists, or put resources that belong together into a group");
         return false;

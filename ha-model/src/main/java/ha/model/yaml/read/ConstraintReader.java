@@ -165,7 +165,7 @@ public record ConstraintReader(ReadContext context, List<Constraint> constraints
     List<Pair> pairs = neighbours(places(fields, "together", Suffix.ROLE));
     Score score = fields.score("score");
     if (score.compareTo(Score.ZERO) < 0) {
-      fields.wrong("score", "a score of 0 or more", "write apart instead of together");
+      fields.wrong("score", "a score of 0 or more", "write 'apart' instead of 'together'");
     }
     pairs(fields, "together", pairs, score);
   }

@@ -176,7 +176,7 @@ record DeviceReader(ReadContext context) {
       fields.error(
           FindingCode.CONFIG_CONFLICTING_KEYS,
           "a fencing level must select its nodes in exactly one way",
-          "one of node, nodes-matching, or node-attribute with value",
+          "one of the keys 'node', 'nodes-matching', or 'node-attribute' together with 'value'",
           "use the form node: alice");
       return Optional.empty();
     }

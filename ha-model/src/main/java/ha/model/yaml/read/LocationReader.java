@@ -82,8 +82,8 @@ public record LocationReader(ReadContext context) {
           given == 0 ? FindingCode.CONFIG_MISSING_KEY : FindingCode.CONFIG_CONFLICTING_KEYS,
           given == 0
               ? "a location constraint selects no nodes"
-              : "a location constraint has more than one of node, rule and rules",
-          "one of node, rule, rules",
+              : "a location constraint has more than one of the keys 'node', 'rule' and 'rules'",
+          "one of the keys 'node', 'rule' or 'rules'",
           "use the form {location: web, node: alice, score: 50}");
       return Optional.empty();
     }

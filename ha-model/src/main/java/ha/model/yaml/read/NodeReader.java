@@ -130,7 +130,9 @@ public final class NodeReader {
       context.findings.warning(
           FindingCode.CONFIG_LINK_HOSTNAME,
           value.position(),
-          "'" + address + "' is a host name, so had cannot start while name resolution fails",
+          "'"
+              + address
+              + "' is a host name, so the daemon cannot start while name resolution fails",
           "an IP address",
           "use the IP address, such as 10.0.0.1");
     }

@@ -167,7 +167,7 @@ public record OperationReader(ReadContext context) {
           FindingCode.CONFIG_NOT_PROMOTABLE,
           position,
           "this operation is for the role " + role + ", but the resource is not promotable",
-          "role started or stopped, or no role",
+          "the role 'started' or 'stopped', or no role",
           "remove role, or make the resource promotable");
     }
   }

@@ -258,7 +258,9 @@ public final class ResourceReader {
           wish.value(),
           what,
           "a whole number greater than 0, or " + (avoid ? "never" : "always"),
-          avoid ? "write a positive number" : "use avoids to keep the resource away from a node");
+          avoid
+              ? "write a positive number"
+              : "use the key 'avoids' to keep the resource away from a node");
       return Optional.empty();
     }
     return score;

@@ -194,7 +194,7 @@ public record RuleReader(ReadContext context) {
           backwards
               ? "the date range ends before it starts"
               : "the start or end of the date range is missing or ambiguous",
-          "from, until or both; or from and for",
+          "'from', 'until' or both; or 'from' together with 'for'",
           "use the form {from: 2026-03-01T00:00:00Z, for: {months: 1}}");
       return Optional.empty();
     }

@@ -58,7 +58,7 @@ final class Templates {
             use(cycle.getFirst()).orElseThrow().position(),
             "templates inherit from each other in a cycle: " + String.join(" → ", cycle),
             "",
-            "remove template: from one of them");
+            "remove the key 'template' from one of them");
         return;
       }
       path.add(next.get());

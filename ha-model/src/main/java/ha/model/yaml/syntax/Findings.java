@@ -68,7 +68,7 @@ public final class Findings {
               FindingCode.CONFIG_NEEDS_UPGRADE,
               Severity.ERROR,
               position,
-              feature + " cannot be used until had is upgraded on every node",
+              feature + " cannot be used until the daemon is upgraded on every node",
               "",
               workaround + ", or finish the upgrade first"));
     }
