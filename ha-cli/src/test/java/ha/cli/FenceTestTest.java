@@ -182,7 +182,7 @@ class FenceTestTest extends CommandTest {
     Run run = run().hactl("fence", "test", "bob", "--really", "--yes");
 
     assertThat(run.out())
-        .contains("✔ bob was powered off by bob-bmc in 900 ms, confirmed off")
+        .contains("✔ bob was powered off by bob-bmc in 900 ms; the power-off was confirmed")
         .contains("proved by a real fence; power-off latency 2.1 s")
         .contains("▲ fence-delay 2s is too short");
     assertThat(run.code()).isEqualTo(ExitCode.OK);

@@ -50,7 +50,7 @@ class ImportTest {
 
     String checked = run("check", to.toString()).out();
     String findings =
-        checked.substring(0, checked.indexOf("Timeouts that the file leaves")).strip();
+        checked.substring(0, checked.indexOf("Timeouts suggested by the agents")).strip();
     assertThat(findings).containsIgnoringWhitespaces("hactl fence confirm carol");
     assertThat(report).contains(findings);
   }

@@ -29,7 +29,8 @@ class SetupTest extends CommandTest {
     String config = directory().resolve("had.yaml").toString();
     Run run = run().hactl((command + " --config " + config).split(" "));
     assertThat(run.err())
-        .contains("there is no cluster yet", "run systemctl stop had, then run this command again")
+        .containsIgnoringWhitespaces("there is no cluster yet")
+        .contains("run systemctl stop had, then run this command again")
         .doesNotContain("config history");
     assertThat(run.code()).isNotZero();
   }

@@ -73,8 +73,9 @@ public final class Manual {
       String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
       for (String page : text.split("(?m)^== ")) {
         List<String> lines = page.lines().toList();
-        if (!lines.isEmpty()) {
-          more.put(lines.getFirst(), lines.subList(1, lines.size()));
+        if (!lines.isEmpty()
+            && more.put(lines.getFirst(), lines.subList(1, lines.size())) != null) {
+          throw new IOException("more.txt has two sections for " + lines.getFirst());
         }
       }
     }

@@ -71,7 +71,7 @@ final class OutageRecordsTest {
             tuple(at(100), "alice lost: no heartbeat"),
             tuple(at(160), "fencing alice failed: no answer (bmc)"),
             tuple(at(100), "web is down: node alice was lost"),
-            tuple(at(190), "alice is off: confirmed manually (unplugged)"),
+            tuple(at(190), "alice is powered off: confirmed manually (unplugged)"),
             tuple(
                 at(192),
                 "web runs on bob again after 92 s (detection 1 s, fencing 89 s, start 2 s)"));

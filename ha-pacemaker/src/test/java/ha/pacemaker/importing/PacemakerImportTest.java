@@ -155,7 +155,7 @@ class PacemakerImportTest {
         .anyMatch(n -> n.contains("constraint lost: there is no resource nothing"))
         .anyMatch(n -> n.contains("constraint dev: fence devices are not resources"))
         .anyMatch(n -> n.contains("device gone in a fencing level: the device does not exist"))
-        .anyMatch(n -> n.contains("dates and hours in rules without a time zone"))
+        .anyMatch(n -> n.contains("if a rule has no time zone, its dates and hours"))
         .anyMatch(n -> n.contains("alert agents still run as hacluster"))
         .anyMatch(n -> n.contains("corosync.conf:5:3: totem.token: 3000"))
         .noneMatch(n -> n.contains("hunter2") || n.contains("10.0.0.2"));

@@ -128,7 +128,7 @@ class BmcTrialTest {
     try (SimulatedBmc bmc = bmc(false, Privilege.OPERATOR, BOB)) {
       assertThat(tried(bmc, bob))
           .singleElement()
-          .satisfies(c -> assertThat(c.cause()).contains("is off, but bob is on"));
+          .satisfies(c -> assertThat(c.cause()).contains("is powered off, but bob is on"));
     }
   }
 
