@@ -94,8 +94,8 @@ class FenceTestTest extends CommandTest {
 
     assertThat(run().width(200).hactl("fence", "test", "alice").out())
         .contains(
-            "✔ alice-bmc belongs to alice according to its system GUID; never proved by a real"
-                + " test");
+            "✔ alice-bmc belongs to alice according to its system GUID; never tested with a power"
+                + " cycle");
   }
 
   @Test
