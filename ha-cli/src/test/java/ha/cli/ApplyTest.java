@@ -66,6 +66,27 @@ class ApplyTest extends CommandTest {
   }
 
   @Test
+  void warnsOfParametersThatTheDaemonDoesNotCheck() {
+    answer(DIFF, RESTART);
+    String yaml =
+        """
+        cluster: {name: one}
+        nodes: {alice: {links: [10.0.0.1], fence: [bmc]}}
+        fence-devices:
+          bmc: {agent: ipmi, adress: 10.0.9.1, user: ha, password-file: secrets/bmc}
+        resources:
+          web: {agent: "systemd:nginx", with: {migration-threshold: 5}}
+        """;
+
+    Run run = run().width(200).typing(yaml).hactl("apply", "--dry-run", "-");
+
+    assertThat(run.out())
+        .containsPattern("warning: .*adress.*fence-device-invalid")
+        .contains("has no parameter 'migration-threshold'", "it is a resource option");
+    assertThat(run.code()).isEqualTo(ExitCode.OK);
+  }
+
+  @Test
   void dryRunCommitsNothing() throws IOException {
     answer(DIFF, RESTART);
 

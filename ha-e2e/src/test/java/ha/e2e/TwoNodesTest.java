@@ -118,7 +118,7 @@ class TwoNodesTest {
         .contains(
             target + " can be fenced by every other member",
             target + " was powered off by " + target + "-bmc",
-            "confirmed off, and sent a power-on command");
+            "the power-off was confirmed");
     cluster.awaitWhole();
     assertThat(cluster.fencings(target)).isEqualTo(fencings + 1);
     assertThat(cluster.node(target).daemonPid()).isNotEqualTo(before);

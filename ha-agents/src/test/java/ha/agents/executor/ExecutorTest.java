@@ -176,7 +176,7 @@ final class ExecutorTest extends ExecutorFixture {
     await().until(() -> finished().size() == 2);
     assertThat(finished().get(0).result()).isInstanceOf(TimedOut.class);
     if (java.nio.file.Files.isReadable(Path.of("/proc/pressure/cpu"))) {
-      assertThat(finished().get(0).result().reason()).contains("were waiting for cpu ");
+      assertThat(finished().get(0).result().reason()).contains("of the time waiting: cpu ");
     }
     assertThat(finished().get(0).took()).isGreaterThanOrEqualTo(timeout);
     assertThat(finished().get(1).result()).isEqualTo(AgentResult.OK);

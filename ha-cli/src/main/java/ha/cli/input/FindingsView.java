@@ -32,6 +32,11 @@ public final class FindingsView {
             case ERROR -> Line.of(Tone.BAD, "error: ");
             case WARNING -> Line.of(Tone.WARNING, "warning: ");
           };
+      if (where.width() > page.width() / 2) {
+        // A long path would leave no room for the message.
+        page.exactly(Line.of(Tone.STRONG, finding.position() + ":"));
+        where = Line.EMPTY;
+      }
       page.add(
           where.plus(kind),
           Line.of("  "),

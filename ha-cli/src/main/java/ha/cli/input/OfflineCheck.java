@@ -1,5 +1,9 @@
 package ha.cli.input;
 
+import ha.model.yaml.syntax.Finding.Severity;
+import ha.model.yaml.syntax.FindingCode;
+import ha.model.message.Code;
+import java.util.Set;
 import ha.model.definition.Definitions;
 import ha.model.yaml.HostName;
 import ha.model.yaml.NodeConfig;
@@ -25,6 +29,11 @@ import java.util.ServiceLoader;
  */
 public record OfflineCheck(List<Finding> findings, Optional<Definitions> definitions) {
   private static final Path OWN = Path.of(NodeConfig.USUAL_FILE);
+  private static final Set<Code> ABOUT_PARAMETERS =
+      Set.of(
+          FindingCode.CONFIG_UNKNOWN_PARAMETER.code(),
+          FindingCode.CONFIG_MISSING_PARAMETER.code(),
+          FindingCode.FENCE_DEVICE_INVALID.code());
 
   /** Checks {@code file}. */
   public static OfflineCheck of(DefinitionsFile file) {
@@ -39,6 +48,21 @@ public record OfflineCheck(List<Finding> findings, Optional<Definitions> definit
     List<Finding> all = new ArrayList<>(read.findings());
     read.definitions().ifPresent(d -> all.addAll(FenceFindings.of(d, directory(file))));
     return new OfflineCheck(all, read.definitions());
+  }
+
+  /**
+   * The mistakes in parameters that the daemon did not report, because it runs no agent to validate
+   * a configuration. They are only warnings: the nodes may have other agents than this host.
+   */
+  public List<Finding> parameterWarnings(List<Finding> reported) {
+    if (definitions.isEmpty()) {
+      return List.of();
+    }
+    return findings.stream()
+        .filter(f -> f.code().filter(ABOUT_PARAMETERS::contains).isPresent())
+        .filter(f -> !reported.contains(f))
+        .map(f -> new Finding(Severity.WARNING, f.position(), f.message(), f.expected(), f.fix(), f.code()))
+        .toList();
   }
 
   /** A node's file that lies elsewhere may well be meant for another machine. */

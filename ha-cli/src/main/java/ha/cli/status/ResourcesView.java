@@ -1,5 +1,6 @@
 package ha.cli.status;
 
+import ha.model.ledger.OperatorOverride;
 import ha.api.ClusterStatus;
 import ha.api.ResourceStatus;
 import ha.api.ResourceStatus.Failure;
@@ -177,7 +178,11 @@ final class ResourcesView {
     }
     if (resource.targetRole() == Role.STOPPED) {
       boolean stopped = StatusLookup.activeOn(resource).isEmpty();
-      notes.add(Line.of(Tone.FAINT, stopped ? "stopped on purpose" : "stop requested"));
+      boolean restarts =
+          status.overrides().stream()
+              .anyMatch(fact -> fact.override() instanceof OperatorOverride.Restart restart && restart.resource().equals(resource.id()));
+      String note = stopped ? "stopped on purpose" : "stop requested";
+      notes.add(Line.of(Tone.FAINT, restarts ? "restart requested" : note));
     }
     if (!resource.failures().isEmpty() && resource.blocked().isEmpty()) {
       List<NodeName> nodes = resource.failures().stream().map(Failure::node).distinct().toList();

@@ -70,6 +70,17 @@ final class Fencings {
     return !open.tailMap(0L).isEmpty() || open.values().stream().anyMatch(Fenced::off);
   }
 
+  /** The nodes that this daemon has powered off and is about to power on again. */
+  Set<NodeName> poweringOn() {
+    Set<NodeName> nodes = new TreeSet<>();
+    open.forEach((request, fenced) -> {
+      if (fenced.off() && fenced.mode() != FenceMode.OFF && !keptOff.contains(request)) {
+        nodes.add(fenced.node());
+      }
+    });
+    return nodes;
+  }
+
   /** The nodes that may be switched off at any moment, if they are others than when last asked. */
   Optional<AgreementEvent> changed() {
     TreeSet<NodeName> nodes = new TreeSet<>();

@@ -1,5 +1,7 @@
 package ha.daemon.core;
 
+import ha.model.outage.OutageLog;
+import ha.daemon.controller.state.OperationNote;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.daemon.controller.event.ControllerEvent;
 import ha.model.NodeName;
@@ -56,6 +58,20 @@ final class LossWatch {
   /** A term has begun, and has recorded the losses. */
   void clear() {
     losses.clear();
+  }
+
+  /**
+   * Another node leads the new term. It cannot know why this node failed to fence it, so the
+   * attempts are reported to it.
+   */
+  List<OperationNote> handOver(int format) {
+    List<OperationNote> notes = new ArrayList<>();
+    if (format >= OutageLog.FORMAT) {
+      losses.forEach((node, lost) ->
+          lost.loss().map(NodeLoss::failedFences).orElse(List.of()).forEach(attempt -> notes.add(new OperationNote.FenceFailed(node, attempt))));
+    }
+    clear();
+    return notes;
   }
 
   /** The losses of those nodes that are still missing, unless the log has them already. */

@@ -294,7 +294,7 @@ public final class NodeCore {
 
   private void following(AgreementEffect.Following e) {
     endLeadership();
-    losses.clear();
+    losses.handOver(agreement.format()).forEach(n -> controller(new CoreEvent.OperationRemarked(n)));
     out.add(new CoreEffect.TermBegan(e.term(), false));
     noted(Note.Kind.MEMBER, "in term " + e.term() + ", led by " + e.leader());
   }
@@ -492,6 +492,7 @@ public final class NodeCore {
         QuorumText.programs(agreement.view()),
         agreement.format(),
         counters.counts(),
-        losses.unrecorded(quorum, controller.record()));
+        losses.unrecorded(quorum, controller.record()),
+        fencings.poweringOn());
   }
 }

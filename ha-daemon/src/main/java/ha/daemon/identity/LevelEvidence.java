@@ -110,6 +110,13 @@ public record LevelEvidence(
     return trust == Trust.GUID ? with(Trust.NEW, fault) : this;
   }
 
+  /** The node runs on other hardware now, so the proof and the latency no longer apply. */
+  public LevelEvidence hardwareChanged() {
+    return trust.compareTo(Trust.SEEN_ON) > 0
+        ? new LevelEvidence(version + 1, Trust.SEEN_ON, fault, Optional.empty(), Optional.empty())
+        : this;
+  }
+
   /** The node went offline when the level cut the power. */
   public LevelEvidence tested() {
     return with(Trust.TESTED, Optional.empty());

@@ -77,7 +77,7 @@ class OutageAlertsTest {
                 next: fencing is retried, but no resource fails over until alice is confirmed off
                 code: fencing-failed
 
-              Sent by bob at TIME. This node has no leader, so it does not know what runs on \
+              Sent by bob at TIME. This node has no leader, so it does not know which resources run on \
               unreachable nodes.\
               """);
       assertThat(Json.text(message))

@@ -107,7 +107,7 @@ class WebhookProxyTest {
     for (String value : List.of("socks5://anna:hunter2@p:1080", "https://p", "p:99999", "a b")) {
       ProxySettings settings = new ProxySettings(Map.of("https_proxy", value));
       assertThatThrownBy(() -> settings.proxyFor(URI.create("https://a.test").toURL()))
-          .hasMessageStartingWith("https_proxy in the environment of had is not")
+          .hasMessageStartingWith("https_proxy in the daemon's environment does not have")
           .hasMessageNotContaining(value);
     }
   }

@@ -470,7 +470,7 @@ final class ApiHandlerTest extends HandlerScene {
           assertThat(finding.message()).contains("the new links of bob");
           assertThat(finding.fix())
               .startsWith("run hactl maintenance on")
-              .contains("stop those without resources last");
+              .contains("stop it last on the nodes that run no resources");
         });
   }
 }

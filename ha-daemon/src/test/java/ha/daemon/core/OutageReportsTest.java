@@ -3,6 +3,9 @@ package ha.daemon.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.api.status.NodeProblems;
+import ha.api.StatusProblem;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.FenceHistory;
@@ -141,11 +144,35 @@ final class OutageReportsTest {
   }
 
   @Test
+  void failedFenceAttemptsAreKeptIfThePeerReturnsAsTheLeader() {
+    bus.silent.add(ALICE);
+    bus.pass(Duration.ofSeconds(20));
+    Instant failed = now();
+    for (CoreEffect.Fence fence : List.copyOf(bus.fenced)) {
+      NodeName by = fence.node().equals(ALICE) ? BOB : ALICE;
+      var progress = new FenceProgress.Failed("pdu", "no answer to " + by);
+      bus.step(by, new CoreEvent.FenceProgressed(fence.request(), progress));
+    }
+    bus.silent.clear();
+    bus.pass(A_WHILE);
+
+    assertThat(bus.leader()).isEqualTo(ALICE);
+    assertThat(events(NodeEvents.FenceFailed.class))
+        .filteredOn(event -> event.node().equals(Optional.of(ALICE)))
+        .extracting(HistoryEvent::at, HistoryEvent::text)
+        .containsExactly(tuple(failed, "fencing alice failed: no answer to bob (pdu)"));
+  }
+
+  @Test
   void theSurvivorRecordsThePowerOffAndThePowerOn() {
     bus.silent.add(BOB);
     bus.pass(A_WHILE);
     report(new FenceProgress.OffConfirmed("pdu", "any text", LIFE, true, Optional.of(true)));
     bus.pass(Duration.ofSeconds(1));
+    assertThat(ask(Endpoints.STATUS, "").problems())
+        .filteredOn(problem -> problem.is(NodeProblems.NodeOffline.class))
+        .extracting(StatusProblem::next)
+        .containsExactly("it is being powered on");
     report(new FenceProgress.OnEnded(true, ""));
     bus.pass(Duration.ofSeconds(1));
 

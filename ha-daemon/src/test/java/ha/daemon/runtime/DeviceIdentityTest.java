@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ha.model.json.Json;
 import ha.api.FenceIdentity.Proof;
 import ha.daemon.blackbox.BlackBox;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
@@ -226,10 +227,10 @@ class DeviceIdentityTest {
     spare.power.powerOff();
     Member member = start(ALICE, config(alice, bob));
     member.apply(config(alice, spare));
-    assertRefused(member.fence(BOB), "never reported on while bob was online");
+    assertRefused(member.fence(BOB), "never reported that the power is on while bob was online");
 
     member.close();
-    assertRefused(start(ALICE, config(alice, spare)).fence(BOB), "never reported on");
+    assertRefused(start(ALICE, config(alice, spare)).fence(BOB), "never reported that the power is on");
     assertThat(spare.powerOffs).hasValue(0);
   }
 
@@ -249,6 +250,19 @@ class DeviceIdentityTest {
 
     assertConfirmed(start(ALICE, config(alice, bob)).fence(BOB));
     assertThat(record.attributes()).isEmpty();
+  }
+
+  @Test
+  void aReplacedServerDoesNotInheritTheProofOfTheOldOne() throws IOException {
+    Definitions definitions = config(alice, bob);
+    String level = SharedEvidence.attribute(PowerLevel.of(definitions, BOB).getFirst());
+    set(BOB, level, Optional.of(Json.text(LevelEvidence.ASSUMED.tested())));
+    set(BOB, SharedEvidence.UUID, Optional.of("0123456789abcdef".repeat(2)));
+
+    Member replaced =
+        new Member(BOB, definitions, MachineUuid.of("13579bdf02468ace".repeat(2)), "first boot");
+
+    replaced.untilShared(BOB, evidence -> evidence.trust() == LevelEvidence.Trust.SEEN_ON);
   }
 
   @Test
@@ -377,7 +391,7 @@ class DeviceIdentityTest {
     Member survivor = start(BOB, config(bob, alice));
     survivor.beginFence(ALICE);
 
-    survivor.untilChecked("a fence of bob powered off alice instead");
+    survivor.untilChecked("an attempt to fence bob powered off alice instead");
     assertThat(bob.powerOffs).hasValue(0);
   }
 
@@ -388,7 +402,7 @@ class DeviceIdentityTest {
     Member survivor = start(BOB, config(bob, alice, ", kg-file: missing"));
     survivor.beginFence(ALICE);
 
-    survivor.untilChecked("alice was lost while bob was to be fenced");
+    survivor.untilChecked("alice was lost while bob was about to be fenced");
     assertThat(bob.powerOffs).hasValue(0);
   }
 

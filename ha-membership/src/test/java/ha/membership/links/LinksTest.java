@@ -363,7 +363,7 @@ class LinksTest {
     try (TestNode a = start("a")) {
       assertThatThrownBy(() -> start("a"))
           .isInstanceOf(LinksException.class)
-          .hasMessageContaining("whether had is already running")
+          .hasMessageContaining("whether the daemon is already running")
           .hasMessageContaining(String.valueOf(at("a").getFirst().getPort()));
       assertThat(a.links.status()).hasSize(1);
     }

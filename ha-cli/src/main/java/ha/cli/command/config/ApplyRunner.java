@@ -1,5 +1,6 @@
 package ha.cli.command.config;
 
+import ha.cli.input.OfflineCheck;
 import ha.api.ApiError.Kind;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
@@ -62,6 +63,14 @@ final class ApplyRunner {
 
   /** Validates the file and plans its effects; changes nothing. */
   ApplyAnswer dryRun(DefinitionsFile file) {
+    ApplyAnswer dry = preview(file);
+    return dry.valid() && !dry.diff().isEmpty()
+        ? dry.with(OfflineCheck.of(file).parameterWarnings(dry.findings()), dry.plan())
+        : dry;
+  }
+
+  /** As {@link #dryRun}, without the checks against the agents of this host. */
+  ApplyAnswer preview(DefinitionsFile file) {
     return send(file, true, base, options.reason());
   }
 
@@ -147,7 +156,7 @@ final class ApplyRunner {
       // A retry, or a start that waits for a failed resource, is also planned without the change.
       Revision active = runner.session().revision(Optional.empty());
       Set<List<Object>> anyway =
-          dryRun(new DefinitionsFile(Revision.label(active.number()), active.yaml()))
+          preview(new DefinitionsFile(Revision.label(active.number()), active.yaml()))
               .plan()
               .steps()
               .stream()

@@ -77,7 +77,7 @@ public record ConfigCommands(Context context) {
       DefinitionsFile file = DefinitionsFile.read(name, context);
       ApplyAnswer answer =
           new ApplyRunner(context, new RequestOptions(), new PreviewOptions(), Optional.empty())
-              .dryRun(file);
+              .preview(file);
       context.show(
           answer,
           page -> {

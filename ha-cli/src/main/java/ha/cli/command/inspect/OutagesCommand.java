@@ -80,7 +80,11 @@ public final class OutagesCommand implements Callable<Integer> {
         Table.of(6)
             .row(titles("service", "availability", "failures", "downtime", "planned", "observed"));
     report.services().forEach(one -> services.row(cells(one)));
-    services.onto(page, 2);
+    if (report.services().isEmpty()) {
+      page.remark("  No service is configured.");
+    } else {
+      services.onto(page, 2);
+    }
     page.heading("Outages");
     if (report.outages().isEmpty()) {
       page.remark("  None in this period.");

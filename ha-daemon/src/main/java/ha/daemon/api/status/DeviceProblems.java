@@ -31,9 +31,12 @@ public interface DeviceProblems {
 
     @Override
     public List<Fix> fixes() {
+      String check = "check the device's address, account and cable";
+      // The survivor of two nodes has no leader while it fences, and the test needs one.
       return List.of(
-          Fix.hactl("fence", "test", node)
-              .after("check the device's address, account and cable, then run"));
+          fencing
+              ? Fix.advice(check)
+              : Fix.hactl("fence", "test", node).after(check + ", then run"));
     }
 
     @Override

@@ -211,7 +211,7 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
     if (situation.record().node(node).standing() == Standing.LEFT) {
       return OfflineState.SHUT_DOWN;
     }
-    if (OwedPower.isOwed(situation.record(), node)) {
+    if (OwedPower.isOwed(situation.record(), node) || situation.poweringOn().contains(node)) {
       return OfflineState.POWERING_ON;
     }
     if (!situation.isBooting(node)) {

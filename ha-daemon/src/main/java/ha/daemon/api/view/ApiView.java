@@ -1,5 +1,7 @@
 package ha.daemon.api.view;
 
+import ha.daemon.controller.plan.EffectiveConfig;
+import java.util.Set;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.ClusterStatus.Waiting;
@@ -60,7 +62,8 @@ public record ApiView(
     SortedMap<NodeName, Program> programs,
     int format,
     MetricFacts.Counts counts,
-    List<LedgerEntry> unrecorded) {
+    List<LedgerEntry> unrecorded,
+    Set<NodeName> poweringOn) {
   /** By this attribute a node says which version is installed there, if it runs another one. */
   public static final String INSTALLED = "#installed";
 
@@ -95,7 +98,8 @@ public record ApiView(
         programs,
         format,
         counts,
-        List.of());
+        List.of(),
+        Set.of());
   }
 
   /**
@@ -177,8 +181,7 @@ public record ApiView(
 
   /** Whether nothing is to be done in the whole cluster, by an order or by the definitions. */
   public boolean inMaintenance(Definitions defined) {
-    return record.override("maintenance").isPresent()
-        || AttributeSet.says(defined.clusterOptions(), OptionNames.Cluster.MAINTENANCE, "true");
+    return EffectiveConfig.inMaintenance(defined, record);
   }
 
   /** Whether an operator wants nothing to be done to a node, so that it is not fenced either. */

@@ -1,5 +1,6 @@
 package ha.daemon.controller.leader;
 
+import ha.daemon.controller.plan.EffectiveConfig;
 import ha.daemon.controller.event.PendingPlans;
 import ha.daemon.controller.event.Step;
 import ha.daemon.controller.plan.PlanInputs;
@@ -53,7 +54,8 @@ public final class OverrideExpiry {
     }
     if (!entries.isEmpty()) {
       leadership.entries().append(entries, step);
-    } else if (news) {
+    } else if (news && !EffectiveConfig.inMaintenance(view.definitions(), view.record())) {
+      // In maintenance mode everything stays in place, whether or not a move has arrived.
       for (OverrideFact fact : view.record().overrides()) {
         if (fact.override() instanceof OperatorOverride.Move move
             && !mayBePulledBack(move, leadership, view)) {

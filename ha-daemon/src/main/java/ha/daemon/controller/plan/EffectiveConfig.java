@@ -43,6 +43,12 @@ public final class EffectiveConfig {
     constraints = new ArrayList<>(definitions.constraints());
   }
 
+  /** Whether the whole cluster is in maintenance mode, by an override or by the configuration. */
+  public static boolean inMaintenance(Definitions definitions, ClusterRecord record) {
+    return record.override("maintenance").isPresent()
+        || AttributeSet.says(definitions.clusterOptions(), OptionNames.Cluster.MAINTENANCE, "true");
+  }
+
   /** The definitions with all that is ordered in the record laid over them. */
   public static Definitions apply(Definitions definitions, ClusterRecord record, Instant at) {
     return apply(definitions, overrides(definitions, record), at);

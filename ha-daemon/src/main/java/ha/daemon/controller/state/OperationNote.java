@@ -1,5 +1,7 @@
 package ha.daemon.controller.state;
 
+import ha.model.ledger.NodeLoss;
+import ha.model.event.NodeEvents;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.event.ResourceEvents;
@@ -14,6 +16,13 @@ public sealed interface OperationNote {
     return switch (this) {
       case TimedOut note ->
           new LedgerEntry.MonitorTimedOut(at, note.resource(), node, note.reason());
+      case FenceFailed note ->
+          LedgerEntry.Noted.of(
+              note.attempt().at(),
+              new NodeEvents.FenceFailed(
+                  note.target(), note.attempt().device(), note.attempt().cause()),
+              Optional.empty(),
+              Optional.of(note.target()));
       case Unusual note ->
           LedgerEntry.Noted.of(
               at,
@@ -26,6 +35,9 @@ public sealed interface OperationNote {
 
   /** The monitor timed out, which is no failure yet, and was asked again. */
   record TimedOut(ResourceId resource, String reason) implements OperationNote {}
+
+  /** This node could not fence its peer while there was no leader to record the attempt. */
+  record FenceFailed(NodeName target, NodeLoss.FailedFence attempt) implements OperationNote {}
 
   /** It took more than usual, force or a second look, or its program wrote why it failed. */
   record Unusual(ResourceId resource, String operation, String text) implements OperationNote {}

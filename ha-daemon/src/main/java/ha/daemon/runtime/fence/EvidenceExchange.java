@@ -69,6 +69,11 @@ final class EvidenceExchange {
       return false;
     }
     SharedEvidence shared = new SharedEvidence(cluster.record());
+    if (ownUuid.isPresent() && shared.uuid(self).filter(old -> !old.sameAs(ownUuid.get())).isPresent()) {
+      levels.stream()
+          .filter(level -> level.node().equals(self))
+          .forEach(level -> store.update(level, LevelEvidence::hardwareChanged));
+    }
     boolean differs = set(shared, self, SharedEvidence.UUID, ownUuid.map(MachineUuid::hex));
     Set<String> current = new HashSet<>();
     for (PowerLevel level : levels) {

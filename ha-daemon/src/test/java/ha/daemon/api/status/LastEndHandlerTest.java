@@ -57,7 +57,7 @@ final class LastEndHandlerTest extends HandlerScene {
     LastEnd end = backWith(new FormerEnd(FORMER, LAST, false, BACK, List.of(), Optional.of(sent)));
 
     assertThat(end.verdict())
-        .contains("power-off to pdu (to fence alice)", "probably the BMC of bob");
+        .contains("power-off command to pdu (to fence alice)", "probably the BMC of bob");
   }
 
   private LastEnd ask(ApiView s, String node) {

@@ -69,6 +69,6 @@ final class AddressesTest {
         .singleElement()
         .asString()
         .contains("links of bob")
-        .contains("stop had on all nodes");
+        .contains("stop the daemon on all nodes");
   }
 }

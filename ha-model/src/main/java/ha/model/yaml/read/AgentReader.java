@@ -1,5 +1,6 @@
 package ha.model.yaml.read;
 
+import ha.model.definition.DefinitionKeys;
 import ha.model.SecretNames;
 import ha.model.definition.AgentRef;
 import ha.model.definition.ParameterKeys;
@@ -71,7 +72,7 @@ record AgentReader(ReadContext context) {
                 .catalog
                 .map(known -> Spelling.meant(name, known.resourceAgents()))
                 .filter(fix -> !fix.isEmpty())
-                .orElse("write ocf:heartbeat:" + name + " if you mean the OCF agent"));
+                .orElse("write systemd:%s for a systemd unit, or ocf:heartbeat:%1$s for an OCF agent".formatted(name)));
   }
 
   private boolean refused(Yaml value, String name, String why, String fix) {
@@ -157,6 +158,8 @@ record AgentReader(ReadContext context) {
         entry.position(),
         "agent '" + agent + "' has no parameter '" + entry.key() + "'",
         all,
-        Spelling.meant(entry.key(), names, "remove it"));
+        DefinitionKeys.RESOURCE_OPTIONS.find(entry.key()).isPresent()
+            ? "it is a resource option: move it out of 'with', or use --option with hactl resource"
+            : Spelling.meant(entry.key(), names, "remove it"));
   }
 }
