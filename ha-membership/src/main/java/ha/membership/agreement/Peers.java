@@ -135,7 +135,10 @@ final class Peers {
     }
     peer.beat = beat;
     peer.heardAt = state.now;
-    peer.leasesEnd = later(peer.leasesEnd, state.now.plus(beat.lease()));
+    if (beat.role() != PeerMessage.Role.FREE) {
+      // Only a heartbeat that was sent within a term can earn a lease (see noteInTerm).
+      peer.leasesEnd = later(peer.leasesEnd, state.now.plus(beat.lease()));
+    }
     peer.gone = Gone.NOTHING;
     peer.portClosed = false;
     if (beat.personal().filter(PeerMessage.Personal::asks).isPresent()
