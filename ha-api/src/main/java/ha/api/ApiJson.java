@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what came from the other side: JSON of the right type in which nothing is missing. */
@@ -47,6 +48,7 @@ public final class ApiJson {
   private static String missing(@Nullable Object value) {
     return switch (value) {
       case null -> ".";
+      case Optional<?> optional -> optional.map(ApiJson::missing).orElse("");
       case Record parts -> missingPart(parts);
       case Collection<?> elements -> missingElement(elements);
       case Map<?, ?> entries -> missingElement(entries.values());

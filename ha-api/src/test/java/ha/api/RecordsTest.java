@@ -7,6 +7,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.json.Json;
+import ha.model.ledger.LedgerEntry;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -76,6 +77,19 @@ class RecordsTest {
                     .getBytes(StandardCharsets.UTF_8),
                 OrderRequest.class))
         .withMessage("not a JSON OrderRequest: 'order.reason' is missing");
+  }
+
+  @Test
+  void anOptionalPartMustBeCompleteIfItIsPresent() {
+    String json =
+        """
+        {"type": "NodeLost", "at": "2026-01-01T00:00:00Z", "node": "bob", "incarnation": 1,
+         "how": "", "loss": {"detected": "2026-01-01T00:00:00Z"}}\
+        """;
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> ApiJson.read(json.getBytes(StandardCharsets.UTF_8), LedgerEntry.class))
+        .withMessage("not a JSON LedgerEntry: 'loss.cause' is missing");
   }
 
   @Test

@@ -124,7 +124,8 @@ class BackupTest extends CommandTest {
 
     Run refused = run().hactl("restore", file.toString(), "--yes");
     assertThat(refused.code()).isEqualTo(ExitCode.REFUSED);
-    assertThat(refused.err()).containsIgnoringWhitespaces("still has a cluster state", "nothing was changed");
+    assertThat(refused.err())
+        .containsIgnoringWhitespaces("still has a cluster state", "nothing was changed");
     assertThat(root.resolve("key")).doesNotExist();
   }
 

@@ -1,10 +1,7 @@
 package ha.cli.input;
 
-import ha.model.yaml.syntax.Finding.Severity;
-import ha.model.yaml.syntax.FindingCode;
-import ha.model.message.Code;
-import java.util.Set;
 import ha.model.definition.Definitions;
+import ha.model.message.Code;
 import ha.model.yaml.HostName;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.NodeConfigReader;
@@ -12,6 +9,8 @@ import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
 import ha.model.yaml.read.AgentCatalog;
 import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.syntax.Finding.Severity;
+import ha.model.yaml.syntax.FindingCode;
 import ha.pacemaker.cib.FileFormat;
 import ha.policy.options.QuartzCron;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 
 /**
  * Checks definitions without a daemon, against the agents of this machine. Where theirs are on
@@ -61,7 +61,9 @@ public record OfflineCheck(List<Finding> findings, Optional<Definitions> definit
     return findings.stream()
         .filter(f -> f.code().filter(ABOUT_PARAMETERS::contains).isPresent())
         .filter(f -> !reported.contains(f))
-        .map(f -> new Finding(Severity.WARNING, f.position(), f.message(), f.expected(), f.fix(), f.code()))
+        .map(f ->
+            new Finding(
+                Severity.WARNING, f.position(), f.message(), f.expected(), f.fix(), f.code()))
         .toList();
   }
 

@@ -1,6 +1,5 @@
 package ha.cli.status;
 
-import ha.model.ledger.OperatorOverride;
 import ha.api.ClusterStatus;
 import ha.api.ResourceStatus;
 import ha.api.ResourceStatus.Failure;
@@ -17,6 +16,7 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.Role;
 import ha.model.ledger.ClusterRecord.TimeoutFact;
+import ha.model.ledger.OperatorOverride;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -180,7 +180,9 @@ final class ResourcesView {
       boolean stopped = StatusLookup.activeOn(resource).isEmpty();
       boolean restarts =
           status.overrides().stream()
-              .anyMatch(fact -> fact.override() instanceof OperatorOverride.Restart restart && restart.resource().equals(resource.id()));
+              .anyMatch(fact ->
+                  fact.override() instanceof OperatorOverride.Restart restart
+                      && restart.resource().equals(resource.id()));
       String note = stopped ? "stopped on purpose" : "stop requested";
       notes.add(Line.of(Tone.FAINT, restarts ? "restart requested" : note));
     }

@@ -1,13 +1,13 @@
 package ha.daemon.core;
 
-import ha.model.outage.OutageLog;
-import ha.daemon.controller.state.OperationNote;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.daemon.controller.event.ControllerEvent;
+import ha.daemon.controller.state.OperationNote;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeLoss;
+import ha.model.outage.OutageLog;
 import ha.model.snapshot.Standing;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,7 +68,10 @@ final class LossWatch {
     List<OperationNote> notes = new ArrayList<>();
     if (format >= OutageLog.FORMAT) {
       losses.forEach((node, lost) ->
-          lost.loss().map(NodeLoss::failedFences).orElse(List.of()).forEach(attempt -> notes.add(new OperationNote.FenceFailed(node, attempt))));
+          lost.loss()
+              .map(NodeLoss::failedFences)
+              .orElse(List.of())
+              .forEach(attempt -> notes.add(new OperationNote.FenceFailed(node, attempt))));
     }
     clear();
     return notes;

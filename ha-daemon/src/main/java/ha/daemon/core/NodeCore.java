@@ -294,7 +294,9 @@ public final class NodeCore {
 
   private void following(AgreementEffect.Following e) {
     endLeadership();
-    losses.handOver(agreement.format()).forEach(n -> controller(new CoreEvent.OperationRemarked(n)));
+    losses
+        .handOver(agreement.format())
+        .forEach(n -> controller(new CoreEvent.OperationRemarked(n)));
     out.add(new CoreEffect.TermBegan(e.term(), false));
     noted(Note.Kind.MEMBER, "in term " + e.term() + ", led by " + e.leader());
   }

@@ -105,6 +105,7 @@ final class GeneratedRequestsTest {
     private final LedgerStore store = LedgerStore.open(disk, Instant.EPOCH);
     private final Random random;
     private final ExtremeJson json;
+    private final Set<NodeName> confirmedOff = new TreeSet<>();
     private String last = "no request";
 
     Cluster(long seed) throws IOException {
@@ -131,7 +132,9 @@ final class GeneratedRequestsTest {
       bus.pass(Duration.ofSeconds(50));
       assertThat(bus.answers.values()).allSatisfy(replies -> assertThat(replies).hasSize(1));
       assertThat(bus.said).noneMatch(line -> line.contains("Bug"));
-      assertThat(bus.left).isEmpty();
+      // docs/LIMITS.md: no guarantee applies to a running node that an administrator confirms as
+      // off.
+      assertThat(bus.left).isSubsetOf(confirmedOff);
 
       LedgerStore reopened = LedgerStore.open(disk, Instant.EPOCH);
       bus.observer = (_, _) -> {};
@@ -192,6 +195,12 @@ final class GeneratedRequestsTest {
 
     /** The parts of the daemon's runtime in which an exception would be fatal. */
     private void actAsEdges(NodeName node, CoreEffect effect) {
+      if (effect instanceof CoreEffect.Exit) {
+        NODES.stream()
+            .flatMap(other -> bus.core(other).controller().record().fences().stream())
+            .filter(ClusterRecord.FenceFact::isConfirmedByPerson)
+            .forEach(fence -> confirmedOff.add(fence.node()));
+      }
       switch (effect) {
         case CoreEffect.OfAgreement(AgreementEffect.Persist e) when node.equals(ALICE) -> {
           try {

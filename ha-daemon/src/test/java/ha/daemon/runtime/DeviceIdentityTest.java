@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ha.model.json.Json;
 import ha.api.FenceIdentity.Proof;
 import ha.daemon.blackbox.BlackBox;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
@@ -25,6 +24,7 @@ import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.definition.Definitions;
+import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
@@ -230,7 +230,8 @@ class DeviceIdentityTest {
     assertRefused(member.fence(BOB), "never reported that the power is on while bob was online");
 
     member.close();
-    assertRefused(start(ALICE, config(alice, spare)).fence(BOB), "never reported that the power is on");
+    assertRefused(
+        start(ALICE, config(alice, spare)).fence(BOB), "never reported that the power is on");
     assertThat(spare.powerOffs).hasValue(0);
   }
 

@@ -239,7 +239,8 @@ class KeyChangeTest {
     wires.afterwards = () -> {};
     Files.delete(key(BOB));
     KeyFile.create(key(BOB));
-    assertThat(renew(ALICE).body()).contains("bob: the key file was changed after the daemon started");
+    assertThat(renew(ALICE).body())
+        .contains("bob: the key file was changed after the daemon started");
     assertThat(node(ALICE).seals()).isEqualTo(old);
   }
 

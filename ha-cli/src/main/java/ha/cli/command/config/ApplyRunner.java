@@ -1,6 +1,5 @@
 package ha.cli.command.config;
 
-import ha.cli.input.OfflineCheck;
 import ha.api.ApiError.Kind;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
@@ -20,6 +19,7 @@ import ha.cli.command.support.RequestRunner;
 import ha.cli.command.support.Verdict;
 import ha.cli.input.DefinitionsFile;
 import ha.cli.input.FindingsView;
+import ha.cli.input.OfflineCheck;
 import ha.cli.status.StatusLookup;
 import ha.cli.text.Line;
 import ha.cli.text.Page;

@@ -35,7 +35,9 @@ public final class PlanView {
         table.row(
             Line.of(downtime.resource().value()),
             Line.of(
-                downtime.estimate().isZero() ? "duration unknown" : "about " + Times.precise(downtime.estimate())));
+                downtime.estimate().isZero()
+                    ? "duration unknown"
+                    : "about " + Times.precise(downtime.estimate())));
       }
       table.onto(page, 2);
     }

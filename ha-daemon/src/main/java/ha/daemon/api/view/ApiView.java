@@ -1,7 +1,5 @@
 package ha.daemon.api.view;
 
-import ha.daemon.controller.plan.EffectiveConfig;
-import java.util.Set;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.ClusterStatus.Waiting;
@@ -9,15 +7,14 @@ import ha.api.MetricFacts;
 import ha.api.NodeStatus.LinkStatus;
 import ha.api.Refusal;
 import ha.api.RequestError;
+import ha.daemon.controller.plan.EffectiveConfig;
 import ha.daemon.controller.plan.PlanInputs;
 import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.LeaderView;
 import ha.daemon.controller.state.NodeReport;
 import ha.model.NodeName;
 import ha.model.Term;
-import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
-import ha.model.definition.OptionNames;
 import ha.model.event.NodeEvents;
 import ha.model.event.NodeEvents.NodePoweredOn;
 import ha.model.ledger.ClusterRecord;
@@ -34,6 +31,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -1,8 +1,8 @@
 package ha.daemon.controller.leader;
 
-import ha.daemon.controller.plan.EffectiveConfig;
 import ha.daemon.controller.event.PendingPlans;
 import ha.daemon.controller.event.Step;
+import ha.daemon.controller.plan.EffectiveConfig;
 import ha.daemon.controller.plan.PlanInputs;
 import ha.daemon.controller.plan.PreparedPlan;
 import ha.daemon.controller.state.ControllerView;

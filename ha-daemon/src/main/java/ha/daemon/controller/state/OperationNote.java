@@ -1,11 +1,11 @@
 package ha.daemon.controller.state;
 
-import ha.model.ledger.NodeLoss;
-import ha.model.event.NodeEvents;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.event.NodeEvents;
 import ha.model.event.ResourceEvents;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.NodeLoss;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -69,7 +69,8 @@ final class EvidenceExchange {
       return false;
     }
     SharedEvidence shared = new SharedEvidence(cluster.record());
-    if (ownUuid.isPresent() && shared.uuid(self).filter(old -> !old.sameAs(ownUuid.get())).isPresent()) {
+    if (ownUuid.isPresent()
+        && shared.uuid(self).filter(old -> !old.sameAs(ownUuid.get())).isPresent()) {
       levels.stream()
           .filter(level -> level.node().equals(self))
           .forEach(level -> store.update(level, LevelEvidence::hardwareChanged));

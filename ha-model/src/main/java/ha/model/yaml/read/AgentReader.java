@@ -1,8 +1,8 @@
 package ha.model.yaml.read;
 
-import ha.model.definition.DefinitionKeys;
 import ha.model.SecretNames;
 import ha.model.definition.AgentRef;
+import ha.model.definition.DefinitionKeys;
 import ha.model.definition.ParameterKeys;
 import ha.model.key.Spelling;
 import ha.model.yaml.syntax.FindingCode;
@@ -72,7 +72,9 @@ record AgentReader(ReadContext context) {
                 .catalog
                 .map(known -> Spelling.meant(name, known.resourceAgents()))
                 .filter(fix -> !fix.isEmpty())
-                .orElse("write systemd:%s for a systemd unit, or ocf:heartbeat:%1$s for an OCF agent".formatted(name)));
+                .orElse(
+                    "write systemd:%s for a systemd unit, or ocf:heartbeat:%1$s for an OCF agent"
+                        .formatted(name)));
   }
 
   private boolean refused(Yaml value, String name, String why, String fix) {
