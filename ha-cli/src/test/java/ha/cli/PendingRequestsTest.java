@@ -56,6 +56,12 @@ class PendingRequestsTest extends CommandTest {
   }
 
   @Test
+  void cancelTakesOneRequest() {
+    assertThat(run().hactl("cancel", "restart/web", "move/web").err()).contains("only one request");
+    assertThat(orders()).isEmpty();
+  }
+
+  @Test
   void anOlderLeaderCannotCancel() {
     daemon()
         .fail(

@@ -3,12 +3,14 @@ package ha.daemon.alert;
 import ha.api.Alert;
 import ha.api.Mailbox;
 import ha.api.StatusProblem;
+import ha.daemon.api.status.FailureProblems.ResourceDownAfterFailures;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AlertDefinition;
 import ha.model.definition.AlertKind;
 import ha.model.message.Code;
+import ha.model.message.Coded;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -146,11 +148,13 @@ final class ProblemWatch {
       Optional<ResourceId> resource,
       Optional<NodeName> node,
       Optional<String> subject) {
+    // This problem names a node only while it is the only online node that the resource failed on.
+    boolean anyNode = code.equals(Optional.of(Coded.of(ResourceDownAfterFailures.class)));
     return String.join(
         "/",
         code.map(Code::value).orElse(""),
         resource.map(ResourceId::base).orElse(""),
-        node.map(NodeName::value).orElse(""),
+        node.filter(_ -> !anyNode).map(NodeName::value).orElse(""),
         subject.orElse(""));
   }
 }

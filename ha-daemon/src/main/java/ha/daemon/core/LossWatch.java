@@ -2,6 +2,8 @@ package ha.daemon.core;
 
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.daemon.controller.event.ControllerEvent;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.FenceCheckResult;
 import ha.daemon.controller.state.OperationNote;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
@@ -53,6 +55,26 @@ final class LossWatch {
       change(
           node, loss -> with(loss, new NodeLoss.FailedFence(at, failed.device(), failed.cause())));
     }
+  }
+
+  /** A fence retries a dead device for a long time before it fails, so each new error is kept. */
+  void attributeSet(NodeName self, CoreEvent.AttributeSet e, Instant at) {
+    e.value()
+        .flatMap(value -> FenceCheckResult.in(self, e.attribute(), value))
+        .ifPresent(result -> deviceAnswered(result, at));
+  }
+
+  private void deviceAnswered(FenceCheckResult result, Instant at) {
+    var attempt = new NodeLoss.FailedFence(at, result.device().value(), result.sentence());
+    change(
+        result.target(),
+        loss -> {
+          boolean known =
+              loss.failedFences().stream()
+                  .anyMatch(f ->
+                      f.device().equals(attempt.device()) && f.cause().equals(attempt.cause()));
+          return result.good() || known || loss.fenceBegan().isEmpty() ? loss : with(loss, attempt);
+        });
   }
 
   /** A term has begun, and has recorded the losses. */

@@ -191,7 +191,10 @@ public final class NodeCore {
         controller(e);
       }
       // Clamped here too: a node repeats an attribute until the log has exactly its value.
-      case CoreEvent.AttributeSet e -> controller(EntryLimits.FIELDS.clamp(e));
+      case CoreEvent.AttributeSet e -> {
+        controller(EntryLimits.FIELDS.clamp(e));
+        losses.attributeSet(self, e, wall);
+      }
       case CoreEvent.AttributeOrdered e -> controller(EntryLimits.FIELDS.clamp(e));
       case CoreEvent.ForController e -> controller(e);
       case CoreEvent.Called e -> called(Calls.Origin.here(e.number()), e.call());
@@ -460,18 +463,12 @@ public final class NodeCore {
         case ApiEffect.AskNodes e -> out.add(new CoreEffect.AskNodes(e.number(), e.what()));
         case ApiEffect.Commit e -> agreement(new AgreementEvent.Append(e.token(), e.entries()));
         case ApiEffect.Bug e -> say(e.text());
-        case ApiEffect.VouchOff e -> confirmOff(e);
+        case ApiEffect.VouchOff e ->
+            agreement(confirmations.add(e, agreement.view(), controller.record(), wall));
         case ApiEffect.LeadAlone e ->
             agreement(new AgreementEvent.LeadAloneOrdered(e.author(), e.reason()));
       }
     }
-  }
-
-  private void confirmOff(ApiEffect.VouchOff e) {
-    Incarnation off = QuorumText.newestLife(e.node(), agreement.view(), controller.record());
-    confirmations.add(
-        new LedgerEntry.FenceConfirmed(wall, e.node(), off, "", e.author(), e.reason()));
-    agreement(new AgreementEvent.FenceConfirmed(e.node(), off, "", e.author(), e.reason()));
   }
 
   /** Everything that answers are made from, at this moment. */

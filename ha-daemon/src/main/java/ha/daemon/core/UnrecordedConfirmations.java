@@ -1,7 +1,10 @@
 package ha.daemon.core;
 
+import ha.daemon.call.ApiEffect;
 import ha.daemon.controller.Controller;
 import ha.membership.agreement.AgreementEvent;
+import ha.membership.agreement.AgreementView;
+import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.ledger.ClusterRecord;
@@ -9,6 +12,7 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.StaysOff;
 import ha.model.snapshot.Standing;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,9 +28,13 @@ final class UnrecordedConfirmations {
   private final Map<NodeName, LedgerEntry.FenceConfirmed> pending = new TreeMap<>();
   private Term appendedIn = Term.NONE;
 
-  void add(LedgerEntry.FenceConfirmed confirmation) {
-    pending.put(confirmation.node(), confirmation);
+  /** Keeps the confirmation, and returns it as an event for the agreement. */
+  AgreementEvent add(ApiEffect.VouchOff e, AgreementView view, ClusterRecord record, Instant at) {
+    Incarnation off = QuorumText.newestLife(e.node(), view, record);
+    pending.put(
+        e.node(), new LedgerEntry.FenceConfirmed(at, e.node(), off, "", e.author(), e.reason()));
     appendedIn = Term.NONE;
+    return new AgreementEvent.FenceConfirmed(e.node(), off, "", e.author(), e.reason());
   }
 
   boolean contains(NodeName node) {

@@ -15,6 +15,7 @@ import ha.model.OperationKey;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
 import ha.model.definition.AlertKind;
+import ha.model.json.Json;
 import ha.model.ledger.LedgerEntry;
 import ha.model.message.Fix;
 import ha.model.message.ProblemKind;
@@ -88,6 +89,23 @@ class AlertingTest {
 
               Sent by alice at TIME. The cluster is healthy now.\
               """);
+    }
+  }
+
+  @Test
+  void aResourceThatFailsEverywhereHasOneAlertWhicheverNodesAreOnline()
+      throws InterruptedException {
+    StatusProblem sample = problem(Problem.Severity.ERROR, "web is not running").getFirst();
+    String down = Json.text(sample).replace("\"sample\"", "\"resource-down-after-failures\"");
+    try (AlertScene scene = mail()) {
+      for (String node : List.of("null", "\"bob\"", "null")) {
+        String json = down.replace("\"node\":null", "\"node\":" + node);
+        scene.problems = List.of(Json.read(json, StatusProblem.class));
+        assertThat(scene.problems.getFirst().node().isPresent()).isEqualTo(!node.equals("null"));
+        scene.pass(120);
+      }
+
+      assertThat(scene.taken).hasSize(1);
     }
   }
 

@@ -18,7 +18,9 @@ import ha.daemon.api.status.NodeProblems;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.FenceCheckResult;
 import ha.membership.ledger.Durable;
+import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.event.NodeEvents;
@@ -141,6 +143,23 @@ final class OutageReportsTest {
     assertThat(ask(Endpoints.FENCE_HISTORY, "").fencings())
         .extracting(FenceRecord::outcome, FenceRecord::ordered, FenceRecord::attempts)
         .containsExactly(tuple(FenceHistory.Outcome.CONFIRMED, open.detected().orElseThrow(), 2));
+  }
+
+  @Test
+  void aDeviceThatARunningFenceRetriesIsRecordedOnce() {
+    bus.silent.add(BOB);
+    bus.pass(A_WHILE);
+    for (int i = 0; i < 3; i++) {
+      var dead = new FenceCheckResult(ALICE, new DeviceId("pdu"), BOB, false, now(), "no answer");
+      bus.step(ALICE, new CoreEvent.AttributeSet(dead.attribute(), Optional.of(dead.value())));
+      bus.pass(Duration.ofSeconds(1));
+    }
+
+    order(new Order.FenceConfirmOrder(BOB, "unplugged"));
+
+    assertThat(events(NodeEvents.FenceFailed.class))
+        .extracting(HistoryEvent::text)
+        .containsExactly("fencing bob failed: no answer (pdu)");
   }
 
   @Test

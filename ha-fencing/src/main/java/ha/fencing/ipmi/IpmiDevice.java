@@ -159,7 +159,7 @@ public final class IpmiDevice implements FenceDevice {
     try {
       if (!bmc.enter(deadline)) {
         return FenceResult.failed(
-            Cause.BUSY, "another operation on this BMC did not finish in time");
+            Cause.BUSY, "the BMC is still busy with another operation, or does not respond");
       }
       try {
         return entered(as, deadline, operation);

@@ -52,6 +52,13 @@ public final class CancelCommand implements Callable<Integer> {
     if (words.isEmpty()) {
       return list(runner.session().status());
     }
+    if (words.size() > 1 && words.stream().anyMatch(word -> word.contains("/"))) {
+      throw new CommandFailure(
+          Kind.USAGE,
+          RequestError.INVALID_ARGUMENT,
+          "only one request can be canceled at a time",
+          Fix.hactl("cancel", words.getFirst()));
+    }
     String key = String.join("/", words); // "restart web" works too.
     Order order = new Order.CancelOrder(key, options.reason());
     try {

@@ -22,8 +22,10 @@ import ha.model.plan.Decision;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 
@@ -164,9 +166,19 @@ public final class OverrideExpiry {
    * that nobody may touch.
    */
   private static boolean isStopped(ResourceId resource, PreparedPlan plan, ControllerView view) {
+    if (EffectiveConfig.inMaintenance(view.definitions(), view.record())) {
+      return false; // Nothing is stopped, even if the plan lacks a node that runs the resource.
+    }
+    Set<String> unattended = new HashSet<>();
+    view.record().nodes().values().stream()
+        .filter(DaemonAbsence::is)
+        .forEach(node -> node.keeps().forEach(kept -> unattended.add(kept.base())));
     boolean runs = false;
     boolean stopped = false;
     for (Primitive part : view.indexed().orElseThrow().primitivesOf(resource)) {
+      if (unattended.contains(part.id().base())) {
+        return false;
+      }
       runs |= plan.leavesActive(part.id());
       stopped |= plan.leavesStopped(part.id());
     }

@@ -15,7 +15,6 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.outage.Outage;
 import ha.model.outage.OutageLog;
 import ha.model.outage.ServiceChange;
-import ha.model.plan.Decision;
 import ha.model.plan.Plan;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
@@ -62,10 +61,8 @@ final class ServiceTracker {
 
   private boolean checkAgain = true;
 
-  /** The failed resource that the current plan recovers; looked up at most once for each plan. */
-  private Optional<ResourceId> recovered = Optional.empty();
-
-  private boolean recoveredIsKnown;
+  /** Computed when it is first needed, at most once for each plan. */
+  private Optional<RecoveryStops> recoveryStops = Optional.empty();
 
   /** An operation that has just ended: when it took effect, and why it was planned. */
   private record Trigger(Instant at, String reason) {}
@@ -82,7 +79,7 @@ final class ServiceTracker {
   }
 
   void planChanged() {
-    recoveredIsKnown = false;
+    recoveryStops = Optional.empty();
     checkAgain = true;
   }
 
@@ -275,7 +272,7 @@ final class ServiceTracker {
       return new ServiceChange.Down(service, at, Outage.Cause.NO_QUORUM, node, "");
     }
     if (isStop(last)) {
-      return recovered(record)
+      return recovered(service, record)
           .map(other ->
               new ServiceChange.Down(service, at, Outage.Cause.RECOVERY, node, other.value()))
           .orElseGet(() ->
@@ -318,24 +315,17 @@ final class ServiceTracker {
         .orElse(lost.began());
   }
 
-  private Optional<ResourceId> recovered(ClusterRecord record) {
-    if (!recoveredIsKnown) {
-      recoveredIsKnown = true;
-      recovered =
-          plan.get().decisions().stream()
-              .filter(d ->
-                  !d.blocked()
-                      && d.kind() != Decision.Kind.STAY
-                      && d.kind() != Decision.Kind.REMAIN_STOPPED)
-              .filter(d ->
-                  d.kind() == Decision.Kind.RECOVER
-                      || outage(d.base(), record)
-                          .filter(c -> !c.isPlanned() && c != Outage.Cause.RECOVERY)
-                          .isPresent())
-              .map(Decision::base)
-              .findFirst();
+  private Optional<ResourceId> recovered(ResourceId service, ClusterRecord record) {
+    if (recoveryStops.isEmpty()) {
+      recoveryStops = Optional.of(new RecoveryStops(plan.get(), other -> hasFailed(other, record)));
     }
-    return recovered;
+    return recoveryStops.get().cause(service);
+  }
+
+  private boolean hasFailed(ResourceId service, ClusterRecord record) {
+    return outage(service, record)
+        .filter(cause -> !cause.isPlanned() && cause != Outage.Cause.RECOVERY)
+        .isPresent();
   }
 
   private static Instant time(OperationRecord result, Optional<Trigger> trigger, Instant now) {

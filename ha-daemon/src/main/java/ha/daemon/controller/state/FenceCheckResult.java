@@ -76,6 +76,18 @@ public record FenceCheckResult(
     return found;
   }
 
+  /** The result in an attribute of {@code by}; empty if the attribute holds something else. */
+  public static Optional<FenceCheckResult> in(NodeName by, String attribute, String value) {
+    String[] names = attribute.startsWith(PREFIX) ? attribute.split("/", -1) : new String[0];
+    try {
+      return names.length == 3
+          ? parse(by, new DeviceId(names[1]), new NodeName(names[2]), value)
+          : Optional.empty();
+    } catch (IllegalArgumentException e) {
+      return Optional.empty(); // An agent can set an attribute with any name.
+    }
+  }
+
   private static Optional<FenceCheckResult> parse(
       NodeName by, DeviceId device, NodeName target, String value) {
     String[] words = value.split(" ", 3);
