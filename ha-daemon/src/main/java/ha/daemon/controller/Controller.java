@@ -295,6 +295,8 @@ public final class Controller {
     local.follow(term, self, step);
     leadership.begin(view.record(), event.members(), step);
     power.keySet().removeAll(event.members().keySet());
+    // The result may be that of an earlier fence. A second power-on does no harm.
+    power.keySet().removeIf(node -> OwedPower.isOwed(view.record(), node));
     for (Map.Entry<NodeName, Optional<String>> ended : power.entrySet()) {
       leadership.fences().powerEnded(ended.getKey(), ended.getValue(), step);
     }

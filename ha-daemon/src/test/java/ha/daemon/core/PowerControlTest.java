@@ -6,14 +6,17 @@ import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.daemon.api.replica.PeerFencing;
+import ha.daemon.controller.event.ControllerEvent;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.state.FenceCheckResult;
+import ha.daemon.controller.state.Now;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
+import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Turns;
 import ha.model.json.Json;
@@ -103,6 +106,28 @@ final class PowerControlTest {
         .filteredOn(fence -> fence.node().equals(BOB))
         .hasSize(2)
         .allMatch(fence -> fence.mode() == FenceMode.OFF);
+  }
+
+  @Test
+  void anEarlierPowerOnByTheNextLeaderDoesNotCountForALaterFence() {
+    Bus bus = cluster(ALICE, BOB, CAROL, DAVE, new NodeName("erin"));
+    bus.core(BOB)
+        .controller()
+        .step(
+            new ControllerEvent.PowerEnded(CAROL, Optional.empty()),
+            new Now(new MonoTime(A_WHILE.toNanos()), NOW, true, false));
+    bus.silent.add(CAROL);
+    bus.pass(A_WHILE);
+    report(bus, new FenceProgress.OffConfirmed("pdu", "off", LIFE, true));
+
+    bus.silent.add(ALICE);
+    bus.pass(A_WHILE);
+
+    assertThat(bus.core(BOB).controller().isLeading()).isTrue();
+    assertThat(bus.fenced)
+        .filteredOn(fence -> fence.node().equals(CAROL))
+        .extracting(CoreEffect.Fence::mode)
+        .containsExactly(FenceMode.REBOOT, FenceMode.ON);
   }
 
   @Test

@@ -3,11 +3,13 @@ package ha.daemon.controller.leader;
 import ha.daemon.controller.plan.Transition;
 import ha.daemon.controller.plan.Transition.Progress;
 import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.DeferredAction;
 import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.IncomingMigration;
 import ha.daemon.controller.state.IndexedDefinitions;
 import ha.model.NodeName;
+import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.ledger.ClusterRecord;
 import ha.model.message.Fix;
 import ha.model.plan.PlannedAction;
@@ -52,6 +54,7 @@ final class StartPreconditions {
             : Fix.hactl("cleanup", action.base().base());
     return why(action)
         .map(why -> new DeferredAction(action, why, remedy))
+        .or(() -> failedBeside(action))
         .or(() -> removed.objection(action));
   }
 
@@ -129,6 +132,29 @@ final class StartPreconditions {
   }
 
   // ---- start ---------------------------------------------------------------------------------
+
+  /**
+   * A resource that runs on a node whose daemon is away is unmanaged. If its probe fails on another
+   * node, it cannot be stopped there, and the plan takes it for a dependency that is running.
+   */
+  private Optional<DeferredAction> failedBeside(PlannedAction.Operation action) {
+    MemberState member = members.get(action.node());
+    if (member == null || !action.operation().equals("start")) {
+      return Optional.empty();
+    }
+    return record.nodes().values().stream()
+        .filter(DaemonAbsence::is)
+        .flatMap(absent -> absent.keeps().stream())
+        .filter(kept -> indexed.topLevel(kept).filter(top -> !(top instanceof Clone)).isPresent())
+        .filter(
+            kept -> member.history().states(kept).stream().anyMatch(s -> s.failure().isPresent()))
+        .findFirst()
+        .map(kept ->
+            new DeferredAction(
+                action,
+                "the state of %s on %s is unknown".formatted(kept, action.node()),
+                Fix.hactl("cleanup", kept)));
+  }
 
   private boolean isOfCopies(PlannedAction.Operation action) {
     return transition.prepared().isOfCopies(action.resource());
